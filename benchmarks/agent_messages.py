@@ -15,7 +15,7 @@ from pathlib import Path
 
 from ha_report.diagnosis.causes.symptom_match import symptom_in_messages
 from ha_report.diagnosis.engine import findings_of, rules
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 
 # A string in shell, Perl or Python; a command in it may hold quotes that do not end it.
 STRING = r"""f?(?P<quote>["'])(?P<text>(?:\$\((?:[^()]|\([^()]*\))*\)|\\.|(?!(?P=quote)).)*)(?P=quote)"""

@@ -26,7 +26,7 @@ from pathlib import Path
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.fleet.run_query import ready_queries
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 
 ROOT = Path(__file__).resolve().parent.parent
 LAB = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared") / "lab"

@@ -21,7 +21,7 @@ sys.path.insert(0, str(ROOT))
 
 from ha_report.cluster.cluster_data import ClusterData  # noqa: E402 -- a script of the checkout, which the line above makes importable
 from ha_report.cluster.model.core import Event  # noqa: E402 -- as above
-from ha_report.content.build_report import build_report  # noqa: E402 -- as above
+from ha_report.views.build_report import build_report  # noqa: E402 -- as above
 from reports.html import page as html  # noqa: E402 -- as above
 from tests.browser.driver import started  # noqa: E402 -- as above
 from tests.reports.sample_data import START, cluster_data, crowded, event  # noqa: E402 -- as above

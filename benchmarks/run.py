@@ -25,8 +25,8 @@ from statistics import median
 import generate
 from measure import ROOT, Took, as_text, medians_of, peak_mib, seconds
 
+from ha_report.common.processes import cores
 from ha_report.files.zstandard import zstd
-from ha_report.processes import cores
 from parsers.logs.message_matching import pattern_table
 from parsers.logs.window import ReadWindow, find_section
 
@@ -35,7 +35,7 @@ NAIVE = [sys.executable, str(ROOT / "tests/parsers/logs/slow_reader.py")]
 NAIVE_BYTES = 20 << 20  # read by naive Python, which takes as long for each megabyte as for the one before
 # Reads as `analyze` does, up to the table of all events, and writes no page.
 READS = (
-    "import sys; from ha_report.reading import read_cluster_data\n"
+    "import sys; from ha_report.reading.read_sources import read_cluster_data\n"
     "with read_cluster_data(sys.argv[1:], None, print) as (data, _): print(len(data.event_rows))"
 )
 FILES, FILE_BYTES = (1, 10, 40), 10 << 20

@@ -13,7 +13,7 @@ from collectors.node import ssh, stream
 from collectors.node.conversation import Conversation
 from collectors.node.item import Item
 from collectors.node.program import CollectionScope, assemble_program
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 
 ON, OFF = 0, 2  # exit statuses of the action
 _LONGEST_WAIT_S = 180

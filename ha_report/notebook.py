@@ -12,26 +12,26 @@ from typing import Any
 
 import pandas as pd
 
-from ha_report.cluster.changes.all_changes import changes_of
-from ha_report.cluster.changes.model import Change
 from ha_report.cluster.cluster_data import ClusterData, with_original_lines
+from ha_report.cluster.line_map import in_original_lines
+from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.core import FailedOperation, InputFile
 from ha_report.cluster.model.metrics import MEASURES, Metric
 from ha_report.cluster.nodes.metric_series import all_metrics
 from ha_report.cluster.requested_window import AskedWindow
-from ha_report.content.incident_list.entries import incident_entries
+from ha_report.common.times import named_zone, utc
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.facts.model import Fact
+from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.model import ResourcePeriod
 from ha_report.history.periods import history_of
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.knowledge.site import site_files, using_files
-from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Finding
-from ha_report.times import named_zone, utc
+from ha_report.views.incident_list.entries import incident_entries
 from ha_report.wording.statements import WordedFact
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import seconds_entry

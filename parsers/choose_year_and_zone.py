@@ -11,8 +11,8 @@ from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import CLOCK_STEPPED_BACK
-from ha_report.times import SECOND, instant
-from ha_report.translation import Phrase
+from ha_report.common.times import SECOND, instant
+from ha_report.common.translation import Phrase
 from parsers.file_kinds import BundleFile
 from parsers.logs.convert_to_utc import DateClues, DatedLog, DatingParameters
 from parsers.logs.daylight_saving import HOUR, ClockChange, SecondOccurrenceZone, changes_between, jumps

@@ -16,9 +16,9 @@ from ha_report.cluster.model.core import (
     WRITTEN_BY_HA_REPORT,
     InputFile,
 )
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
-from ha_report.times import SECOND
 from parsers import bundle_layouts
 from parsers.logs.collector_noise import command_output_lines
 from parsers.logs.convert_to_utc import DateClues

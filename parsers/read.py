@@ -15,11 +15,11 @@ from ha_report.cluster.model.configuration import BANS_OF_STATUS, Configuration
 from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, Source
 from ha_report.cluster.model.node_system import SudoCommand, SystemFacts
 from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.common.times import instant
 from ha_report.files.bundle_format import MANIFEST
 from ha_report.files.compression import is_compressed
 from ha_report.files.rotation import file_order, unrotated
 from ha_report.knowledge.base import is_harmless
-from ha_report.times import instant
 from parsers.bundle_layouts import OUTPUT
 from parsers.choose_year_and_zone import BundleDates, DatedFile
 from parsers.file_kinds import (

@@ -5,7 +5,7 @@ from importlib import import_module
 from typing import Any
 
 from ha_report.cluster.model.configuration import MachineFacts, StackFacts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.bundle_layouts import UNITS
 from parsers.recognise import TEXT_SIGNATURES, formats_in
 from parsers.system.sar_signatures import is_sar_text

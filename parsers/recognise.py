@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import CLUSTER_STOPPED
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 CLUSTER_CONF = "cluster.conf"
 MANIFEST = "manifest"  # of ha-report's own bundles

@@ -14,8 +14,8 @@ from selenium import webdriver
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report import demo
-from ha_report.reading import read_cluster_data
-from ha_report.reporting import report_on
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.reporting.masked_report import report_on
 from reports.write_report import write_report
 from tests.browser.driver import started
 

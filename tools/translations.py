@@ -20,13 +20,13 @@ from babel.messages.pofile import read_po, write_po
 # Python looks for modules in the folder of a script, not in the checkout.
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from ha_report import translation
-from ha_report.cluster.changes import model
-from ha_report.content.answer import healthy_headline
+from ha_report.answer import healthy_headline
+from ha_report.cluster.model import changes as model
+from ha_report.common import translation
+from ha_report.common.phrases import _UNITS
 from ha_report.diagnosis.checks.run import SUBJECTS
 from ha_report.knowledge.base import built_in_symptoms, known_issues
 from ha_report.knowledge.checks import check_texts
-from ha_report.wording.phrases import _UNITS
 from reports.markdown import details, mermaid_gantt
 from reports.terminal import full_view
 from reports.text.language import DOMAIN, LANGUAGES, LOCALE
@@ -44,16 +44,16 @@ CONFIDENCES, SEVERITIES = ("certain", "likely", "possible"), ("error", "warning"
 
 def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     """Yield the file and the text of each entry of tables, which no call contains."""
-    yield "ha_report/translation.py", translation.MISSING_VALUE
-    yield from (("ha_report/wording/phrases.py", text) for _, text in _UNITS)
+    yield "ha_report/common/translation.py", translation.MISSING_VALUE
+    yield from (("ha_report/common/phrases.py", text) for _, text in _UNITS)
     changes = (*model.SENTENCES.values(), *model.SENTENCES_WITH_USER.values(), model.FALLBACK_SENTENCE)
-    yield from (("ha_report/cluster/changes/model.py", text) for text in changes)
+    yield from (("ha_report/cluster/model/changes.py", text) for text in changes)
     counted = (
         *healthy_headline.SEVERITY_COUNT_TEXTS.values(),
         healthy_headline.NO_FAILURE,
         healthy_headline.NO_CLUSTER,
     )
-    yield from (("ha_report/content/answer/healthy_headline.py", pair) for pair in counted)
+    yield from (("ha_report/answer/healthy_headline.py", pair) for pair in counted)
     yield from (("reports/timeline/terminal_plot.py", text) for text in terminal_plot.SIGN_MEANINGS.values())
     texts = (*CONFIDENCES, *SEVERITIES, "yes", "no", details.MORE_STEPS)
     yield from (("reports/markdown/details.py", text) for text in texts)

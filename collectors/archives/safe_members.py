@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.tar_source import StopUnpacking, TarSource, TooManyMembers
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 COUNT_AHEAD_AFTER = 2000  # unpacked members; few archives have more, so few are read twice
 MAX_LINKS = 40  # in a chain of symbolic links, as in Linux

@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from collectors.archives.recognise import BLOCK, HEAD_BYTES, is_archive
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.compression import compression_of
-from ha_report.files.safe_regex import lazy_compile
 
 _FIRST_PART_NAME = lazy_compile(r"(?P<stem>.*\D)(?P<digits>0+[01])|(?P<stem_of_letters>.+)aa", re.DOTALL)
 

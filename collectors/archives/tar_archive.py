@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple, cast
 from collectors.archives.recognise import BLOCK
 from collectors.archives.safe_members import Unpacker
 from collectors.archives.tar_source import CUT_OFF, HEADER_BYTES, StopUnpacking, TarSource, TooManyMembers
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

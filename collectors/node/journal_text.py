@@ -8,7 +8,7 @@ Source: output_short() in src/shared/logs-show.c of systemd.
 
 from collections.abc import Sequence
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _PLAIN_BYTES = bytes(range(0x20, 0x7F)) + b"\n"
 _COLOUR_OR_FINAL_RETURN = lazy_compile(rb"(?m)\x1b\[[0-9;]{0,64}[mK]|\r{1,8}$")

@@ -9,8 +9,8 @@ import shlex
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.needed_paths import PATH_KINDS, is_system_library, path_for_node, with_parents
-from ha_report.files.safe_regex import lazy_compile
 
 _ROW = lazy_compile(
     r"(?m)^([a-z]+)\t([^\t\n]+)\t(/[A-Za-z0-9._@+~/-]{1,300}|[A-Za-z0-9_][A-Za-z0-9._@-]{0,200})(?![^ :\n])"

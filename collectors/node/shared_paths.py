@@ -7,7 +7,7 @@ the other nodes.
 import re
 from collections.abc import Iterable, Mapping
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _LINE = lazy_compile(rb"\t(/[^\x00-\x1f\x7f]{1,300})$", re.MULTILINE)
 _LOG_HEADING = lazy_compile(rb"^==> (/var/log/[A-Za-z0-9._@+~/-]{1,300})$", re.MULTILINE)

@@ -15,9 +15,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import IO, cast
 
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.errors import UserError
 from ha_report.files.destination import NoTemporaryDirectory
-from ha_report.files.safe_regex import lazy_compile
 
 # Rejects names that ssh could take for an option, or that a shell could interpret.
 NODE_NAME = lazy_compile(r"[A-Za-z0-9_][A-Za-z0-9_.:%-]{0,252}")

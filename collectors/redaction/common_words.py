@@ -4,7 +4,7 @@ A password that equals one of them is masked only where it is labelled.  Masking
 and the gaps would reveal it.
 """
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 COMMON = frozenset(
     b"about access account action actions active address admin administrator after agent agents alert alerts allow apache"

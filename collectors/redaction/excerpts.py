@@ -9,8 +9,8 @@ from collections.abc import Iterable, Iterator
 
 from collectors.redaction.common_words import is_common
 from collectors.redaction.detect import MASK, Secret
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.literal_search import literal_finder
+from ha_report.common.literal_search import literal_finder
+from ha_report.common.safe_regex import lazy_compile
 
 _WORD = lazy_compile(rb"""[^\s"'`=:;,!()\[\]{}]+""")
 _ELLIPSIS = "…".encode()

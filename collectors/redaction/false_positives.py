@@ -6,7 +6,7 @@ Sources: perror(3), dpkg(1) on its log, and the cipher lists of openssl-ciphers(
 """
 
 from collectors.redaction.common_words import ARCHITECTURES, begins_message, is_common
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 COLON = lazy_compile(rb"""(?:["'`\]]|\xe2\x80\x99)?: (?:\[Errno \d+\] |\(?\d{1,3}\)? ?(?=[A-Z][a-z]+ ))?""")
 SENTENCE = lazy_compile(rb"[A-Za-z][a-z'/-]{0,30}(?:[:,]? [A-Za-z(]|\.?$)")

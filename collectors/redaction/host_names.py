@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from collectors.redaction.common_words import is_common
 from collectors.redaction.pseudonymous_addresses import IPV6
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 NAME = rb"[A-Za-z0-9][A-Za-z0-9_-]{0,62}(?:\.[A-Za-z0-9][A-Za-z0-9-]{0,62}){0,8}"
 PARAMETER = (

@@ -23,10 +23,10 @@ from collectors.redaction.settings.masking import SERVICE_SETTING, SettingsMask,
 from collectors.redaction.settings.quoted_lines import MAX_LINES
 from collectors.redaction.settings.sections import has_configuration
 from collectors.redaction.structure.documents import MAX_DOCUMENT_BYTES, mask_document, may_be_document
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.files.bundle_format import first_names
 from ha_report.files.masked_values import TOO_MANY_SECRETS
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
 
 BLOCK = 1 << 21
 OVERLAP_BYTES = 1 << 16  # bytes searched again with the next block, as a secret may continue there

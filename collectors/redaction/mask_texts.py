@@ -15,8 +15,8 @@ from collectors.redaction.repeated_values import MIN_SECRET_LENGTH, KnownSecrets
 from collectors.redaction.secret_names import is_secret_name, is_secret_value
 from collectors.redaction.settings.masking import merge_secrets
 from collectors.redaction.settings.quoted_lines import QuotedLines
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.literal_search import literal_finder
+from ha_report.common.literal_search import literal_finder
+from ha_report.common.safe_regex import lazy_compile
 
 TEXT_SEPARATOR = b"\n\xff\n"  # cannot occur in UTF-8
 MESSAGE_PREFIX = b"program: "  # put before messages, or "Invalid password given" would parse as a setting

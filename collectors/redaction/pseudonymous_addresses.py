@@ -13,7 +13,7 @@ import random
 import re
 from dataclasses import dataclass, field
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 IPV4 = lazy_compile(  # also in the name of a resource: IPaddr_192.0.2.1_start_0, vip10.1.2.3
     rb"(?=\d)(?:(?<![A-Za-z0-9.])|(?<=[A-Za-z])(?=10\.|172\.|192\.168\.))(?:\d{1,3}\.){3}\d{1,3}(?![A-Za-z0-9]|\.\d)"

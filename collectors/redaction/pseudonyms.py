@@ -20,8 +20,8 @@ from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_
 from collectors.redaction.settings.keywords import is_in_vocabulary
 from collectors.redaction.structure.documents import xml_value_spans
 from collectors.redaction.user_names import accounts_in, mail_addresses_in
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.literal_search import Match, text_finder
+from ha_report.common.literal_search import Match, text_finder
+from ha_report.common.safe_regex import lazy_compile
 
 SCHEMA = "ha-report-pseudonyms/1"
 HOSTS = (

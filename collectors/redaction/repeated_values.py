@@ -16,8 +16,8 @@ from collectors.redaction.common_words import is_common
 from collectors.redaction.detect import NAME_BYTES, PRIVATE_KEY, Secret, apply_masks
 from collectors.redaction.encodings import base64_of, decodings, encoded_forms
 from collectors.redaction.structure.known_names import is_known_name
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.literal_search import literal_finder
+from ha_report.common.literal_search import literal_finder
+from ha_report.common.safe_regex import lazy_compile
 
 MIN_SECRET_LENGTH = 5  # bytes; shorter values appear everywhere by chance
 UNBOUNDED_LENGTH = 8  # from this length on, a non-alphabetic value needs no word boundaries

@@ -7,7 +7,7 @@ since the diagnosis needs them.
 
 from functools import lru_cache
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import looks_generated
 
 # Letters of a name, without separators and in lower case.

@@ -3,7 +3,7 @@
 + DB_PASS=two words        OCF_RESKEY_password=two words
 """
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span
 
 _BEFORE_NAME = lazy_compile(

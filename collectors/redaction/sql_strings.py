@@ -7,7 +7,7 @@ The forms are those of PostgreSQL (E'', U&'', dollar quotes), MySQL (character s
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span
 
 # Syslog writes a line break as #012, or continues in a message of its own, which PostgreSQL numbers [5-2].

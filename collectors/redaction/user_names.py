@@ -7,7 +7,7 @@ Each regex starts with a literal and only then uses a look-behind, which lets `r
 import re
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 USER = rb"[\w-]{1,64}(?:\.[\w-]{1,64}){0,4}"
 # With the domain of a directory: CORP\ann, ann@corp.example.

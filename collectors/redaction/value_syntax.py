@@ -12,7 +12,7 @@ from collectors.redaction.false_positives import is_false_positive
 from collectors.redaction.settings.keywords import is_keyword
 from collectors.redaction.shell_traces import traced_value
 from collectors.redaction.sql_strings import after_password
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 MAX_VALUE_BYTES = 4096  # anything longer is not a value
 QUOTE_CONTEXT_BYTES = 400  # bytes before a value, in which a quote may be open

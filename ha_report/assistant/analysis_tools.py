@@ -2,17 +2,17 @@
 
 from collections.abc import Iterator
 
+from ha_report.answer.subject import Question
 from ha_report.assistant.answers import LONG_LINE, paged_answer, paged_text, truncate, unknown_name_error
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.audit.audit import audit_of
 from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.config.lookups import configurations
+from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.core import base_name
-from ha_report.content.answer.subject import Question
 from ha_report.incidents.choice import chosen_incident
-from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.logs.reader.line_times import overlaps
-from ha_report.reporting import report_on
+from ha_report.reporting.masked_report import report_on
 from ha_report.wording.statements import WordedFact, all_facts
 from reports.audit import terminal
 from reports.content.report_data import Report

@@ -4,9 +4,9 @@ from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 from itertools import accumulate, takewhile
 
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import first_names
-from ha_report.files.safe_regex import lazy_compile
 from reports.text.control_characters import visible
 
 MAX_ANSWER_LENGTH = 16_000  # characters of quoted text in an answer: some 6,000 tokens of log lines

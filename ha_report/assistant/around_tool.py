@@ -8,10 +8,10 @@ from itertools import islice
 from ha_report.assistant.answers import BadArgument, count_fitting, tagged_answer, truncate
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.cluster.cluster_data import Window
+from ha_report.common.times import SECOND
+from ha_report.evidence.routine import reports_trouble
 from ha_report.logs.reader.jobs import cron_job_in
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.routine import reports_trouble
-from ha_report.times import SECOND
 
 MAX_LINES = 50_000  # in the period
 MAX_SIMILAR_LINES = 3  # messages of a node that differ only in their numbers

@@ -9,7 +9,7 @@ from ha_report.assistant.open_bundle import BundleOptions, OpenBundle, open_bund
 from ha_report.errors import UserError
 from ha_report.fleet.bundle_sources import bundles_at
 from ha_report.masking.input_paths import short_names, shortener
-from ha_report.reading import source_base_name
+from ha_report.reading.read_sources import source_base_name
 from reports.text.control_characters import encodable
 
 

@@ -7,7 +7,7 @@ from pathlib import PurePosixPath
 from ha_report.assistant.answers import LONG_LINE, BadArgument, count_fitting, paged_answer, tagged_answer, truncate
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.cluster.grouping import grouped
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.reader.text_file import TextFile
 from reports.text.formatting import count_text
 

@@ -16,16 +16,16 @@ from ha_report.assistant.answers import BadArgument, truncate, unknown_name_erro
 from ha_report.assistant.masked_copies import LineKeepingRedactor, masked_copies
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.config.lookups import known_nodes
+from ha_report.common.times import SECOND, instant, is_time_of_day, microseconds, parse_time
+from ha_report.evidence.routine import UsualMessages
 from ha_report.files.destination import temporary_folder
 from ha_report.logs.reader.input_logs import InputLog, end_of_logs, is_known_log, line_times_of
 from ha_report.logs.reader.line_times import LineTimes
 from ha_report.logs.reader.merged_logs import LogReader
-from ha_report.logs.reader.routine import UsualMessages
 from ha_report.logs.reader.text_file import TextFile
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_cluster_data
-from ha_report.times import SECOND, instant, is_time_of_day, microseconds, parse_time
+from ha_report.reading.read_sources import read_cluster_data
 
 _GRACE_AFTER_LOGS = 3600 * SECOND  # a time of day up to so long after the end of the logs is still of their last day
 _LONGEST_ARGUMENT = 200  # characters of a time or of a pattern for names

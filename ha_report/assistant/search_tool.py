@@ -19,10 +19,10 @@ from ha_report.assistant.file_tools import is_scheduler_input, legends
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.cluster.cluster_data import ALL_TIMES, Window
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.times import SECOND
 from ha_report.files.bundle_format import first_names
 from ha_report.logs.reader.text_file import TextFile, TextPage
 from ha_report.logs.reader.twins import twin_key
-from ha_report.times import SECOND
 
 TIME_LIMIT_S = 10
 MAX_COUNTED_MATCHES = 2000  # matches beyond those that are skipped

@@ -5,10 +5,10 @@ from datetime import date, datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from ha_report.common.translation import Phrase
 from ha_report.errors import UserError
 from ha_report.knowledge.toml_files import parse_toml
 from ha_report.results.audit import Problem
-from ha_report.translation import Phrase
 
 _STRING_KEYS = ("check", "reason", "resource", "node", "cluster")
 _HINT = 'An entry is [[accept]] with check = "NAME" and reason = "...", and may have resource, node, cluster and until.'

@@ -9,14 +9,14 @@ from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.model.core import Source
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.copies.takeover import competes_after_loss, needs_majority
 from ha_report.placement import what_if
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource
 from ha_report.placement.reasons.banned_from_node import locations_of
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _WINNING_SCORE = "1000"  # PROMOTE_ME of heartbeat/pgsql
 

@@ -18,13 +18,13 @@ from ha_report.audit.untested_needs import (
 )
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.line_map import in_original_lines
+from ha_report.common.times import local_zone, utc
+from ha_report.common.translation import Phrase, words_in
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
-from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.results.audit import Audit, FenceTrial, Problem
 from ha_report.results.check_result import CheckLevel, CheckOutcome, CheckResult
-from ha_report.times import local_zone, utc
-from ha_report.translation import Phrase, words_in
 
 # Checks that overlap with the simulation, each with the kinds of obstacles that report the same fault.
 _OBSTACLES_BY_CHECK = {

@@ -6,14 +6,14 @@ from typing import NamedTuple
 from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_type, resource_of
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import Command, list_fence_plugs, try_fence_device
 from ha_report.diagnosis.checks.cluster import allowed_nodes, instances_of
 from ha_report.diagnosis.checks.fencing import devices_for, fencing_timeout_ms, plug_of
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.audit import FenceTrial, FenceTrialResult
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 
 class PowerQuery(NamedTuple):

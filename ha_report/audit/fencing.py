@@ -16,6 +16,8 @@ from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.nodes.fence_devices import listed_hosts
 from ha_report.cluster.nodes.node_lookups import agent_on
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     constraints_of,
@@ -36,8 +38,6 @@ from ha_report.placement.model import Node, Role
 from ha_report.placement.reasons.banned_from_node import locations_of
 from ha_report.placement.reasons.reason import configured_id
 from ha_report.results.audit import FenceTrial, FenceTrialResult, Precondition, PreconditionState
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _SBD_AGENTS = ("external/sbd", "fence_sbd")
 _PLUGIN_HOST_PARAMETERS = ("hostlist", "hostname")  # parameters from which the plugins of cluster-glue make their list

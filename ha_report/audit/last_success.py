@@ -4,16 +4,16 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.event_lookups import results_of, timed_events_of
 from ha_report.cluster.model.core import OcfRc
-from ha_report.cluster.nodes.fencing import fencing_succeeded
-from ha_report.cluster.operations.failed_and_healthy_periods import last_good_run
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.common.phrases import duration_text
+from ha_report.common.times import SECOND, utc
+from ha_report.common.translation import Phrase
 from ha_report.history.model import State
+from ha_report.history.nodes.fencing import fencing_succeeded
+from ha_report.history.operations.failed_and_healthy_periods import last_good_run
+from ha_report.history.operations.folded_failures import failures
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.results.audit import ServiceImpact, ServiceOutcome
-from ha_report.times import SECOND, utc
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import duration_text
 
 
 def with_last_run(data: ClusterData, impact: ServiceImpact) -> ServiceImpact:

@@ -9,11 +9,11 @@ from ha_report.audit.failover_obstacle import UNSURE_MAJORITY, FailoverObstacle
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import OcfRc
+from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.results.audit import Problem, Scenario, ServiceImpact, ServiceOutcome, most_severe
 from ha_report.results.check_result import CheckLevel
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import abbreviated_list, listed
 
 _MAX_CAUSES, _MAX_LINES = 10, 12
 _DOWN_OUTCOMES = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED, ServiceOutcome.WAITS)

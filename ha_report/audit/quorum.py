@@ -13,11 +13,11 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import corosync_node_list, stack_facts
 from ha_report.cluster.model.configuration import Member, StackFacts
 from ha_report.cluster.model.core import Source
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import QUORUM, start_cluster
 from ha_report.placement.model import Node
 from ha_report.results.audit import Precondition, PreconditionState
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _TWO_NODES = 2
 

@@ -22,6 +22,8 @@ from ha_report.audit.simulated_cluster import Baseline, Instance
 from ha_report.audit.why_service_is_down import ScenarioExplainer, absent_node_obstacles
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail
 from ha_report.placement.cib_at_time import EvaluatedCib, StateFile, latest_configuration, latest_evaluation, time_of
@@ -35,8 +37,6 @@ from ha_report.results.audit import (
     ServiceImpact,
     ServiceOutcome,
 )
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _DOWN_OUTCOMES = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED)
 _MAX_WORK = 300_000  # resources times nodes, over all failures of resources: some seconds

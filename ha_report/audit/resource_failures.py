@@ -10,6 +10,7 @@ from ha_report.audit.simulate_failure import moves_after_failures
 from ha_report.audit.simulated_cluster import Baseline, Instance
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.cib_tree import Element
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import set_default, set_meta, show_resource
 from ha_report.diagnosis.reason_chain.remedies import remedies
 from ha_report.placement.cib.operations import OnFail, on_fail_of
@@ -21,7 +22,6 @@ from ha_report.placement.model import ResourceKind, Role
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.stopped_everywhere import setting_reasons
 from ha_report.results.audit import ServiceOutcome
-from ha_report.translation import Phrase
 
 _NO_RECOVERY = {OnFail.IGNORE: "ignore", OnFail.BLOCK: "block", OnFail.STOP: "stop"}
 _CONTAINER_MONITOR_INTERVAL_MS = 60_000  # implied by a bundle

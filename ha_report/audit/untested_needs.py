@@ -12,15 +12,15 @@ from ha_report.cluster.nodes.access_results import are_needs_tested
 from ha_report.cluster.nodes.feature_release import feature_release
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.checks.cluster import services
 from ha_report.diagnosis.probes.can_start import inquiry_into, runs_elsewhere
 from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.diagnosis.probes.spares.all_faults import spare_faults
 from ha_report.diagnosis.probes.spares.comparison import SpareComparison
 from ha_report.diagnosis.probes.spares.file_contents import differing_package_versions
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 # The agents that needs.sh passes over, as they run no service.
 _AGENTS_WITHOUT_NEEDS = lazy_compile(

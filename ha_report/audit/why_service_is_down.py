@@ -6,6 +6,7 @@ from ha_report.audit.failover_obstacle import FailoverObstacle, cib_sources
 from ha_report.audit.simulate_failure import SimulationResult
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_type, primitives_in
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.reason_chain.attribute_agents import CONNECTIVITY_AGENTS, attribute_setters
 from ha_report.diagnosis.reason_chain.changes import CHANGE
 from ha_report.diagnosis.reason_chain.origins import with_origins
@@ -15,7 +16,6 @@ from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, without_dependencies
 from ha_report.results.audit import ServiceImpact, ServiceOutcome
-from ha_report.translation import Phrase
 
 # The agent can set a promotion score at any time, and what is not explained is not proven.
 _UNCERTAIN_KINDS = ("no-promotion-score", "unexplained", "node-pending", "waits-for-node")

@@ -1,1 +1,1 @@
-"""The data model of one cluster: events, operations, history, nodes, fencing and configuration."""
+"""All that was read about one cluster, as plain data, and look-ups in it."""

@@ -7,7 +7,7 @@ from ha_report.cluster.config.lookups import CLONES, primitives_in, resource_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import ResourceState, Snapshot, base_name
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _ADDRESS = lazy_compile(r"[\d.:]+")
 

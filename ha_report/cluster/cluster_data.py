@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
 from ha_report.cluster.config.cib_tree import CibReader
+from ha_report.cluster.line_map import LineMap, in_original_lines
 from ha_report.cluster.model.core import (
     ClusterFacts,
     Event,
@@ -24,8 +25,7 @@ from ha_report.cluster.model.core import (
     Snapshot,
     Source,
 )
-from ha_report.logs.lines.line_map import LineMap, in_original_lines
-from ha_report.logs.lines.quotes import LineOffsets, Quotes
+from ha_report.cluster.quotes import LineOffsets, Quotes
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -43,6 +43,10 @@ if TYPE_CHECKING:
 # Returns the number of log lines before each of the sorted times; empty if the log can no longer be read.
 LineCounter = Callable[[Sequence[int]], list[int]]
 Function = TypeVar("Function", bound=Callable[..., Any])
+
+
+def _holder_of_trace(_data: ClusterData, holder: str | None, _path: str, _time_us: int) -> str | None:
+    return holder
 
 
 def _knows_no_message(_message: str) -> bool:
@@ -167,6 +171,8 @@ class ClusterData:
     quotes: Quotes = field(default_factory=lambda: Quotes({}))  # the inputs' lines, as long as they are open
     fields_of: Callable[[str], LineFields] = LineFields  # splits any of these lines
     is_harmless: Callable[[str], bool] = _knows_no_message  # whether healthy clusters log an error, too
+    # Which node wrote a line of a trace on shared storage.  That depends on the history, which `reading` plugs in here.
+    writer_of_trace: Callable[[ClusterData, str | None, str, int], str | None] = _holder_of_trace
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of plain logs, by the names of `inputs`
     cibs: dict[str, CibReader] = field(default_factory=dict)  # by the names of `inputs`
     metric_files: dict[str, MetricFile] = field(default_factory=dict)  # by the names of `inputs`

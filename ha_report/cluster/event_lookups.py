@@ -13,8 +13,8 @@ from ha_report.cluster.grouping import Row, grouped
 from ha_report.cluster.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.cluster.model.timed_event import AnyEvent, NodeEvent, TimedEvent, WriterEvent
 from ha_report.cluster.time_order import MaybeTimed
+from ha_report.common.times import SECOND
 from ha_report.files.rotation import file_order
-from ha_report.times import SECOND
 
 MAX_TEXT_LENGTH = 4096  # rules see no more characters, as some regexes take quadratic time
 SYSTEM_PROGRAMS = ("kernel", "systemd", "chronyd")

@@ -7,8 +7,8 @@ from datetime import datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window
-from ha_report.times import TimeWord, instant, is_time_of_day, local_zone, microseconds, parse_time
-from ha_report.translation import Phrase
+from ha_report.common.times import TimeWord, instant, is_time_of_day, local_zone, microseconds, parse_time
+from ha_report.common.translation import Phrase
 
 _DAY = timedelta(days=1)
 

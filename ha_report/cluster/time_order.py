@@ -4,9 +4,16 @@
 """
 
 from collections.abc import Iterable
-from typing import Protocol, TypeVar
+from typing import NamedTuple, Protocol, TypeVar
 
 _BEFORE_ANY_TIME = -(1 << 62)
+
+
+class TimeRange(NamedTuple):
+    """A span of time, both ends included."""
+
+    begin_us: int
+    end_us: int
 
 
 class MaybeTimed(Protocol):

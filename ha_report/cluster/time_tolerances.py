@@ -1,6 +1,6 @@
 """All time tolerances, each with its reason: in microseconds, or in seconds if the name ends in _S."""
 
-from ha_report.times import SECOND
+from ha_report.common.times import SECOND
 
 # Clocks and logs
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 import click
 
 from collectors.archives.limits import UnpackLimits
+from ha_report.answer.subject import Question
 from ha_report.cluster.cluster_data import ALL_TIMES, Window
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.commands import options
@@ -17,12 +18,11 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.page_contents import page_contents_text
 from ha_report.commands.progress import progress_bar
-from ha_report.content.answer.subject import Question
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_atomically
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_cluster_data, source_base_name
-from ha_report.reporting import report_on
+from ha_report.reading.read_sources import read_cluster_data, source_base_name
+from ha_report.reporting.masked_report import report_on
 from reports import write_report as reports
 from reports.report_folder import check_destination
 from reports.text.formatting import count_text

@@ -15,14 +15,14 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.common.phrases import shortened
+from ha_report.common.translation import Phrase
 from ha_report.errors import CHECK_FAILED, DestinationExists, NotANode
 from ha_report.files.destination import refuse_links, temporary_folder, write_page
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.audit import Audit, FenceTrial, FenceTrialResult
 from ha_report.results.check_result import CheckLevel
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import shortened
 from reports.audit import json_and_monitoring, sentences, terminal
 from reports.text.language import language_of
 

@@ -18,11 +18,11 @@ from ha_report import __version__
 from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.collect_progress import ProgressDisplay
 from ha_report.commands.redact import pseudonym_map_path
+from ha_report.common.times import local_zone, parse_time
 from ha_report.errors import DestinationExists, NotANode, UserError
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import refuse_links
-from ha_report.times import local_zone, parse_time
 
 
 @dataclass

@@ -5,8 +5,8 @@ import threading
 import click
 
 from collectors.collect import NodeProgress
+from ha_report.common.phrases import duration_text
 from ha_report.files.bundle_format import COMPLETE, TRUNCATED, UNREACHABLE
-from ha_report.wording.phrases import duration_text
 
 _UP, _CLEAR = "\x1b[{}A", "\x1b[2K"
 WAIT_MESSAGE_INTERVAL_S = 15  # when lines are not redrawn

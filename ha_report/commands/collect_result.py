@@ -14,8 +14,8 @@ from ha_report.errors import PARTIAL, NothingToRead, UserError
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import NoTemporaryDirectory
 from ha_report.files.interrupts import on_interrupt, raise_interrupt
-from ha_report.reading import read_cluster_data
-from ha_report.reporting import report_on
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.reporting.masked_report import report_on
 from reports.content.report_data import Report
 from reports.terminal.brief_view import state_and_headline
 from reports.write_report import write_files

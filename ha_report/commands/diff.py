@@ -13,12 +13,12 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.screen import wants_colour
-from ha_report.content.compare import compare
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_page
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.compare import compare
 from reports.difference import outputs
 from reports.difference.changes import ClusterDiff
 

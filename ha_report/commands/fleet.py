@@ -18,13 +18,13 @@ import click
 from ha_report import __version__
 from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.common.times import instant
 from ha_report.errors import PARTIAL, UserError
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse
 from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.optional_packages import require_packages
 from ha_report.knowledge.base import active_site
 from ha_report.masking.mask import Mask
-from ha_report.times import instant
 
 if TYPE_CHECKING:
     from ha_report.fleet.run_query import Filters, QueryResult

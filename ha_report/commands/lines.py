@@ -17,14 +17,14 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.lines_repeats import folded
 from ha_report.commands.lines_selection import LineChoice, chosen_messages, landmarks_for, moment_of, neighbours_of
 from ha_report.commands.progress import progress_bar
+from ha_report.common.times import SECOND, TimeWord
 from ha_report.errors import ReversedWindow, UserError
 from ha_report.files.bundle_format import first_names
 from ha_report.incidents.choice import chosen_incident, period_of
 from ha_report.logs.reader.merged_logs import thorough_log_reader
 from ha_report.masking.mask import Mask
-from ha_report.open_sources import STDIN
-from ha_report.reading import read_cluster_data
-from ha_report.times import SECOND, TimeWord
+from ha_report.reading.open_sources import STDIN
+from ha_report.reading.read_sources import read_cluster_data
 from reports.terminal.merged_messages import json_lines, text_lines, undated_json, undated_text
 from reports.text.control_characters import one_line
 

@@ -3,11 +3,11 @@
 from collections import deque
 from collections.abc import Hashable, Iterable, Iterator
 
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_tolerances import CLUSTER_REPEATS_APART, KERNEL_TWINS_APART, REPEATS_APART
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.evidence.routine import reports_trouble
 from ha_report.logs.reader.message import LogMessage, shape_of
-from ha_report.logs.reader.routine import reports_trouble
 from ha_report.logs.reader.twins import twin_key
 from reports.terminal.merged_messages import ShownMessage
 

@@ -8,23 +8,23 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.config.lookups import configured_resources, primitives_in
+from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.core import Evidence, Source, base_name
 from ha_report.cluster.time_tolerances import AROUND_WINDOW
 from ha_report.commands.lines_repeats import without_late_kernel_lines
+from ha_report.common.times import instant, is_time_of_day, microseconds, parse_time
 from ha_report.errors import UserError
+from ha_report.evidence.routine import UsualMessages, baseline_beside
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.files.bundle_format import first_names
 from ha_report.incidents.story.build_story import fact_steps
-from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.log_text import short_host
 from ha_report.logs.reader.merged_logs import nodes_of, thorough_log_reader
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.routine import UsualMessages, baseline_beside
 from ha_report.masking.mask import Mask
 from ha_report.masking.masked_messages import masked_messages
-from ha_report.page_logs.packed_files import MAX_FILE_BYTES, masked_files
-from ha_report.times import instant, is_time_of_day, microseconds, parse_time
+from ha_report.reporting.page_logs.packed_files import MAX_FILE_BYTES, masked_files
 from reports.terminal.merged_messages import Landmark, ShownMessage
 from reports.text.control_characters import one_line
 

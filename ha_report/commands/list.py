@@ -6,15 +6,14 @@ import click
 
 from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ClusterData, Window
+from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.time_tolerances import SHORTEST_AVAILABILITY_PERIOD
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
-from ha_report.content.incident_list.availability import availability_of
-from ha_report.content.incident_list.entries import incident_entries, planned_entries
-from ha_report.content.replication import gap_entries
+from ha_report.common.translation import Phrase
 from ha_report.copies.gaps import gaps_in_window, repaired_us
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import fact_with_id
@@ -22,12 +21,13 @@ from ha_report.facts.model import FactKind
 from ha_report.incidents.before_the_logs import is_bygone
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.incidents.unseen_time import covered_period
-from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
-from ha_report.open_sources import STDIN
-from ha_report.reading import read_cluster_data
+from ha_report.reading.open_sources import STDIN
+from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Finding, Topic
-from ha_report.translation import Phrase
+from ha_report.views.incident_list.availability import availability_of
+from ha_report.views.incident_list.entries import incident_entries, planned_entries
+from ha_report.views.replication import gap_entries
 from reports.incident_list import list_output
 
 

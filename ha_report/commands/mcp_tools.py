@@ -13,7 +13,7 @@ from ha_report.assistant.bundle_catalogue import BundleCatalogue
 from ha_report.assistant.file_tools import compare_file, list_files, read_file
 from ha_report.assistant.search_tool import search
 from ha_report.commands.why import why_answer
-from ha_report.times import instant
+from ha_report.common.times import instant
 
 _TIME = 'in the zone of the logs: "2026-11-23 03:12:45", or "03:12:45" in their last 24 hours'
 Bundle = Annotated[str, Field(description="Which bundle; needed only if there are several.")]

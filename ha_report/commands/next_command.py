@@ -6,7 +6,7 @@ from pathlib import Path
 import click
 
 from ha_report.commands import options
-from ha_report.open_sources import STDIN
+from ha_report.reading.open_sources import STDIN
 
 
 def source_arguments(sources: Sequence[str], cluster: str | None) -> list[str]:

@@ -10,8 +10,8 @@ import click
 from collectors.archives.limits import UnpackLimits, limits_of
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.commands import screen
+from ha_report.common.times import local_zone, microseconds, named_zone, parse_time
 from ha_report.errors import ReversedWindow
-from ha_report.times import local_zone, microseconds, named_zone, parse_time
 from reports.text.language import LANGUAGES, language_of
 
 if TYPE_CHECKING:

@@ -14,7 +14,7 @@ from contextlib import contextmanager
 import click
 
 from ha_report.commands.screen import supports_escapes
-from ha_report.wording.phrases import duration_text
+from ha_report.common.phrases import duration_text
 from reports.text.control_characters import one_line
 
 DELAY_S, INTERVAL_S = 2.0, 0.25

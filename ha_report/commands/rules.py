@@ -12,25 +12,24 @@ from pathlib import Path
 
 import click
 
-from ha_report import validate_symptom_file
-from ha_report.cluster.build import build
 from ha_report.cluster.cluster_data import Readings
-from ha_report.commands import screen
+from ha_report.commands import screen, validate_symptom_file
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.advice import is_command
 from ha_report.diagnosis.advice.symptom_steps import command_of, expand_steps
 from ha_report.diagnosis.engine import rules as every
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.diagnosis.rule_summaries import command_synopsis, generic_text, summary
 from ha_report.errors import CHECK_FAILED, UserError
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Advice, Step, Symptom
 from ha_report.knowledge.schema import SCHEMA
 from ha_report.knowledge.site import symptom_paths
 from ha_report.knowledge.symptom_file import SymptomFile
 from ha_report.knowledge.toml_files import rule_texts
+from ha_report.reading.build import build
 
 _PIPED_WIDTH = 100
 _PLACEHOLDER = lazy_compile(r"'?<([A-Z_0-9]+)>'?")

@@ -12,21 +12,21 @@ import click
 
 from collectors.archives.limits import UnpackLimits
 from ha_report import __version__
+from ha_report.answer.subject import Question
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
-from ha_report.content.answer.subject import Question
-from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
 from ha_report.errors import CHECK_FAILED
 from ha_report.incidents.choice import chosen_incident
 from ha_report.incidents.model import Incident
 from ha_report.masking.mask import Mask
-from ha_report.open_sources import STDIN
-from ha_report.reading import read_cluster_data
+from ha_report.reading.open_sources import STDIN
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.build_summary import build_summary
 from reports.exports import nagios_and_prometheus
 from reports.summary.summary_data import Summary
 from reports.text.control_characters import visible
@@ -163,7 +163,7 @@ def print_and_exit(answer: Printout, view: ViewOptions, problems: list[str]) -> 
 
 
 def _markdown_report(data: ClusterData, question: Question, mask: Mask, language: str) -> str:
-    from ha_report.reporting import report_on  # noqa: PLC0415
+    from ha_report.reporting.masked_report import report_on  # noqa: PLC0415
     from reports.markdown import ticket  # noqa: PLC0415
 
     return ticket.render(report_on(data, mask, question, logs="none").report, language).removesuffix("\n")
@@ -191,7 +191,7 @@ def _default_report(
     language: str,
     arguments: Sequence[str],
 ) -> str:
-    from ha_report.content.build_report import build_without_timeline  # noqa: PLC0415
+    from ha_report.views.build_report import build_without_timeline  # noqa: PLC0415
     from reports.terminal import default_view  # noqa: PLC0415
 
     report = mask(build_without_timeline(data, diagnosis.findings, version=__version__, question=question))
@@ -199,7 +199,7 @@ def _default_report(
 
 
 def _full_report(data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask, language: str) -> str:
-    from ha_report.content.build_report import build_for_terminal  # noqa: PLC0415
+    from ha_report.views.build_report import build_for_terminal  # noqa: PLC0415
     from reports.terminal import full_view  # noqa: PLC0415
 
     report = mask(build_for_terminal(data, diagnosis.findings, version=__version__, question=question))

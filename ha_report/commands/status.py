@@ -14,15 +14,15 @@ from ha_report.commands.show import Printout, ViewOptions, answer_on, print_and_
 from ha_report.commands.status_first_line import has_changed, state_line
 from ha_report.commands.status_queries import LiveState, Login, live_state, state_of_quorate_peer
 from ha_report.commands.status_scope import Scope, has_absent_node, lost_nodes, scope_of
-from ha_report.content.build_summary import build_summary
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead, UserError
 from ha_report.files.destination import temporary_folder
 from ha_report.incidents.choice import chosen_incident
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_cluster_data
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.build_summary import build_summary
 from reports.terminal.brief_view import state_and_headline
 
 

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
+from ha_report.answer.state_lines import IN_DOUBT, LABELS, UNKNOWN_STATE, nodes_text, nothing_down_text
 from ha_report.commands.status_queries import LiveState
-from ha_report.content.answer.state_lines import IN_DOUBT, LABELS, UNKNOWN_STATE, nodes_text, nothing_down_text
+from ha_report.common.translation import Phrase
 from ha_report.history.recent_failures import services_in_doubt
-from ha_report.history.service_state import service_state
 from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.service_state import service_state
 from ha_report.masking.mask import Mask
 from ha_report.placement.intended_stops import stopped_as_configured
-from ha_report.translation import Phrase
 from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import is_state_unknown
 from reports.text.formatting import list_text

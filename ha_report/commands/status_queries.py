@@ -10,9 +10,9 @@ from typing import NamedTuple
 from collectors import live_status
 from ha_report.cluster.canonical_names import aliases_among
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.times import SECOND
 from ha_report.errors import UserError
-from ha_report.reading import read_cluster_data
-from ha_report.times import SECOND
+from ha_report.reading.read_sources import read_cluster_data
 
 
 class Login(NamedTuple):

@@ -6,9 +6,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
-from ha_report.history.service_state import impaired_resources
+from ha_report.common.times import SECOND, microseconds
+from ha_report.history.down_resources import impaired_resources
 from ha_report.incidents.present_state import present_state
-from ha_report.times import SECOND, microseconds
 
 _MARGIN_S = 12 * 3600  # as `collect` has by default; the change that led to a failure is often hours older
 _FEW_NODES = 4  # all are asked: a node that has no part in the failure may be the only witness of an earlier loss

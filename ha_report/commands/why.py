@@ -16,6 +16,9 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.why_json import answers_as_data, as_json, moves_as_data
 from ha_report.commands.why_text import WhyText
+from ha_report.common.phrases import listed
+from ha_report.common.times import SECOND, instant
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.failure_causes import with_failure_causes
 from ha_report.diagnosis.why.placement_answers import up_to_date_answers
@@ -41,10 +44,7 @@ from ha_report.placement.moves import Move
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import PlacementAnswer
-from ha_report.reading import read_cluster_data
-from ha_report.times import SECOND, instant
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
+from ha_report.reading.read_sources import read_cluster_data
 from reports.terminal.style import Terminal
 
 _MAX_NAMED = 20

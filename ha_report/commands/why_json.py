@@ -5,13 +5,13 @@ from collections.abc import Sequence
 from typing import Any
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.times import utc
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.reason_chain.remedies import remedies
 from ha_report.masking.mask import Mask
 from ha_report.placement.cib_at_time import EvaluatedCib
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import PlacementAnswer, Reason
-from ha_report.times import utc
 from reports.exports.json_values import iso_or_none
 from reports.text.control_characters import encodable
 

@@ -4,6 +4,9 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.phrases import listed
+from ha_report.common.times import instant
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.reason_chain.remedies import remedies
 from ha_report.history.last_state import cluster_nodes
@@ -12,9 +15,6 @@ from ha_report.placement.cib_at_time import EvaluatedCib
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from ha_report.results.finding import Finding
-from ha_report.times import instant
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 from reports.findings.remedy_steps import EFFECTS, numbered_steps, remedy_steps
 from reports.terminal.finding import command_line, explanation_lines, step_lines
 from reports.terminal.style import Terminal

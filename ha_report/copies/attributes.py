@@ -5,12 +5,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.cluster.changes.cib_diffs import DELETE, patches_of
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import properties_of, property_source
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, time_or_end
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.changes.cib_diffs import DELETE, patches_of
 
 _NAME_IN_ID = lazy_compile(r"hana_\w{3}_(?:site|glob)_.+")  # crm_attribute ends the id of a new pair with its name
 _NODE_PAIR_ID = lazy_compile(r"nodes-(\d+)-(.+)")

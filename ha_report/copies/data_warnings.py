@@ -6,14 +6,14 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.copies.directories import Erasure, erasure_of
 from ha_report.copies.model import CopyState
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.setbacks import Setback, SetbackKind, endangered_copies, remaining_holders, setbacks_of
 from ha_report.copies.states import copies_at, copy_at, latest_primary, only_current_copy
 from ha_report.history.last_state import promoted_nodes
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 from ha_report.wording.times import time_formatter
 
 

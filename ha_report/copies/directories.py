@@ -3,11 +3,10 @@
 import re
 from typing import NamedTuple
 
-from ha_report.cluster.changes.all_changes import changes_of
-from ha_report.cluster.changes.model import COMMAND, Change
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
+from ha_report.cluster.model.changes import COMMAND, Change
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.access_results import DIRECTORY, NeedTests
 from ha_report.cluster.nodes.node_paths import is_log_path, is_volatile, path_ancestors, status_of
@@ -18,6 +17,7 @@ from ha_report.copies.agent_tables import REDIS
 from ha_report.copies.copy_runs import runs_during
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.model import FactKind
+from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.last_state import resource_location
 
 _REDIS_CONFIGURATIONS = ("/etc/redis.conf", "/etc/redis/redis.conf")  # the agent takes the first that exists

@@ -11,7 +11,6 @@ from ha_report.cluster.config.lookups import agent_type, configured_resources
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.configuration import ConfiguredResource, DrbdConnection
 from ha_report.cluster.model.core import Event, Source
-from ha_report.cluster.nodes.boots import has_booted_since
 from ha_report.cluster.nodes.drbd_status import (
     STANDALONE,
     UP_TO_DATE,
@@ -21,15 +20,16 @@ from ha_report.cluster.nodes.drbd_status import (
     is_connected,
     unhealthy_state,
 )
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.copies.agent_tables import DRBD, state_of_value
 from ha_report.copies.model import CopyState
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import (
     cluster_nodes,
     current_away_periods,
     is_node_up,
     resource_location,
 )
+from ha_report.history.nodes.boots import has_booted_since
 
 DETACHED = ("Diskless", "Failed", "Detaching")
 _PEER_DISK_CHANGE = lazy_compile(r"pdsk\( (\w+) -> (\w+)")

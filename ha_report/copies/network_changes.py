@@ -4,11 +4,11 @@ import re
 
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.time_tolerances import SYNC_LOSS_NOTICED
+from ha_report.common.translation import Phrase
 from ha_report.copies.model import Copy
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import is_outside_cluster
 from ha_report.logs.reader.node_messages import MAX_LINES_READ
-from ha_report.translation import Phrase
 from ha_report.wording.statements import Statement
 
 _NETWORK_CHANGES = {

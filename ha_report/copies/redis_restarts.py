@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.model.core import Source
+from ha_report.common.times import SECOND
 from ha_report.copies.agent_tables import REDIS
 from ha_report.copies.witnesses import service_messages
-from ha_report.times import SECOND
 
 
 class Restart(NamedTuple):

@@ -22,7 +22,7 @@ def replicated_resources(data: ClusterData) -> dict[str, AgentTable]:
         if table and table is not HANA and (name in with_roles or table.is_multi_primary or is_promotable(data, name)):
             tables[name] = table
     if has_hana(data):
-        from ha_report.vendors.hana_replication import hana_databases  # noqa: PLC0415 - only for HANA
+        from ha_report.copies.hana_replication import hana_databases  # noqa: PLC0415 - only for HANA
 
         tables |= {database.name: HANA for database in hana_databases(data)}
     return tables

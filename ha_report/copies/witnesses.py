@@ -9,6 +9,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, events_o
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source
 from ha_report.cluster.time_tolerances import COMPLAINT_REPEATS, ONE_GATHERING
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.copies.agent_tables import DRBD, HANA, AgentTable, States, state_of_value
 from ha_report.copies.attributes import attribute_history
 from ha_report.copies.directories import erasure_of
@@ -17,9 +18,8 @@ from ha_report.copies.model import CopyState, Reading
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.down_resources import impaired_resources
 from ha_report.history.last_state import cluster_nodes
-from ha_report.history.service_state import impaired_resources
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import MAX_LINES_READ
@@ -33,7 +33,7 @@ def readings_of(data: ClusterData, resource: str) -> Iterator[Reading]:
     """Yield the readings witness by witness, beginning with the one that the agent acts on."""
     table = replicated_resources(data)[resource]
     if table is HANA:
-        from ha_report.vendors.hana_replication import hana_readings  # noqa: PLC0415 - only for HANA
+        from ha_report.copies.hana_replication import hana_readings  # noqa: PLC0415 - only for HANA
 
         yield from hana_readings(data, resource)
     if table is DRBD:

@@ -22,10 +22,10 @@ from ha_report.diagnosis.rule_definition import Rule
 from ha_report.diagnosis.rule_loading import all_rules, rules_for
 from ha_report.history.last_state import has_outage
 from ha_report.incidents.account.causal_links import with_causes
+from ha_report.incidents.decided_troubles import decided_troubles
 from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import is_asked_for
 from ha_report.results.finding import Finding, Topic
-from ha_report.troubles.decided import decided_troubles
 
 
 class Diagnosis(NamedTuple):

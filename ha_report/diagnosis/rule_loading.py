@@ -7,21 +7,11 @@ from itertools import chain
 from pathlib import Path
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import monitor_found_stopped
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.event_lookups import events_of
-from ha_report.cluster.nodes.conflicting_memberships import separated_nodes
-from ha_report.cluster.nodes.daemon_deaths import corosync_stops_under_pacemaker, daemon_deaths
 from ha_report.cluster.nodes.drbd_status import drbd_statuses
-from ha_report.cluster.nodes.fence_devices import fence_agent_messages, fence_devices
-from ha_report.cluster.nodes.fencing import fencings
-from ha_report.cluster.nodes.leftover_nodes import leftover_nodes
-from ha_report.cluster.nodes.partitions import partitions
-from ha_report.cluster.nodes.sbd_slots import uncleared_slots
-from ha_report.cluster.operations.folded_failures import failures
-from ha_report.cluster.operations.found_running import found_running
-from ha_report.cluster.operations.haresources import failed_scripts
+from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import Rule
@@ -29,7 +19,18 @@ from ha_report.facts.episodes import episodes
 from ha_report.facts.of_daemons import notice_facts
 from ha_report.facts.of_stalls import hangs
 from ha_report.history.last_state import cluster_nodes
-from ha_report.history.reboot_causes import boot_ends
+from ha_report.history.nodes.conflicting_memberships import separated_nodes
+from ha_report.history.nodes.daemon_deaths import corosync_stops_under_pacemaker, daemon_deaths
+from ha_report.history.nodes.fence_agent_messages import fence_agent_messages
+from ha_report.history.nodes.fencing import fencings
+from ha_report.history.nodes.leftover_nodes import leftover_nodes
+from ha_report.history.nodes.partitions import partitions
+from ha_report.history.nodes.reboot_causes import boot_ends
+from ha_report.history.nodes.sbd_slots import uncleared_slots
+from ha_report.history.operations.address_failures import monitor_found_stopped
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.found_running import found_running
+from ha_report.history.operations.haresources import failed_scripts
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.results.finding import Depth

@@ -4,9 +4,9 @@ import inspect
 import re
 from functools import cache
 
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
 
 _PLACEHOLDER = lazy_compile(r"\{(\w+)(?:\|([^{}]*))?\}")

@@ -7,13 +7,13 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.common.times import utc
 from ha_report.diagnosis.claims.ranking import Rank
 from ha_report.diagnosis.engine import Diagnosis
 from ha_report.diagnosis.rule_definition import with_shown_confidence
 from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.knowledge.confidence import CONFIDENCES
 from ha_report.results.finding import SEVERITIES, Finding
-from ha_report.times import utc
 
 
 def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding]) -> Iterator[str]:

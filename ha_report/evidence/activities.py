@@ -4,18 +4,22 @@ import posixpath
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
-from ha_report.cluster.changes.all_changes import changes_of
-from ha_report.cluster.changes.model import CHANGED, COMMAND, FILE, PACKAGE, Change
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configured_resources
 from ha_report.cluster.event_lookups import START_OF_TIME
+from ha_report.cluster.model.changes import CHANGED, COMMAND, FILE, PACKAGE, Change
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import ACTIVITY_LOOK_BACK, PACKAGE_INSTALL_TIME
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND, end_of_moment
+from ha_report.common.translation import Phrase
 from ha_report.files.sudo_arguments import FILE_UTILITIES
+from ha_report.history.changes.all_changes import changes_of
 from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.lines.message_form import clause_of
+from ha_report.logs.reader.job_clauses import cron_job_clause, unit_job_clause
 from ha_report.logs.reader.jobs import (
     cron_job_in,
     finished_unit_in,
@@ -25,10 +29,6 @@ from ha_report.logs.reader.jobs import (
 from ha_report.logs.reader.log_text import tag_of
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import system_messages
-from ha_report.times import SECOND, end_of_moment
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange
-from ha_report.wording.job_clauses import cron_job_clause, unit_job_clause
 
 # Without its verb, such a command says nothing.
 _UNIT_COMMAND = lazy_compile(r"\bsystemctl [a-z][a-z-]+|(?<![\w.-])(?:service|invoke-rc\.d) [\w@.-]+ [a-z-]+")

@@ -5,10 +5,10 @@ from itertools import takewhile
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Event, Evidence, Source
-from ha_report.cluster.operations.agent_log import agent_line_message
 from ha_report.cluster.time_tolerances import PROGRAM_CLOCKS_S
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.message_clarity import clarity
+from ha_report.common.message_clarity import clarity
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.operations.agent_log import agent_line_message
 from ha_report.logs.lines.timestamps import stamp_of
 from ha_report.logs.reader.positions import first_lines, lines_from, lines_upwards
 

@@ -5,6 +5,11 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.message_clarity import Clarity, clarity
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import instant
+from ha_report.evidence.routine import reports_trouble
 from ha_report.evidence.statements import (
     Gravity,
     gravity_of,
@@ -13,15 +18,10 @@ from ha_report.evidence.statements import (
     reports_crash,
     without_redis_header,
 )
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import is_complaint
 from ha_report.logs.lines.message_gist import is_stack_frame
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.routine import reports_trouble
 from ha_report.results.trouble_evidence import Clue
-from ha_report.times import instant
 
 _PLAIN_EXIT = lazy_compile(
     r"code=exited,? status=1?\d?\d\b|Failed with result|Deactivated successfully|: Succeeded"

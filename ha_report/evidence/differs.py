@@ -28,18 +28,19 @@ from ha_report.cluster.nodes.node_paths import (
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_config_differences import LineDifference, config_files, differing_lines
 from ha_report.cluster.nodes.service_needs import has_same_settings
-from ha_report.cluster.operations.failed_and_healthy_periods import last_good_run, last_good_start
-from ha_report.cluster.operations.folded_failures import failures_at
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import RECENT_CHANGE, START_SETTLED, TROUBLE_ONSET
+from ha_report.common.times import SECOND, TimeWord, instant, microseconds
+from ha_report.common.translation import Phrase
 from ha_report.evidence.clues import ranked
 from ha_report.evidence.done import since_last_start
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.used_things import UsedThings
+from ha_report.history.operations.failed_and_healthy_periods import last_good_run, last_good_start
+from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.logs.reader.merged_logs import nodes_of
 from ha_report.results.trouble_evidence import Clue
-from ha_report.times import SECOND, TimeWord, instant, microseconds
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange, Trouble
 
 _MAX_LINES_OF_FILE = 3
 _USUAL_RIGHTS = ("root:root 644", "root:root 755")

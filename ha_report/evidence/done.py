@@ -3,30 +3,31 @@
 from collections.abc import Iterable, Iterator, Sequence
 from operator import attrgetter
 
-from ha_report.cluster.changes.model import FILE, NODE_KINDS, Change
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configured_resources
+from ha_report.cluster.model.changes import FILE, NODE_KINDS, Change
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
-from ha_report.cluster.operations.folded_failures import failures_between
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import RECENT_CHANGE, RECENT_COMMAND, START_MESSAGES_END, TROUBLE_ONSET
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import instant
+from ha_report.common.translation import Phrase
 from ha_report.evidence.clues import ranked
+from ha_report.evidence.routine import baseline
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.used_things import UsedThings, concerns_network, used_things
 from ha_report.evidence.voice import voice_of_resource
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.operations.failed_and_healthy_periods import last_good_start
+from ha_report.history.operations.folded_failures import failures_between
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.logs.reader.job_clauses import cron_job_clause, unit_job_clause
 from ha_report.logs.reader.jobs import (
     cron_job_in,
     unit_job_in,
 )
 from ha_report.logs.reader.message import UNIT, LogMessage
-from ha_report.logs.reader.routine import baseline
 from ha_report.results.trouble_evidence import Clue
-from ha_report.times import instant
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
-from ha_report.wording.job_clauses import cron_job_clause, unit_job_clause
 
 _MAX_CHANGES = 200  # that are looked at, the latest first
 _OWN_UNITS = ("user@", "user-runtime-dir@", "pacemaker", "corosync", "dbus", "ha-report")

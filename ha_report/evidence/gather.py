@@ -10,15 +10,14 @@ from functools import cached_property
 from operator import attrgetter
 from typing import TYPE_CHECKING
 
-from ha_report.cluster.changes.all_changes import changes_of
-from ha_report.cluster.changes.model import COMMAND, Change
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
+from ha_report.cluster.model.changes import COMMAND, Change
 from ha_report.cluster.model.core import Evidence, InputFile
 from ha_report.cluster.nodes.service_config_differences import LineDifference
-from ha_report.cluster.operations.cron_and_timer_jobs import jobs_before
-from ha_report.cluster.operations.failed_and_healthy_periods import timed_out_run
-from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import end_of_moment, instant
 from ha_report.evidence.activities import Activity, activities_before
 from ha_report.evidence.clues import passage_clues, unusual_clues
 from ha_report.evidence.differs import differences_for, differing_lines_by_path
@@ -28,20 +27,22 @@ from ha_report.evidence.recent_changes import RecentChanges, recent_changes_befo
 from ha_report.evidence.said import said_in, since_known_well, undated_log_ends
 from ha_report.evidence.stated_waits import stated_wait_in
 from ha_report.evidence.statements import joined_statements
+from ha_report.evidence.troubles.from_failures import trouble_of_failure
+from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.unusual import messages_before, unusual_among
 from ha_report.evidence.used_things import UsedThings, used_things
 from ha_report.evidence.voice import voice_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.changes.all_changes import changes_of
+from ha_report.history.operations.cron_and_timer_jobs import jobs_before
+from ha_report.history.operations.failed_and_healthy_periods import timed_out_run
+from ha_report.history.operations.model import Failure
 from ha_report.logs.reader.log_text import LineFilter
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import system_lines, system_messages
 from ha_report.logs.reader.scheduled_jobs import ScheduledJob
 from ha_report.logs.reader.sessions import is_session_line
 from ha_report.results.trouble_evidence import Clue, TroubleEvidence
-from ha_report.times import end_of_moment, instant
-from ha_report.troubles.from_failures import trouble_of_failure
-from ha_report.troubles.from_lost_nodes import NodeTrouble
-from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 if TYPE_CHECKING:
     from ha_report.evidence.waited.node_silence import NodeSilence

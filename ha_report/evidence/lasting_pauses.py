@@ -1,16 +1,16 @@
 """Finds the message in which a running service says that it has paused or takes no writes, if nothing takes that back."""
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import SHORTEST_ERROR_SERIES
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.repeated_errors import gathered_us
 from ha_report.evidence.voice import voice_of_resource
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import RunInterval
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import service_messages
-from ha_report.troubles.model import TimeRange
 
 _PAUSE = lazy_compile(
     r"(?i)\b(?:provider|server|service|database|broker|recovery|replication|writes?|writing) (?:has |is |are |now )*(?:been )?"

@@ -7,13 +7,14 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.model.metrics import MEASURES, Metric
 from ha_report.cluster.nodes.metric_series import series_around
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import COARSE_INTERVAL, LONGEST_BLIP
+from ha_report.common.phrases import duration_text
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.results.trouble_evidence import Clue
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.wording.measures import measure_name, value_text
-from ha_report.wording.phrases import duration_text
 from ha_report.wording.times import time_formatter
 
 _MIN_USUAL_SAMPLES = 4

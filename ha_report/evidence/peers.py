@@ -2,15 +2,15 @@
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_promotable
+from ha_report.common.times import end_of_moment
 from ha_report.evidence.clues import passage_clues
+from ha_report.evidence.routine import reports_trouble
 from ha_report.evidence.said import first_of_each_shape, in_own_logs, is_usual, said_in
 from ha_report.evidence.statements import reports_crash
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.logs.lines.message_form import is_shutdown_request
 from ha_report.logs.reader.merged_logs import nodes_of
-from ha_report.logs.reader.routine import reports_trouble
 from ha_report.results.trouble_evidence import Clue
-from ha_report.times import end_of_moment
-from ha_report.troubles.model import Trouble
 
 _MAX_CLUES = 2  # of each peer
 

@@ -5,18 +5,18 @@ from collections.abc import Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.cluster.changes.all_changes import changes_of
-from ha_report.cluster.changes.model import COMMAND, FILE, KERNEL, Change
-from ha_report.cluster.changes.net_changes import net_changes
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
+from ha_report.cluster.model.changes import COMMAND, FILE, KERNEL, Change
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
-from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
 from ha_report.cluster.time_tolerances import RECENT_CHANGE, RECENT_COMMAND
+from ha_report.common.times import end_of_moment
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.history.changes.all_changes import changes_of
+from ha_report.history.changes.net_changes import net_changes
 from ha_report.history.failure_onset import onset_of
-from ha_report.times import end_of_moment
-from ha_report.troubles.model import Trouble, TroubleKind
+from ha_report.history.operations.failed_and_healthy_periods import last_good_start
 
 _MAX_EXAMINED = 2000
 

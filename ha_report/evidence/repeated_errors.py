@@ -5,18 +5,18 @@ from collections.abc import Callable, Sequence
 from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import COLLECTION_LAG, QUIET_BEFORE_SERIES, SHORTEST_ERROR_SERIES
+from ha_report.common.message_clarity import Clarity, clarity
+from ha_report.common.times import SECOND
+from ha_report.evidence.routine import reports_trouble
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_runs import runs_of
 from ha_report.history.run_intervals import RunInterval
-from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import service_messages
-from ha_report.logs.reader.routine import reports_trouble
-from ha_report.times import SECOND
-from ha_report.troubles.model import TimeRange
 
 _MIN_REPEATS = 5
 

@@ -8,22 +8,23 @@ from pathlib import PurePosixPath
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import between, failed_by_resource, results_of
 from ha_report.cluster.model.core import Evidence, OcfRc, Source, base_name
-from ha_report.cluster.operations.agent_log import begin_of_run
-from ha_report.cluster.operations.failed_and_healthy_periods import good_periods
-from ha_report.cluster.operations.folded_failures import agent_message
-from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import START_MESSAGES_END, TROUBLE_ONSET, UNIT_STATUS_AFTER, UNIT_STATUS_BEFORE
+from ha_report.common.message_clarity import without_harmless_errors
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.evidence.routine import baseline
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.voice import Voice, service_name, voice_of
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.message_clarity import without_harmless_errors
+from ha_report.history.operations.agent_log import begin_of_run
+from ha_report.history.operations.failed_and_healthy_periods import good_periods
+from ha_report.history.operations.folded_failures import agent_message
+from ha_report.history.operations.model import Failure
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage, text_and_level
 from ha_report.logs.reader.node_messages import MAX_MESSAGES, command_outputs, node_messages, service_messages
-from ha_report.logs.reader.routine import baseline
 from ha_report.logs.reader.sessions import is_login
-from ha_report.times import SECOND
-from ha_report.troubles.model import TimeRange, Trouble
 
 _MAX_UNDATED_LINES = 40
 # What systemd says of any unit that starts, fails or stops.

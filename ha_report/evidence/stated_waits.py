@@ -1,14 +1,14 @@
 """What a service itself said it was waiting for when one of its operations timed out."""
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.operations.failed_and_healthy_periods import timed_out_run
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.statements import is_addition, joined_statements
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.voice import voice_of
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.history.operations.failed_and_healthy_periods import timed_out_run
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import node_messages
-from ha_report.troubles.model import Trouble
 
 # An idle server waits for its clients, too.
 _WAITING = lazy_compile(

@@ -3,10 +3,10 @@
 from collections.abc import Iterable
 from enum import IntEnum
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.logs.lines.message_gist import is_banner
 from ha_report.logs.reader.message import LogMessage
-from ha_report.times import SECOND
 
 # PostgreSQL's fields of a message: send_message_to_server_log() in src/backend/utils/error/elog.c.
 _FIELD = lazy_compile(r"(?:^|[\] ])(?P<name>DETAIL|HINT|QUERY|CONTEXT|LOCATION|STATEMENT):  ")

@@ -8,21 +8,22 @@ from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.event_lookups import between, results_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import OcfRc
-from ha_report.cluster.operations.folded_failures import failures_at
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND, end_of_moment
 from ha_report.evidence.clues import clue_of
+from ha_report.evidence.routine import baseline, reports_trouble
 from ha_report.evidence.said import is_usual
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.used_things import UsedThings, concerns_network
 from ha_report.evidence.voice import all_voices, voice_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.operations.folded_failures import failures_at
 from ha_report.logs.reader.log_text import LineFilter, few_repeats
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage, is_outside_cluster
 from ha_report.logs.reader.node_messages import MAX_LINES_READ
-from ha_report.logs.reader.routine import baseline, reports_trouble
 from ha_report.logs.reader.sessions import is_login
-from ha_report.times import SECOND, end_of_moment
-from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 _MAX_MESSAGES = 1000
 _MAX_OF_PROGRAM, _MAX_REPEATS = 200, 4

@@ -11,9 +11,9 @@ from ha_report.cluster.nodes.node_paths import statuses_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.voice import Voice
 from ha_report.files.needed_paths import PATH_KINDS, with_parents
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.reader.merged_logs import nodes_of
 from ha_report.logs.reader.message import LogMessage
 

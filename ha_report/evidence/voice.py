@@ -11,13 +11,13 @@ from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.files.service_log_paths import log_path_regex
 from ha_report.files.vendor_traces import is_trace_of, is_vendor_trace, place_of
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader, nodes_of
 from ha_report.logs.reader.message import UNIT, LogMessage, is_outside_cluster
-from ha_report.troubles.model import Trouble, TroubleKind
 
 _TAG = lazy_compile(r"(?m)^\S.{12,100}? ([^\s\[]+)\[\d+\]: ")
 _LOG_PATH = lazy_compile(r"/var/log/[\w.@+~/-]+")

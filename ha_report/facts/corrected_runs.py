@@ -4,8 +4,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_runs import runs_of
-from ha_report.history.absences import absences
 from ha_report.history.model import PeriodCause
+from ha_report.history.nodes.absences import absences
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.history.time_bounds import last_of
 

@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable, Iterator
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import constraint_edges, linked_resources
 from ha_report.cluster.event_lookups import TimeIndex
-from ha_report.cluster.operations.fenced_for_failure import decision_to_fence
 from ha_report.cluster.time_tolerances import (
     CAUSE_TO_SPLIT,
     CLOCK_SKEW,
@@ -18,8 +17,9 @@ from ha_report.facts.all_facts import facts_during, facts_following, facts_of, f
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.of_fencing import request_facts, result_facts
-from ha_report.history.absences import Onset
 from ha_report.history.model import PeriodCause
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.operations.fenced_for_failure import decision_to_fence
 from ha_report.history.stop_causes import shutdown_request_us, was_decided_before
 from ha_report.history.waiting_resources import waiting_for
 

@@ -6,8 +6,8 @@ The log and the saved CIB of a node that has left show nothing of what the other
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.absences import Onset, absences_of
 from ha_report.history.model import Membership
+from ha_report.history.nodes.absences import Onset, absences_of
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import Bounds, last_of

@@ -4,12 +4,6 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import TimeIndex, timed_between, written_by
-from ha_report.cluster.nodes.boots import Boot
-from ha_report.cluster.nodes.daemon_deaths import causing_death
-from ha_report.cluster.nodes.departures import Departure, departures
-from ha_report.cluster.nodes.fencing import Fencing
-from ha_report.cluster.nodes.signs_of_life import in_ring_until, silent_since
-from ha_report.cluster.operations.fenced_for_failure import blamed_failure
 from ha_report.cluster.time_tolerances import (
     CLOCK_SKEW,
     LINK_DETECTION_TIME,
@@ -25,14 +19,20 @@ from ha_report.facts.of_daemons import death_facts
 from ha_report.facts.of_fencing import request_facts, result_facts
 from ha_report.facts.of_nodes import absent_facts
 from ha_report.facts.of_stalls import stall_before, stall_of_reporter
-from ha_report.history.absences import Absence, Onset, absence_at, absences
-from ha_report.history.reboot_causes import (
+from ha_report.history.nodes.absences import Absence, Onset, absence_at, absences
+from ha_report.history.nodes.boots import Boot
+from ha_report.history.nodes.daemon_deaths import causing_death
+from ha_report.history.nodes.departures import Departure, departures
+from ha_report.history.nodes.fencing import Fencing
+from ha_report.history.nodes.reboot_causes import (
     BootEnd,
     ShutdownRequest,
     boot_end_of,
     shutdown_between,
     with_requester,
 )
+from ha_report.history.nodes.signs_of_life import in_ring_until, silent_since
+from ha_report.history.operations.fenced_for_failure import blamed_failure
 from ha_report.history.time_bounds import at, within
 
 _ONSET_BY_KIND = {"shutdown": Onset.REQUEST, "left": Onset.LEFT, "cut off": Onset.CUT_OFF}

@@ -8,14 +8,14 @@ from ha_report.cluster.event_lookups import START_OF_TIME, between, distinct_eve
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import name_if_known, node_names
-from ha_report.cluster.nodes.partitions import Partition
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP, CAUSE_TO_SPLIT, CLOCK_SKEW, LONGEST_TOKEN, ROUNDING
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import episodes, episodes_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_cluster import split_facts
-from ha_report.history.absences import Onset, absence_at
+from ha_report.history.nodes.absences import Onset, absence_at
+from ha_report.history.nodes.partitions import Partition
 
 _CONNECTIVITY_KINDS = ("link-lost", "token-lost", "membership", "link-state", "stack-started")
 

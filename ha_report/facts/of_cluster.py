@@ -2,15 +2,11 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.changes.tickets_and_dates import ticket_changes
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
-from ha_report.cluster.nodes.links_after_leave import follows_clean_leave
 from ha_report.cluster.nodes.membership_changes import join_times, label_for_node_id, node_names
-from ha_report.cluster.nodes.partitions import Partition, partitions
-from ha_report.cluster.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.cluster.nodes.token_timeout import token_timeout
 from ha_report.cluster.time_order import follows_within, is_after, untimed_first
 from ha_report.cluster.time_tolerances import (
@@ -20,10 +16,11 @@ from ha_report.cluster.time_tolerances import (
     NEW_MEMBERSHIP,
     ONE_MOMENT,
 )
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids, with_ids_by_key
 from ha_report.facts.of_nodes import all_absence_facts
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.history.absences import Onset, absence_at, absences_of
+from ha_report.history.changes.tickets_and_dates import ticket_changes
 from ha_report.history.final_status import last_status, members_of
 from ha_report.history.mode_switches import (
     SwitchObservation,
@@ -32,6 +29,10 @@ from ha_report.history.mode_switches import (
     switched_on_periods,
 )
 from ha_report.history.model import Membership
+from ha_report.history.nodes.absences import Onset, absence_at, absences_of
+from ha_report.history.nodes.links_after_leave import follows_clean_leave
+from ha_report.history.nodes.partitions import Partition, partitions
+from ha_report.history.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import (
     Bounds,
@@ -43,7 +44,6 @@ from ha_report.history.time_bounds import (
     last_of,
     within,
 )
-from ha_report.times import MILLISECOND
 
 _KNET_LINK = lazy_compile(r"host: (?P<host>\d+) link: (?P<link>\d+)")
 _LINK_DOWN_STATES, _LINK_UP_STATES = ("down", "dead", "faulty"), ("up", "recovered")

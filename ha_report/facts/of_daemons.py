@@ -6,13 +6,13 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, distinct_events, events_of, has_time, logged_by, time_or_end
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.nodes.boots import Boot, next_boot
-from ha_report.cluster.nodes.daemon_deaths import COROSYNC, corosync_stops_under_pacemaker, daemon_deaths
-from ha_report.cluster.nodes.fencing import Fencing, fencings_while_away
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import CONSEQUENCE_REPORTED, MAX_FENCING_RETRY_GAP, POWER_CYCLE, ROUNDING
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, with_ids_by_key
 from ha_report.facts.of_fencing import result_facts
+from ha_report.history.nodes.boots import Boot, next_boot
+from ha_report.history.nodes.daemon_deaths import COROSYNC, corosync_stops_under_pacemaker, daemon_deaths
+from ha_report.history.nodes.fencing import Fencing, fencings_while_away
+from ha_report.history.operations.model import Failure
 from ha_report.history.time_bounds import Bounds, at
 
 _FENCING_ACTIVITY = (

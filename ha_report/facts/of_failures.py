@@ -3,19 +3,16 @@
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator
 
-from ha_report.cluster.changes.earlier_settings import meta_at, resource_at, was_fencing_off
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import migration_threshold_of, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event, FailCount, OcfRc, Source, base_name
-from ha_report.cluster.operations.folded_failures import failures, failures_at, sources_of
-from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.reported_failures import is_replayed_count
 from ha_report.cluster.time_order import follows_within
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
+from ha_report.common.times import microseconds
 from ha_report.facts.model import Fact, FactKind, distinct_sources, ids_of, sorted_with_ids
-from ha_report.history.absences import Onset, absences_of
+from ha_report.history.changes.earlier_settings import meta_at, resource_at, was_fencing_off
 from ha_report.history.final_status import last_status
 from ha_report.history.mode_switches import (
     SwitchedOnPeriod,
@@ -25,10 +22,13 @@ from ha_report.history.mode_switches import (
     switched_on_periods,
 )
 from ha_report.history.model import ANY_NODE, Membership
+from ha_report.history.nodes.absences import Onset, absences_of
+from ha_report.history.operations.folded_failures import failures, failures_at, sources_of
+from ha_report.history.operations.model import Failure
+from ha_report.history.operations.reported_failures import is_replayed_count
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
-from ha_report.times import microseconds
 
 _ResourceAndNode = tuple[str, str]
 INFINITY = 1_000_000

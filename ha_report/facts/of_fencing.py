@@ -7,7 +7,14 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, distinct_events, events_of, logged_about
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.fencing import (
+from ha_report.cluster.time_order import follows_within, is_after, untimed_first
+from ha_report.cluster.time_tolerances import FENCE_DEVICE_TO_RESULT, NEW_MEMBERSHIP, ROUNDING
+from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
+from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.of_nodes import absent_facts, id_of_absence
+from ha_report.history.final_status import last_status
+from ha_report.history.nodes.absences import Onset, absence_at, absences
+from ha_report.history.nodes.fencing import (
     FenceRequest,
     Fencing,
     device_worked,
@@ -17,14 +24,7 @@ from ha_report.cluster.nodes.fencing import (
     follows_new_membership,
     is_unfencing,
 )
-from ha_report.cluster.operations.fenced_for_failure import blamed_failure
-from ha_report.cluster.time_order import follows_within, is_after, untimed_first
-from ha_report.cluster.time_tolerances import FENCE_DEVICE_TO_RESULT, NEW_MEMBERSHIP, ROUNDING
-from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
-from ha_report.facts.of_failures import failed_facts
-from ha_report.facts.of_nodes import absent_facts, id_of_absence
-from ha_report.history.absences import Onset, absence_at, absences
-from ha_report.history.final_status import last_status
+from ha_report.history.operations.fenced_for_failure import blamed_failure
 from ha_report.history.time_bounds import Bounds, at, last_of, within
 
 

@@ -2,20 +2,19 @@
 
 from collections.abc import Collection, Iterator
 
-from ha_report.cluster.changes.model import ADDED, CONSTRAINT, DELETED
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import MINUS_INFINITY, constraints, is_for_promoted_role
 from ha_report.cluster.config.lookups import FALSE, TRUE, configurations, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, events_of
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.changes import ADDED, CONSTRAINT, DELETED
 from ha_report.cluster.model.core import Source, base_name
-from ha_report.cluster.nodes.outside_views import is_outside_view
 from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import CHANGE_TO_DECISION
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import bans_by_failures, failures_with_on_fail
 from ha_report.facts.of_outages import outages
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.final_status import last_status
 from ha_report.history.mode_switches import (
@@ -29,6 +28,7 @@ from ha_report.history.mode_switches import (
     switches_in_changes,
 )
 from ha_report.history.model import Span
+from ha_report.history.nodes.outside_views import is_outside_view
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, within
 

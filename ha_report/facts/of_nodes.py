@@ -10,9 +10,6 @@ from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_n
 from ha_report.cluster.time_tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failures_with_on_fail
-from ha_report.history.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
-from ha_report.history.away_periods import is_shown_online
-from ha_report.history.dc_and_modes import dc_times
 from ha_report.history.mode_switches import (
     changes_of_setting,
     cluster_maintenance,
@@ -21,8 +18,11 @@ from ha_report.history.mode_switches import (
     switches_in_changes,
 )
 from ha_report.history.model import Membership, Span
+from ha_report.history.nodes.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
+from ha_report.history.nodes.away_periods import is_shown_online
+from ha_report.history.nodes.dc_and_modes import dc_times
+from ha_report.history.nodes.reboot_causes import boot_ends
 from ha_report.history.periods import history_of
-from ha_report.history.reboot_causes import boot_ends
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import Bounds, at, is_later, is_same_or_later, last_of, within
 

@@ -16,11 +16,11 @@ from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us, unanswered_start_us
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.unseen_before_loss import split_at_loss
-from ha_report.history.absences import Onset
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, resource_location
 from ha_report.history.model import PeriodCause, begin_order
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.periods import history_of
 from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of, meant_to_run_until
 from ha_report.history.time_bounds import (

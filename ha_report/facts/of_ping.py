@@ -6,12 +6,12 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import distinct_events, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.ping_attributes import nodes_without_ping, ping_attributes
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
-from ha_report.history.absences import absences_of
 from ha_report.history.final_status import last_status
+from ha_report.history.nodes.absences import absences_of
+from ha_report.history.nodes.ping_attributes import nodes_without_ping, ping_attributes
 from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, at, is_later
 
 

@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from ha_report.cluster.changes.earlier_settings import resource_at
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
@@ -17,11 +16,10 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import CANCELLED, Event, OcfRc, Source
-from ha_report.cluster.nodes.ended_units import kill_of_unit
-from ha_report.cluster.operations.monitor_durations import monitor_delay_us
 from ha_report.cluster.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_MOMENT, ROUNDING
+from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
-from ha_report.history.absences import Absence, absence_at
+from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.mode_switches import cluster_maintenance
 from ha_report.history.model import (
     INACTIVE_STATES,
@@ -33,12 +31,14 @@ from ha_report.history.model import (
     begin_order,
     has_exact_begin,
 )
+from ha_report.history.nodes.absences import Absence, absence_at
+from ha_report.history.nodes.ended_units import kill_of_unit
+from ha_report.history.operations.monitor_durations import monitor_delay_us
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import recorded_operation_times
 from ha_report.history.time_bounds import Bounds, first_of, is_same_or_later, last_of, within
 from ha_report.history.unanswered_stops import unanswered_stop_us
 from ha_report.history.unobserved_runs import unobserved_times
-from ha_report.times import MILLISECOND
 
 _REQUEST_KINDS = ("action-requested", "operation-requested", "operation-started")
 _RESULT_KINDS = ("operation-result", "action-confirmed", "action-failed")

@@ -10,12 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, distinct_events, events_of, logged_by, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.departures import Departure
-from ha_report.cluster.nodes.partitions import Partition
-from ha_report.cluster.nodes.signs_of_life import pause_ms
 from ha_report.cluster.nodes.token_timeout import SECOND_MS
-from ha_report.cluster.operations.folded_failures import failures
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_order import follows_within, known_times
 from ha_report.cluster.time_tolerances import (
     CAUSE_TO_SPLIT,
@@ -25,9 +20,14 @@ from ha_report.cluster.time_tolerances import (
     STALL_REPORTED,
     TIMEOUTS_TOGETHER,
 )
+from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids, with_ids_by_key
+from ha_report.history.nodes.departures import Departure
+from ha_report.history.nodes.partitions import Partition
+from ha_report.history.nodes.signs_of_life import pause_ms
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.model import Failure
 from ha_report.history.time_bounds import Bounds, at
-from ha_report.times import MILLISECOND
 
 HANG_EVENT_KINDS = ("disk-error", "server-silent", "process-unkillable", "task-blocked", "oom-kill", "cpu-stuck")
 _SHORTEST_PAUSE_MS = 1000  # the cluster does not notice shorter pauses

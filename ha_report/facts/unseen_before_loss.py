@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.model import Fact, FactKind, distinct_sources
 from ha_report.facts.of_nodes import id_of_absence
-from ha_report.history.absences import absence_at
 from ha_report.history.model import PeriodCause, ResourcePeriod, State
+from ha_report.history.nodes.absences import absence_at
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import at, first_of, is_later
 

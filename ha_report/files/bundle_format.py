@@ -13,9 +13,9 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from ha_report.common.translation import Phrase
 from ha_report.errors import UserError
 from ha_report.files.destination import write_private
-from ha_report.translation import Phrase
 
 SCHEMA = "ha-report-bundle/1"
 MANIFEST = "manifest.json"

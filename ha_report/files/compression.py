@@ -16,7 +16,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, BinaryIO, cast
 
-from ha_report.processes import cores
+from ha_report.common.processes import cores
 
 _STANDARD_DECODERS: dict[str, Callable[[BinaryIO], Any]] = {
     "gzip": gzip.open,

@@ -8,8 +8,8 @@ the run.
 
 from collections.abc import Iterable
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 
 TOO_MANY_SECRETS = Phrase(
     "The files contain too many secrets to remember. Some may be unmasked where nothing labels them."

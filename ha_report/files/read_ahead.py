@@ -11,8 +11,8 @@ from contextlib import suppress
 from pathlib import Path
 from queue import Empty, Queue
 
+from ha_report.common.processes import has_threads
 from ha_report.files.compression import MAGIC_BYTES, DecompressedStream, compression_of
-from ha_report.processes import has_threads
 
 _LARGE_BYTES = 1 << 20  # of the compressed file
 _STEP_BYTES = 1 << 17  # compressed bytes per read; each read waits for the GIL, and decoders ask for only 8 kB

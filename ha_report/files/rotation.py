@@ -2,7 +2,7 @@
 
 from functools import lru_cache
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _SUFFIX = lazy_compile(r"[-._](?:\d+(?:[.-]\d+)*|gz|bz2|xz|zst|old)\b")  # messages-20261101.gz, syslog.2.gz
 _COUNT = lazy_compile(r"\.(\d{1,3})(?:\.[a-z]\w*)?$")  # without dateext, the higher number is the older file

@@ -7,7 +7,7 @@ from collections.abc import Container, Iterator, Sequence
 from fnmatch import fnmatchcase
 from functools import lru_cache
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 Span = tuple[int, int]
 

@@ -11,6 +11,8 @@ from typing import NamedTuple
 from ha_report import __version__
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.cluster.cluster_data import with_original_lines
+from ha_report.cluster.line_map import in_original_lines
+from ha_report.common.times import named_zone
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.fleet import bundle_rows
@@ -18,10 +20,8 @@ from ha_report.fleet.bundle_sources import BundleDigest, digest_of, local_copy
 from ha_report.fleet.remote_bundles import without_login
 from ha_report.fleet.tables import BundleRow
 from ha_report.knowledge.site import SiteFiles, using_files
-from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_cluster_data
-from ha_report.times import named_zone
+from ha_report.reading.read_sources import read_cluster_data
 
 UNKNOWN = "unknown"  # cluster and month of a bundle that could not be read
 

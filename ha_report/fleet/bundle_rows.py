@@ -11,8 +11,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, known_nodes
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import COMPLETE, FailedOperation, base_name
-from ha_report.content.configuration_table import versions_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import utc
 from ha_report.fleet.bundle_sources import BundleDigest
 from ha_report.fleet.index_layout import folder_name
 from ha_report.fleet.tables import (
@@ -27,7 +27,7 @@ from ha_report.fleet.tables import (
 from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.results.audit import Rehearsal
 from ha_report.results.finding import Finding
-from ha_report.times import utc
+from ha_report.views.configuration_table import versions_of
 
 # Default names of tools, which many clusters have.
 DEFAULT_CLUSTER_NAMES = frozenset({"hacluster", "cluster", "debian", "mycluster", "my_cluster"})

@@ -12,8 +12,8 @@ from ha_report.fleet.bundle_sources import local_copy
 from ha_report.fleet.report_page import SCHEMA, WorstCluster, as_json, page_of, render
 from ha_report.fleet.run_query import Filters
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_cluster_data
-from ha_report.reporting import report_on
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.reporting.masked_report import report_on
 from reports.report_folder import write_error
 from reports.write_report import ReportContents, write_report
 

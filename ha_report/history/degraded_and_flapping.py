@@ -16,13 +16,13 @@ from ha_report.cluster.config.lookups import (
     states_of,
 )
 from ha_report.cluster.event_lookups import failed_by_resource
-from ha_report.cluster.operations.repeats import same_cause_since
 from ha_report.cluster.time_tolerances import MAX_FLAPPING_INTERVAL, ROUNDING
+from ha_report.common.times import SECOND
 from ha_report.history.last_state import is_node_up, resource_location
 from ha_report.history.model import RUNNING_STATES, PeriodCause
+from ha_report.history.operations.repeats import same_cause_since
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import is_later
-from ha_report.times import SECOND
 
 _MIN_FAILURES = 3  # in a row, to count as flapping
 _QUIET_INTERVALS = 3  # flapping has ended after this many average intervals without a failure

@@ -11,8 +11,6 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about, events_of
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.nodes.departures import Departure
-from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_TOKEN
 from ha_report.history.model import (
     Membership,
@@ -24,6 +22,8 @@ from ha_report.history.model import (
     begin_order,
     has_exact_begin,
 )
+from ha_report.history.nodes.departures import Departure
+from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.transitions import origin_of
 
 _SCHEDULERS = ("pacemaker-schedulerd", "pengine")  # crm_simulate prints plans, too

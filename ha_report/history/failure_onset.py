@@ -4,11 +4,11 @@ from bisect import bisect_left, bisect_right
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
-from ha_report.cluster.operations.folded_failures import failures_of_resource
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import MIN_SERVICE_UPTIME
+from ha_report.common.times import microseconds
+from ha_report.history.operations.folded_failures import failures_of_resource
+from ha_report.history.operations.model import Failure
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.times import microseconds
 
 
 def onset_of(data: ClusterData, resource: str, failed_us: int) -> int:

@@ -9,10 +9,6 @@ from ha_report.cluster.config.lookups import configurations, corosync_node_list
 from ha_report.cluster.event_lookups import START_OF_TIME, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import NodeState, ResourceState, base_name
-from ha_report.cluster.nodes.departures import departures
-from ha_report.cluster.nodes.node_views import View, last_views, separate_memberships
-from ha_report.cluster.nodes.partitions import partitions
-from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.cluster.time_tolerances import ONE_GATHERING
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.last_state import cluster_nodes, current_away_periods, is_down_now, is_node_up
@@ -25,6 +21,10 @@ from ha_report.history.model import (
     ResourcePeriod,
     State,
 )
+from ha_report.history.nodes.departures import departures
+from ha_report.history.nodes.node_views import View, last_views, separate_memberships
+from ha_report.history.nodes.partitions import partitions
+from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import ClusterStatus, statuses
 from ha_report.history.time_bounds import is_later

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import ResourceState, Source, base_name
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.reader.positions import first_lines
 
 _MAX_STATUS_LINES = 400

@@ -15,7 +15,6 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source, base_name
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
-from ha_report.cluster.nodes.node_views import last_views
 from ha_report.cluster.time_tolerances import ONE_GATHERING
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.model import (
@@ -28,6 +27,7 @@ from ha_report.history.model import (
     State,
     begin_order,
 )
+from ha_report.history.nodes.node_views import last_views
 from ha_report.history.periods import history_of
 
 _NODE_DOWN_STATES = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)

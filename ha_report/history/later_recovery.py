@@ -2,12 +2,13 @@
 
 from typing import NamedTuple
 
-from ha_report.cluster.changes.model import ADDED
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import FALSE, is_user_service
 from ha_report.cluster.event_lookups import START_OF_TIME, cluster_events, events_of, timed_events_of
+from ha_report.cluster.model.changes import ADDED
 from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
 from ha_report.cluster.time_tolerances import LOGGING_AFTER_STOP, MESSAGE_TO_TRANSITION_END
+from ha_report.common.times import microseconds
 from ha_report.history.last_state import has_outage
 from ha_report.history.mode_switches import changes_of_setting, configuration_changes
 from ha_report.history.model import Membership
@@ -15,7 +16,6 @@ from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import all_run_intervals
 from ha_report.history.time_bounds import is_later, is_same_or_later, last_of
 from ha_report.results.finding import Finding
-from ha_report.times import microseconds
 
 
 class _Recoveries(NamedTuple):

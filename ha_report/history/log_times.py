@@ -21,9 +21,9 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.nodes.departures import Departure, departures
 from ha_report.cluster.time_tolerances import LOG_LINES_APART, ONE_MOMENT, ROUNDING
-from ha_report.times import SECOND
+from ha_report.common.times import SECOND
+from ha_report.history.nodes.departures import Departure, departures
 
 # Logged only by a node that is up.
 CONTROLLER_EVENTS = (

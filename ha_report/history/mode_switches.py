@@ -3,14 +3,14 @@
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.changes.model import DELETED, SETTING, Change
-from ha_report.cluster.changes.revisions import saved_configurations
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import TRUE, properties_of, property_source
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.changes import DELETED, SETTING, Change
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
+from ha_report.history.changes.revisions import saved_configurations
 from ha_report.history.model import NodePeriod
 from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, at, is_later, is_same_or_later, last_of, within
 
@@ -84,7 +84,7 @@ def configuration_changes(data: ClusterData) -> tuple[list[Change], int | None]:
     """Return the changes of the configuration, and when it got its first resources."""
     if not events_of(data, "cib-diff") and len(saved_configurations(data)) <= 1:
         return [], None
-    from ha_report.cluster.changes.configuration import configuration_history  # noqa: PLC0415 - a paste needs none of it
+    from ha_report.history.changes.configuration import configuration_history  # noqa: PLC0415 - a paste needs none of it
 
     return configuration_history(data)
 

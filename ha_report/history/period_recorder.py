@@ -7,7 +7,6 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.cluster.time_tolerances import (
     COLLECTION_DURATION,
     NEW_MEMBERSHIP,
@@ -32,6 +31,7 @@ from ha_report.history.model import (
     State,
     has_exact_begin,
 )
+from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.statuses import (
     ClusterStatus,
     shown_resources,

@@ -10,16 +10,16 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, has_time
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.nodes.departures import Departure, departures
-from ha_report.cluster.nodes.signs_of_life import last_sign_of_life, silent_since
 from ha_report.cluster.time_order import known_times, with_times
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
-from ha_report.history.dc_and_modes import node_mode_spans
 from ha_report.history.disabled_periods import REMOVED, disabled_or_removed_spans
 from ha_report.history.earlier_runs import fenced_while_cut_off_us, lost_resources, undisturbed_runs
 from ha_report.history.log_times import LogTimes
 from ha_report.history.model import Membership, NodePeriod, Observation, ResourcePeriod, Span
-from ha_report.history.nodes import node_periods
+from ha_report.history.nodes.dc_and_modes import node_mode_spans
+from ha_report.history.nodes.departures import Departure, departures
+from ha_report.history.nodes.node_periods import node_periods
+from ha_report.history.nodes.signs_of_life import last_sign_of_life, silent_since
 from ha_report.history.period_recorder import PeriodRecorder, Removal, StateEvidence
 from ha_report.history.results import result_observations
 from ha_report.history.statuses import recorded_on_lost_nodes, recorded_operation_times, statuses

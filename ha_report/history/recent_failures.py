@@ -6,9 +6,9 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import FailedOperation
-from ha_report.cluster.operations.monitor_durations import monitor_delay_us, monitor_interval_us
+from ha_report.common.times import microseconds
 from ha_report.history.last_state import promoted_nodes, resource_location
-from ha_report.times import microseconds
+from ha_report.history.operations.monitor_durations import monitor_delay_us, monitor_interval_us
 
 
 class InDoubt(NamedTuple):

@@ -18,15 +18,10 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.model.core import Event, FailCount, FailedOperation, OcfRc, base_name
 from ha_report.cluster.model.node_system import UnitFile
-from ha_report.cluster.nodes.boots import Boot, boots_by_node, next_boot
-from ha_report.cluster.nodes.fencing import fencings
 from ha_report.cluster.nodes.node_lookups import unit_of
-from ha_report.cluster.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
-from ha_report.cluster.operations.folded_failures import failures_of_resource
-from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.repeats import recovery_after
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import CLUSTER_AFTER_BOOT, STATUS_UPDATE_DELAY
+from ha_report.common.times import microseconds
 from ha_report.history.degraded_and_flapping import flapping_services
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.final_status import last_status, members_of
@@ -38,11 +33,16 @@ from ha_report.history.last_state import (
 )
 from ha_report.history.log_times import CONTROLLER_EVENTS
 from ha_report.history.model import Membership, NodePeriod
+from ha_report.history.nodes.boots import Boot, boots_by_node, next_boot
+from ha_report.history.nodes.fencing import fencings
+from ha_report.history.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
+from ha_report.history.operations.folded_failures import failures_of_resource
+from ha_report.history.operations.model import Failure
+from ha_report.history.operations.repeats import recovery_after
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import first_of, is_later, last_of
-from ha_report.times import microseconds
 
 _CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")
 _DEPARTED_STATES = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED, Membership.CUT_OFF)

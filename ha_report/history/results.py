@@ -9,14 +9,14 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import any_between, distinct_events, events_of
 from ha_report.cluster.model.core import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source, base_name
-from ha_report.cluster.nodes.ended_units import unit_exits_found_by_monitors
-from ha_report.cluster.operations.old_records import may_be_recovered
-from ha_report.cluster.operations.return_codes import NO_RESULT_YET
+from ha_report.cluster.model.return_codes import NO_RESULT_YET
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
+from ha_report.common.times import microseconds
 from ha_report.history.log_times import LogTimes
 from ha_report.history.model import Observation, PeriodCause, State
+from ha_report.history.nodes.ended_units import unit_exits_found_by_monitors
+from ha_report.history.operations.old_records import may_be_recovered
 from ha_report.history.unanswered_stops import stops_seen_by_systemd
-from ha_report.times import microseconds
 
 STATE_AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
     "start": (State.RUNNING, "Started"),

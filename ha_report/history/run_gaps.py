@@ -7,7 +7,6 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_about
 from ha_report.cluster.model.core import Source, base_name
-from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.cluster.time_tolerances import PROMPT_START, RESTART_PAUSE
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.earlier_runs import ends_earlier_run, is_logged
@@ -21,6 +20,7 @@ from ha_report.history.model import (
     has_begin,
     has_exact_begin,
 )
+from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.history.statuses import statuses

@@ -10,9 +10,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.nodes.ended_units import has_exited_in_start
-from ha_report.cluster.nodes.partitions import Partition
 from ha_report.cluster.time_tolerances import ROUNDING, STOP_AFTER_FAILURE
+from ha_report.common.times import utc
 from ha_report.history.model import (
     ANY_NODE,
     RUNNING_STATES,
@@ -23,9 +22,10 @@ from ha_report.history.model import (
     has_begin,
     has_exact_begin,
 )
+from ha_report.history.nodes.ended_units import has_exited_in_start
+from ha_report.history.nodes.partitions import Partition
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import is_later
-from ha_report.times import utc
 
 
 class RunInterval(NamedTuple):

@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from ha_report.cluster.changes.earlier_settings import was_fencing_off
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, timed_events_of
 from ha_report.cluster.grouping import grouped
@@ -21,7 +20,6 @@ from ha_report.cluster.model.core import (
     base_name,
 )
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.nodes.node_views import View, last_views
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import (
     INPUT_SAVED,
@@ -31,10 +29,12 @@ from ha_report.cluster.time_tolerances import (
     ROUNDING,
     ZONE_STEP,
 )
+from ha_report.common.times import MILLISECOND, SECOND
+from ha_report.history.changes.earlier_settings import was_fencing_off
 from ha_report.history.model import ANY_NODE, Observation, PeriodCause, State
+from ha_report.history.nodes.node_views import View, last_views
 from ha_report.history.results import STATE_AFTER_SUCCESS
 from ha_report.history.time_bounds import Bounds, is_later, is_same_or_later, last_of
-from ha_report.times import MILLISECOND, SECOND
 
 _FORMATS_WORST_FIRST = ("cib", "crm_mon-text", "crm_mon-xml")
 

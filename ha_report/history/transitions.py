@@ -13,7 +13,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, base_name
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import LONGEST_STOP, ROUNDING
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 STOPPING_ACTIONS = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
 _PROMOTED_ROLES = ("Promoted", "Master")

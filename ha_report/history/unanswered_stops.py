@@ -15,14 +15,14 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import LONGEST_STOP, ROUNDING
 from ha_report.history.model import Observation, ResourcePeriod, State
+from ha_report.history.nodes.departures import departures
 from ha_report.logs.reader.input_texts import text_of
 from ha_report.logs.reader.line_times import LineTimes
 from ha_report.logs.reader.positions import lines_from
-from ha_report.troubles.model import TimeRange
 
 _MAX_LINES_READ = 500  # below a request
 

@@ -32,7 +32,6 @@ from ha_report.cluster.time_tolerances import (
     ROUNDING,
     SETTLED,
 )
-from ha_report.history.absences import absence_at, absences_of, is_view_of_minority
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.log_times import merge_spans
 from ha_report.history.model import (
@@ -44,6 +43,7 @@ from ha_report.history.model import (
     has_begin,
     has_exact_begin,
 )
+from ha_report.history.nodes.absences import absence_at, absences_of, is_view_of_minority
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import ClusterStatus, recorded_operation_times, statuses
 from ha_report.history.time_bounds import first_of, is_later, last_of

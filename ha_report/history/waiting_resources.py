@@ -7,8 +7,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import ConstraintEdge, constraint_edges, name_and_parent_names
 from ha_report.cluster.config.lookups import group_of
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.operations.folded_failures import failures
 from ha_report.history.last_state import is_down_now, stopped_everywhere
+from ha_report.history.operations.folded_failures import failures
 
 
 def blocking_roots(data: ClusterData, stopped: list[str]) -> dict[str, list[ConstraintEdge]]:

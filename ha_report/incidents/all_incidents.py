@@ -5,12 +5,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FAILURES_APART, PROMPT_START, QUICK_RECOVERY, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following
 from ha_report.facts.effects import FENCING_RESULTS, INTENDED_DOWNTIME, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
+from ha_report.history.operations.model import Failure
 from ha_report.history.time_bounds import Bounds, first_of, last_of, within
 from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.before_the_logs import is_before_logs, is_bygone, split_at_crash

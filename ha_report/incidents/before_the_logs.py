@@ -8,7 +8,7 @@ from ha_report.cluster.time_tolerances import CLUSTER_AFTER_BOOT, ROUNDING
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.absences import Onset
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.unobserved_runs import gathered_since_us
 from ha_report.incidents.trouble_pieces import TroublePiece
 

@@ -4,10 +4,10 @@ from datetime import tzinfo
 
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.time_tolerances import NEAR_INCIDENT
+from ha_report.common.times import instant, is_time_of_day, microseconds, parse_time
 from ha_report.errors import UserError
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
-from ha_report.times import instant, is_time_of_day, microseconds, parse_time
 
 _MAX_DIGITS = 7  # eight are a date
 _HINT = "`ha-report list` shows the incidents."

@@ -17,7 +17,7 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.periods import history_of
 from ha_report.incidents.linked_sets import representatives
 

@@ -3,20 +3,23 @@
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
-from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import has_sap
 from ha_report.cluster.event_lookups import between, events_of, logged_about
+from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, TICKET
 from ha_report.cluster.model.core import TIMED_OUT
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, TOKEN_AND_CONSENSUS, token_timeout_at
-from ha_report.cluster.operations.monitor_durations import failed_run_us
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NAMED_COMMAND_CHANGES_CIB, QUICK_RECOVERY, ROUNDING
+from ha_report.common.phrases import duration_text
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_failures import failed_facts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.operations.monitor_durations import failed_run_us
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
@@ -31,9 +34,6 @@ from ha_report.incidents.outage_phases import (
     phase_weight_us,
     phases_of,
 )
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import duration_text
 from ha_report.wording.statements import Statement, describe_end, describe_start, statement_of
 from ha_report.wording.times import time_formatter
 

@@ -8,14 +8,14 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.fencing import is_unfencing
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING
+from ha_report.common.phrases import duration_text, listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.nodes.fencing import is_unfencing
 from ha_report.incidents.model import Incident
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import duration_text, listed
 from ha_report.wording.statements import Statement, statement_of
 
 _DELAY = lazy_compile(r"(\d{1,9})(m?)s")

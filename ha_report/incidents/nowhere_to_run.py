@@ -2,13 +2,14 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.changes.model import CONFIGURATION_KINDS
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import between, events_of
+from ha_report.cluster.model.changes import CONFIGURATION_KINDS
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.lasting_facts import facts_at_end
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
@@ -25,7 +26,6 @@ from ha_report.placement.reasons.reason import (
     links_of,
     without_dependencies,
 )
-from ha_report.translation import Phrase
 from ha_report.wording.statements import Statement, describe_start, describe_state, statement_of
 from ha_report.wording.times import time_formatter
 

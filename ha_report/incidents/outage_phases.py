@@ -12,8 +12,8 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, ONE_S
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.absences import Onset, absence_at
 from ha_report.history.log_times import merge_spans
+from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.time_bounds import Bounds, first_of, last_of
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, total_length

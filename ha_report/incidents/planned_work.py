@@ -2,11 +2,11 @@
 
 from collections.abc import Iterable
 
-from ha_report.cluster.changes.model import CONFIGURATION_KINDS, RULE
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_of
 from ha_report.cluster.grouping import grouped, in_runs
+from ha_report.cluster.model.changes import CONFIGURATION_KINDS, RULE
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ORDERLY_STOP, ROUNDING, SETTLED
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, with_effects

@@ -7,21 +7,22 @@ from itertools import groupby
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import group_of, multi_node_resources, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
+from ha_report.common.times import microseconds
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.facts.effects import INTENDED_DOWNTIME
 from ha_report.facts.lasting_facts import ongoing_facts_of_services
 from ha_report.facts.model import Fact, FactKind
+from ha_report.history.down_resources import collapse_groups, down_resources
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import current_away_periods, is_down_now, resource_location
 from ha_report.history.log_times import merge_spans
 from ha_report.history.model import PeriodCause
 from ha_report.history.run_intervals import concurrent_runs
-from ha_report.history.service_state import collapse_groups, down_resources, service_state
 from ha_report.history.service_state_model import Outage, Recovery, ServiceState
 from ha_report.history.time_bounds import first_of
 from ha_report.incidents.resource_downtime import OutagePeriod, outage_periods
+from ha_report.incidents.service_state import service_state
 from ha_report.placement.intended_stops import stopped_as_configured
-from ha_report.times import microseconds
 
 _CAUSES: dict[str | None, PeriodCause] = {cause.value: cause for cause in PeriodCause}
 _CAUSES["no quorum"] = PeriodCause.PLACEMENT

@@ -1,8 +1,8 @@
 """Finds the facts that Pacemaker's own record names as the reason for a stop."""
 
-from ha_report.cluster.changes.model import CONFIGURATION_KINDS
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.model.changes import CONFIGURATION_KINDS
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of

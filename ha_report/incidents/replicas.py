@@ -2,26 +2,26 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import HANA
-from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState
-from ha_report.copies.network_changes import network_change_before
-from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.states import copies_at, copy_at
-from ha_report.facts.all_facts import facts_during
-from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.incidents.model import Incident
-from ha_report.translation import Phrase
-from ha_report.vendors.enqueue_replicas import enqueue_replicas, replica_during
-from ha_report.vendors.hana_replication import (
+from ha_report.copies.copy_sentences import copy_label
+from ha_report.copies.hana_replication import (
     PRIMARY,
     hana_databases,
     is_true,
     sites_at,
 )
-from ha_report.wording.copy_sentences import copy_label
+from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState
+from ha_report.copies.network_changes import network_change_before
+from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.states import copies_at, copy_at
+from ha_report.evidence.vendors.enqueue_replicas import enqueue_replicas, replica_during
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.changes.earlier_settings import parameters_at
+from ha_report.incidents.model import Incident
 from ha_report.wording.statements import Statement, statement_of
 
 _MAX_STATEMENTS = 3

@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
+from ha_report.common.times import SECOND
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
 from ha_report.facts.corrected_runs import corrected_run_intervals
 from ha_report.facts.effects import INTENDED_DOWNTIME
@@ -16,7 +17,6 @@ from ha_report.history.run_intervals import RunInterval
 from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.incidents.service_downtime import since_failed_check
 from ha_report.results.downtime_row import DowntimeRow
-from ha_report.times import SECOND
 
 
 class OutagePeriod(NamedTuple):

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
+from ha_report.common.times import microseconds
 from ha_report.incidents.all_incidents import incidents_of, is_in_window
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding, Topic
-from ha_report.times import microseconds
 
 
 def incidents_about(data: ClusterData, finding: Finding) -> list[Incident]:

@@ -7,12 +7,12 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.nodes.fencing import fencings
 from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP, MAX_FENCING_RETRY_GAP, ROUNDING, SETTLED, WIDEST_RANGE
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
-from ha_report.history.absences import Onset
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.fencing import fencings
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.model import ServiceOutage, is_deletion

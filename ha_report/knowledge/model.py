@@ -10,7 +10,7 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
-from ha_report.files.safe_regex import anchor_leading_runs, lazy_compile, required_literals
+from ha_report.common.safe_regex import anchor_leading_runs, lazy_compile, required_literals
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.knowledge.toml_files import Table, built_in_rows, shared_candidates, with_class_texts
 

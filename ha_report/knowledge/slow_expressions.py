@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 FILLERS = ("a", "a_", "1", "a ", "a/", "/", "[", "/dev/", "external/", "fence_")
 _LINE_LENGTH = 8000  # characters: more than rules look at

@@ -6,7 +6,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ha_report.files.safe_regex import always_contains, anchor_leading_runs, lazy_compile, required_literals
+from ha_report.common.safe_regex import always_contains, anchor_leading_runs, lazy_compile, required_literals
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import INDEXED_KEYS, Symptom, symptom_from
 from ha_report.knowledge.schema import KeyPath, did_you_mean, schema_violations

@@ -10,9 +10,9 @@ from pathlib import Path
 
 from collectors.redaction.detect import is_harmless_key, search_rows
 from collectors.redaction.mask_file import Redactor
+from ha_report.common.processes import map_in_processes, may_fork
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.processes import map_in_processes, may_fork
 from parsers.logs.anchor_search import Finder, finder, hyperscan_finder
 from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, Hits
 from parsers.logs.parallel import split_offsets

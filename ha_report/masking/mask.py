@@ -25,11 +25,11 @@ from collectors.redaction.mask_texts import (
     mask_quoted_lines,
 )
 from collectors.redaction.patterns.resource_arguments import private_spans_in
-from ha_report.cluster.changes.all_changes import changes_of
-from ha_report.cluster.changes.model import CONFIGURATION_KINDS, SETTING
 from ha_report.cluster.config.lookups import configurations, known_nodes
+from ha_report.cluster.model.changes import CONFIGURATION_KINDS, SETTING
 from ha_report.cluster.model.node_system import SystemFacts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.changes.all_changes import changes_of
 from ha_report.masking.all_files import learn_files
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.service_files import learn_configurations, learn_quoted_processes

@@ -9,7 +9,7 @@ from collectors.redaction.mask_texts import TEXT_SEPARATOR, mask_across_lines
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.model.configuration import MachineFacts, NetworkFacts, StackFacts
 from ha_report.cluster.model.node_system import SystemFacts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.masking.text_fields import TextKind, Texts, encoded
 
 if TYPE_CHECKING:

@@ -10,8 +10,8 @@ from collectors.redaction.settings.sections import SERVICE_CONFIG_TITLE
 from ha_report.cluster.config.lookups import configurations, known_nodes
 from ha_report.cluster.model.configuration import MachineFacts
 from ha_report.cluster.model.node_system import ConfigFile, SystemFacts, UnitSetting
+from ha_report.common.phrases import shortened
 from ha_report.masking.text_fields import encoded
-from ha_report.wording.phrases import shortened
 
 if TYPE_CHECKING:
     from collectors.redaction.mask_file import Redactor

@@ -15,8 +15,8 @@ from types import NoneType
 from typing import Any, TypeVar, cast
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.times import TimeWord
-from ha_report.translation import Phrase, with_words, words_in
+from ha_report.common.times import TimeWord
+from ha_report.common.translation import Phrase, with_words, words_in
 
 T = TypeVar("T")
 

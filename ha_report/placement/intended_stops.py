@@ -3,14 +3,14 @@
 Source: `pcmk_write_ticket_atomic()` of booth, which records the site that holds a ticket as its `owner`.
 """
 
-from ha_report.cluster.changes.all_changes import changes_of
-from ha_report.cluster.changes.model import TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of
+from ha_report.cluster.model.changes import TICKET
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.model import FactKind
+from ha_report.history.changes.all_changes import changes_of
+from ha_report.history.down_resources import impaired_resources
 from ha_report.history.last_state import is_down_now, promoted_nowhere
-from ha_report.history.service_state import impaired_resources
 from ha_report.knowledge.base import daemon_symptoms
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.cib_at_time import latest_evaluation

@@ -9,16 +9,16 @@ from ha_report.cluster.event_lookups import distinct_events, timed_events_of
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.model import FactKind
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import moves as moves_of_history
 from ha_report.placement.cib_at_time import evaluate_cib, scheduler_inputs, state_at
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.reasons.explain import Explainer, units_of
 from ha_report.placement.reasons.reason import NodeVerdict, Reason, SchedulerResult
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
 from ha_report.wording.failure_reasons import common_reason
 from ha_report.wording.statements import Statement, describe_start
 

@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import NamedTuple
 
-from ha_report.times import utc
+from ha_report.common.times import utc
 
 
 class DowntimeRow(NamedTuple):

@@ -4,9 +4,9 @@ from datetime import datetime
 from enum import Enum, IntEnum
 from typing import NamedTuple
 
-from ha_report.cluster.model.core import Evidence, Source
-from ha_report.results.trouble_evidence import TroubleEvidence
-from ha_report.translation import Phrase
+from ha_report.cluster.model.core import Evidence
+from ha_report.common.translation import Phrase
+from ha_report.results.trouble_evidence import TroubleEvidence, TroubleId
 
 SEVERITIES = ("error", "warning", "notice")
 WHAT_LED_TO_IT = Phrase("what led to that is not known")  # the most general open question
@@ -59,18 +59,6 @@ class Tested(NamedTuple):
     status: str  # its confidence
     clause: str
     is_chosen: bool
-
-
-class TroubleId(NamedTuple):
-    """Identifies a `Trouble` in plain data."""
-
-    kind: str
-    resource: str
-    node: str | None
-    time_us: int | None
-    facts: tuple[str, ...]
-    first_report: Source | None
-    is_state: bool
 
 
 class Claim(NamedTuple):
@@ -178,7 +166,7 @@ class Finding(NamedTuple):
     protect: tuple[str, ...] = ()  # the first lines of `remedy`, which save a copy of data; no step may precede them
     restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
     workaround: tuple[str, ...] = ()  # the lines that bring it back at once, whatever the cause
-    observed: TroubleEvidence | None = None  # added for reports, by content/chosen_evidence.py
+    observed: TroubleEvidence | None = None  # added for reports, by answer/chosen_evidence.py
     outcome: str | None = None  # how things stand at the end of the files, shown beside the title: "over by 10:20:04"
     open_question: str | None = None  # if the title gives part of the cause: "why the process crashed is not known"
     restores_only_nodes: bool = False  # `restore` starts a node, and no affected service is down

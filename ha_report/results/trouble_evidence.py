@@ -3,7 +3,19 @@
 from datetime import datetime
 from typing import NamedTuple
 
-from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.model.core import Evidence, Source
+
+
+class TroubleId(NamedTuple):
+    """Identifies a `Trouble` in plain data."""
+
+    kind: str
+    resource: str
+    node: str | None
+    time_us: int | None
+    facts: tuple[str, ...]
+    first_report: Source | None
+    is_state: bool
 
 
 class Clue(NamedTuple):

@@ -3,14 +3,14 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.nodes.ended_units import exit_since_last_monitor
-from ha_report.cluster.operations.failure_wording import reported_reason
-from ha_report.cluster.operations.folded_failures import agent_message, lines_of_agent
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_failures import failed_facts
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
+from ha_report.history.nodes.ended_units import exit_since_last_monitor
+from ha_report.history.operations.failure_wording import reported_reason
+from ha_report.history.operations.folded_failures import agent_message, lines_of_agent
+from ha_report.history.operations.model import Failure
 
 _SIGNAL = lazy_compile(r"(?:killed|dumped), status=\d+/([A-Z][A-Z\d]+)")
 _USAGE = lazy_compile(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options

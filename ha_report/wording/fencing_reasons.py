@@ -10,7 +10,7 @@ from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import node_names
 from ha_report.cluster.time_tolerances import LONGEST_TOKEN
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 
 
 class FencingReason(NamedTuple):

@@ -1,7 +1,7 @@
 """The names and values of a node's measures."""
 
 from ha_report.cluster.model.metrics import MEASURES, Metric
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 
 _WHOLE_FROM = 10
 

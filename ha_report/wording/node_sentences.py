@@ -1,10 +1,10 @@
 """Sentences for facts about nodes, fencing and the cluster: for their start, their end and their present state."""
 
+from ha_report.common.phrases import duration_text, listed
+from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_stalls import stall_seconds
-from ha_report.history.absences import Onset
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import duration_text, listed
+from ha_report.history.nodes.absences import Onset
 from ha_report.wording.resource_sentences import with_count_and_time
 from ha_report.wording.slots import Slots, Wording
 

@@ -1,8 +1,8 @@
 """Sentences for facts about resources: for their start, their end and their present state."""
 
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 from ha_report.wording.slots import Slots, Wording
 
 _OPERATION_NOUNS: dict[str | None, Phrase] = {

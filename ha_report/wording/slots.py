@@ -3,9 +3,9 @@
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from ha_report.common.phrases import abbreviated_list
+from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import abbreviated_list
 
 
 class Slots(NamedTuple):

@@ -8,13 +8,13 @@ from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
+from ha_report.common.phrases import abbreviated_list
+from ha_report.common.times import TimeWord
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.time_bounds import Bounds, at
-from ha_report.times import TimeWord
-from ha_report.translation import Phrase
 from ha_report.wording import node_sentences, resource_sentences
-from ha_report.wording.phrases import abbreviated_list
 from ha_report.wording.slots import Slots, Wording
 from ha_report.wording.times import (
     TimeFormatter,

@@ -9,7 +9,7 @@ import re
 from ha_report.cluster.config.durations import parse_duration_ms
 from ha_report.cluster.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 BOOTSTRAP_OPTIONS = "cib-bootstrap-options"  # its values take precedence over those of other property sets
 

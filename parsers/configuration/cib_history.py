@@ -7,9 +7,9 @@ may be in it twice.  Source of the attributes: Pacemaker's lib/pengine/unpack.c 
 from collections.abc import Iterator, Mapping
 
 from ha_report.cluster.model.core import FailCount, LastAction, OcfRc, OperationRecord, Source, base_name
-from ha_report.cluster.operations.return_codes import is_masked_probe
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.numerals import integer
+from ha_report.cluster.model.return_codes import is_masked_probe
+from ha_report.common.numerals import integer
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status.failed_actions import reason_of
 from parsers.status.history import INFINITY, fail_count
 from parsers.status.operation_results import is_failure, split_key, status_text

@@ -19,6 +19,7 @@ from ha_report.cluster.model.core import (
     TicketState,
     base_name,
 )
+from ha_report.common.times import utc
 from ha_report.placement.cib.elements import IndexedCib
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.resources import target_role
@@ -26,7 +27,6 @@ from ha_report.placement.cib.values import is_true, whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource, ResourceKind, Role
 from ha_report.placement.schedule import read_cluster
-from ha_report.times import utc
 from parsers.configuration import cib_history, cib_tree
 from parsers.configuration.cib_elements import agent_of
 from parsers.status.nodes import NodeFlags

@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.text.plain_text import without_terminal_codes
 
 RESOURCES = ("primitive", "rsc_template", "group", "clone", "ms", "master", "bundle")

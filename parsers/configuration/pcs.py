@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from ha_report.cluster.model.configuration import Configuration
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, build_operation
 from parsers.configuration.pcs_constraints import ConstraintSection
 from parsers.configuration.pcs_syntax import OpenSet, PcsLine, agent_of, lines_of, pair, pairs

@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.configuration.builder import normalised_score
 from parsers.configuration.pcs_syntax import PcsLine, pairs
 

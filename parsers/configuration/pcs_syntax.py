@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.configuration.builder import Settings
 from parsers.text.plain_text import without_terminal_codes
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.model.configuration import Configuration
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _PCS = lazy_compile(
     r"\s*(?:(?:Resource|Group|Clone|Master|Bundle): \S+(?: \(.*\))?|Cluster Name:.*|Stonith Devices:"

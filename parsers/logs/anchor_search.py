@@ -12,7 +12,7 @@ from itertools import accumulate, compress, count
 from types import MappingProxyType
 from typing import Any
 
-from ha_report import literal_search
+from ha_report.common import literal_search
 from parsers.logs.newlines import Buffer, Hits
 
 try:

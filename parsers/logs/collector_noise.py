@@ -13,8 +13,8 @@ from pathlib import Path
 from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.core import Event, OcfRc, Source
 from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 
 # Commands that print messages of the incident, often without a time.

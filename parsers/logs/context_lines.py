@@ -6,8 +6,8 @@ Otherwise, quoting them would decompress the file again from its beginning.
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from ha_report.cluster.quotes import CONTEXT_LINES
 from ha_report.files.kept_lines import MAX_KEPT_LINE_BYTES, KeptLines
-from ha_report.logs.lines.quotes import CONTEXT_LINES
 from parsers.logs.newlines import Buffer
 
 _TAIL_BYTES = 1 << 15  # bytes before the current block that are available for the lines before an event

@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import TIMED_OUT, Event, OperationRecord
 from ha_report.cluster.time_tolerances import LONG_SILENCE
-from ha_report.times import SECOND
+from ha_report.common.times import SECOND
 from parsers.logs.daylight_saving import naive_line_times, resolve_repeated_hour
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.timestamps_and_year_rollover import (

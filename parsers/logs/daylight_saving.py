@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.cluster.time_tolerances import IDLE_LOG, LOG_LINES_APART
+from ha_report.common.times import SECOND, instant, named_zone
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from ha_report.times import SECOND, instant, named_zone
 from parsers.logs.timestamps_and_year_rollover import LineTime, timed_lines
 from parsers.text.plain_text import without_terminal_codes
 

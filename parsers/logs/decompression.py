@@ -4,7 +4,7 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from ha_report.processes import has_threads
+from ha_report.common.processes import has_threads
 from parsers.logs.scan import BLOCK
 
 _READ_AHEAD_BLOCKS = 6  # blocks; with only one, the two threads wait for each other, and take a sixth longer

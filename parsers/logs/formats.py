@@ -8,7 +8,7 @@ resource-agents' ocf-shellfuncs (agents that append to the file themselves, with
 import re
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 YEARS = range(1970, 2200)  # other years indicate a damaged line
 

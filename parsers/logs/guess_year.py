@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import SECOND
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.timestamps_and_year_rollover import DAY, add_years, in_nearest_year, timed_lines, years_to_add
 from parsers.text.dates import latest_date

@@ -9,7 +9,7 @@ from itertools import accumulate, islice
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
-from ha_report.interpolation import counts_before, interpolate
+from ha_report.common.interpolation import counts_before, interpolate
 from parsers.logs.line_headers import LineReader
 from parsers.logs.time_probes import OffsetSearch, Prober
 from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime

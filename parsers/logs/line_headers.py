@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from ha_report.cluster.model.core import LineFields
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.numerals import whole_number
+from ha_report.common.numerals import whole_number
+from ha_report.common.safe_regex import lazy_compile
 from parsers.logs.formats import FORMATS, REST_OF_HEADER, STAMPS, YEARS, LineFormat, LogLine, LogTimestamp
 from parsers.text.dates import MONTHS, offset_s
 

@@ -11,10 +11,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import PARTLY_READ, Evidence
+from ha_report.cluster.quotes import CONTEXT_LINES, NEARBY_LINES
 from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, open_decompressed
 from ha_report.files.kept_lines import KeptLines
 from ha_report.knowledge.base import cached_by_site
-from ha_report.logs.lines.quotes import CONTEXT_LINES, NEARBY_LINES
 from parsers.logs import event_limit
 from parsers.logs.anchor_search import Finder
 from parsers.logs.context_lines import ContextRecorder

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import PurePath
 
 from ha_report.cluster.canonical_names import aliases_among, short_host_name
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.logs.parsed_log import ParsedLog
 
 _FENCER = lazy_compile(r"([\w.-]+) (?:on behalf of|for) ")

@@ -1,7 +1,7 @@
 """Turns the groups that a pattern row captured into an operation record: one report of a failed operation."""
 
 from ha_report.cluster.model.core import COMPLETE, TIMED_OUT, OcfRc, OperationRecord, Source
-from ha_report.cluster.operations.return_codes import RC_OF_TEXT, is_failed_result, normalised_status
+from ha_report.cluster.model.return_codes import RC_OF_TEXT, is_failed_result, normalised_status
 from parsers.logs.formats import LogTimestamp
 from parsers.logs.line_headers import parse_stamp
 from parsers.status.printed_times import duration_ms

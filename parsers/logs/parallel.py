@@ -11,8 +11,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import PARTLY_READ, InputFile, Source
+from ha_report.common.processes import map_in_processes, may_fork
 from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed
-from ha_report.processes import map_in_processes, may_fork
 from parsers.logs import event_limit
 from parsers.logs.anchor_search import Finder
 from parsers.logs.log_file import (

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ha_report.cluster.model.core import InputFile, OperationRecord, Source
-from ha_report.logs.lines.quotes import LineOffsets
+from ha_report.cluster.quotes import LineOffsets
 from parsers.logs.line_headers import LineHeader
 from parsers.logs.message_matching import EventFields
 from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime

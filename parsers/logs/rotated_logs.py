@@ -15,8 +15,8 @@ from ha_report.cluster.time_tolerances import (
     LONGEST_LOG_WITHOUT_YEARS,
     MAX_ZONE_OFFSET,
 )
+from ha_report.common.times import SECOND, instant, microseconds
 from ha_report.files.rotation import unrotated
-from ha_report.times import SECOND, instant, microseconds
 from parsers.logs.timestamps_and_year_rollover import LineTime, timed_lines
 from parsers.logs.window import ReadWindow
 from parsers.text.plain_text import without_terminal_codes

@@ -7,7 +7,7 @@ from itertools import accumulate, islice
 from typing import NamedTuple
 
 from ha_report.cluster.time_tolerances import LONG_SILENCE
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.logs.line_headers import LineReader
 from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
 from parsers.text.plain_text import without_terminal_codes

@@ -12,7 +12,7 @@ from datetime import timedelta, timezone, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.times import SECOND, instant
+from ha_report.common.times import SECOND, instant
 from parsers.logs.formats import LogTimestamp
 from parsers.logs.line_headers import LineHeader, LineReader, microseconds, parse_stamp
 

@@ -8,7 +8,7 @@ keywords.
 import re
 from fnmatch import fnmatchcase
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.knowledge.base import active_site, decisive_words
 from parsers.logs.line_headers import LineHeader
 

@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.cluster.time_tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, MAX_ZONE_OFFSET
-from ha_report.processes import has_threads
-from ha_report.times import SECOND, instant
+from ha_report.common.processes import has_threads
+from ha_report.common.times import SECOND, instant
 from parsers.logs.newlines import count_newlines
 from parsers.logs.time_probes import OffsetSearch, Prober
 from parsers.logs.timestamps_and_year_rollover import LineTime, rollovers_before, years_to_add

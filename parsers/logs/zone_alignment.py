@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_tolerances import REPEATED_EVENT_SKEW_S, UNIQUE_EVENT_SKEW_S
-from ha_report.times import SECOND
+from ha_report.common.times import SECOND
 from parsers.logs.timestamps_and_year_rollover import zone_difference_s
 
 _SHARED_KINDS = frozenset(

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.model.configuration import FileSystem, MachineFacts
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _ROW = lazy_compile(r"^\S+(?:\s+\S+){3,4}\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
 _INODES = lazy_compile(r"^Filesystem\s+(?:Type\s+)?Inodes")

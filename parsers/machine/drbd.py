@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.model.configuration import DrbdConnection, DrbdResource, MachineFacts
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Setting
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.lines.shell_prompt import parse_any_prompt
 
 _PROC = lazy_compile(

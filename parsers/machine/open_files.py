@@ -14,7 +14,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.model.configuration import MachineFacts, OpenFile
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_any_prompt
 from parsers.text.plain_text import without_terminal_codes
 

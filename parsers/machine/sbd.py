@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from ha_report.cluster.model.configuration import MachineFacts, SbdHeader, SbdSetting, SbdSlot
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Setting
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _SLOT = lazy_compile(
     r"^\d{1,3}\s+(?P<node>[\w.-]+)\s+(?P<message>clear|test|reset|off|exit|crashdump)(?:\s+(?P<sender>[\w.-]+))?\s*$"

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.model.configuration import ListeningPort, MachineFacts
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _LOCAL = lazy_compile(r"^(?P<protocol>tcp|udp)6? .*?\s(?P<address>\S+):(?P<port>\d{1,5})\s+\S+:(?:\*|\d+)")
 _SS_PROCESS = lazy_compile(r'users:\(\("(?P<name>[^"]+)",pid=(?P<pid>\d{1,9})')

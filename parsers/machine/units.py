@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.model.configuration import EndedUnit, MachineFacts
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 # Without UTF-8, the mark of a failed unit is the letter x.
 _UNIT = lazy_compile(r"^\W{0,3}(?:x )?(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")

@@ -4,7 +4,7 @@ from typing import Any, NamedTuple
 
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import Source
-from ha_report.numerals import whole_number
+from ha_report.common.numerals import whole_number
 
 _MAX_DIGITS = 12
 

@@ -16,7 +16,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.model.configuration import Link, Member
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine, number
 

@@ -13,7 +13,7 @@ Source: Heartbeat's ha.cf(5), heartbeat/config.c (get_msec); tools/cl_status.c.
 from collections.abc import Sequence
 
 from ha_report.cluster.model.configuration import Link, Member
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.membership.builder import FactsBuilder, StrippedLine
 
 _DIRECTIVE = lazy_compile(r"(?P<name>[a-z_]+)(?:\s+|=\s*)(?P<value>(?:[^#\s]+(?:\s+[^#\s]+)*)?)\s*(?:#.*)?")

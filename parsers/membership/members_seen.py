@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.model.configuration import Member, MembersSeen
 from ha_report.cluster.model.node_system import Setting
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_host_prompt
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine

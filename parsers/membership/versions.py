@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.configuration import Version, VersionFacts
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.text.plain_text import without_terminal_codes
 
 MAX_VERSION_LINE = 1000  # characters of a line; real lines with versions have a few hundred

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.model.configuration import Address, Interface
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.recognise import IFCONFIG_HEADS
 
 _MAC = r"[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5,}"

@@ -7,7 +7,7 @@ import re
 
 from ha_report.cluster.model.configuration import Address, Interface, Neighbour, Route
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.network.ifconfig import prefix_of
 
 _MAC = r"[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5,}"

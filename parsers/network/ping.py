@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 
 from ha_report.cluster.model.configuration import Ping, Reply
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 LATE_FACTOR = 10  # a reply is late if it takes this many times as long as the median
 LATE_MS = 1.0  # and at least this long, as a busy processor explains shorter delays

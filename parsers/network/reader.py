@@ -20,7 +20,7 @@ from typing import TypeVar
 
 from ha_report.cluster.model.configuration import Address, Interface, Neighbour, NetworkFacts, Route
 from ha_report.cluster.model.core import Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.network.ifconfig import IfconfigReader
 from parsers.network.ip import IpReader, Row
 from parsers.network.ping import PingReader

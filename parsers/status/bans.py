@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.configuration import BANS_OF_STATUS, Configuration, Constraint
 from ha_report.cluster.model.core import Snapshot, Source, base_name
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status.pasted_lines import restore_lines
 from parsers.text.xml_tree import XmlElement
 

@@ -9,7 +9,7 @@ widths of the lines decide.  Some terminals copy a broken line as one, with blan
 import itertools
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status.failed_actions import CONTINUATION, FailedAction, read_failure
 from parsers.status.pasted_lines import MAX_PARTS, StatusLine
 

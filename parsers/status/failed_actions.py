@@ -16,9 +16,9 @@ from datetime import timezone, tzinfo
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import COMPLETE, OperationRecord, Source
-from ha_report.cluster.operations.return_codes import normalised_status
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.numerals import integer
+from ha_report.cluster.model.return_codes import normalised_status
+from ha_report.common.numerals import integer
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status.operation_results import STATUS_WORDS, rc_of, split_key
 from parsers.status.printed_times import duration_ms, read_time
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from datetime import tzinfo
 
 from ha_report.cluster.model.core import Event, Source
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status.pasted_lines import StatusLine
 from parsers.status.printed_times import read_time
 from parsers.text.xml_tree import XmlElement

@@ -10,7 +10,7 @@ Source: SAPHana/test/SAPHanaSR-showAttr of SUSE/SAPHanaSR.
 from collections.abc import Sequence
 
 from ha_report.cluster.model.core import Snapshot
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 FORMAT = "hana-attributes"
 _SID = lazy_compile(r"\blpa_(\w+)_lpt\b")

@@ -4,7 +4,7 @@ import re
 from datetime import tzinfo
 
 from ha_report.cluster.model.core import ClusterFacts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status.printed_times import read_time
 
 _FIELD = lazy_compile(

@@ -13,9 +13,9 @@ from collections.abc import Iterable, Mapping
 from datetime import tzinfo
 
 from ha_report.cluster.model.core import FailCount, OcfRc, OperationRecord, Source
-from ha_report.cluster.operations.return_codes import is_masked_probe
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.numerals import integer
+from ha_report.cluster.model.return_codes import is_masked_probe
+from ha_report.common.numerals import integer
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status.operation_results import PENDING_RCS, is_failure
 from parsers.status.printed_times import duration_ms, read_time
 

@@ -4,7 +4,7 @@ import re
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import NodeState
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _STATE_AND_ROLES_BY_LABEL: dict[str, tuple[str, tuple[str, ...]]] = {
     "online": ("online", ()),

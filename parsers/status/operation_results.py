@@ -1,4 +1,4 @@
-"""The names of results that only status outputs and CIBs use; the common ones are in `ha_report.cluster.operations.return_codes`.
+"""The names of results that only status outputs and CIBs use; the common ones are in `ha_report.cluster.model.return_codes`.
 
 Sources: Pacemaker's include/crm/services.h (1.1 to 2.1) and lib/common/results.c (3.0) for the
 names, lib/pengine/unpack.c (unpack_rsc_op, remap_operation) for which operations failed.
@@ -7,8 +7,8 @@ names, lib/pengine/unpack.c (unpack_rsc_op, remap_operation) for which operation
 from functools import lru_cache
 
 from ha_report.cluster.model.core import CANCELLED, COMPLETE, PENDING, TIMED_OUT
-from ha_report.cluster.operations.return_codes import RC_OF_TEXT, is_failed_result
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.cluster.model.return_codes import RC_OF_TEXT, is_failed_result
+from ha_report.common.safe_regex import lazy_compile
 
 ERROR_STATUS = 4
 RC_PENDING = 193

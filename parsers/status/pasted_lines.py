@@ -9,7 +9,7 @@ import itertools
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status.failed_actions import BULLET, ENTRY_START
 
 NARROWEST_TERMINAL = 80  # shorter lines were broken by a mail program, which breaks between words

@@ -11,8 +11,8 @@ from datetime import datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
 
 from ha_report.cluster.time_tolerances import OFFSET_HOLDS_FOR
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import MONTH_NAMES, microseconds
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import MONTH_NAMES, microseconds
 from parsers.text.dates import latest_date, offset_s
 
 # The weekday is not read, as it is often wrong where somebody changed the dates.

@@ -7,8 +7,8 @@ take too long for many small files.
 from collections.abc import Callable, Iterable
 from functools import cache, lru_cache
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.literal_search import Match, text_finder
+from ha_report.common.literal_search import Match, text_finder
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status.failed_actions import ENTRY_START
 from parsers.status.fencing import is_entry
 from parsers.status.pasted_lines import AGENT, has_control_characters, restore_lines

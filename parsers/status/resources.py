@@ -13,7 +13,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import ResourceState
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status.pasted_lines import AGENT
 
 _RESOURCE = lazy_compile(

@@ -3,7 +3,7 @@
 import re
 from enum import Enum, auto
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 
 class StatusSection(Enum):

@@ -10,7 +10,7 @@ from datetime import tzinfo
 
 from ha_report.cluster.model.core import NodeState, OperationRecord, Snapshot, Source
 from ha_report.cluster.time_order import is_after
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.status import fencing, nodes, resources
 from parsers.status import history as crm_mon_history
 from parsers.status.failed_action_lines import read_entry

@@ -15,8 +15,8 @@ from ha_report.cluster.model.core import (
     Snapshot,
     Source,
 )
-from ha_report.cluster.operations.return_codes import normalised_status
-from ha_report.numerals import integer
+from ha_report.cluster.model.return_codes import normalised_status
+from ha_report.common.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.fencing import fencing_events
 from parsers.status.history import fail_count, failure_in_history, merge_with_history

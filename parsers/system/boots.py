@@ -13,8 +13,8 @@ from itertools import pairwise
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import ListedBoot, Panic, SystemFacts
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import microseconds
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import microseconds
 from parsers.system.local_times import NodeTime
 
 _TIME = r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) ([A-Z]{2,5}|[+-]\d{2,4})"

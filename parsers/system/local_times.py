@@ -2,7 +2,7 @@
 
 from datetime import tzinfo
 
-from ha_report.times import SECOND
+from ha_report.common.times import SECOND
 from parsers.logs.formats import LogTimestamp
 from parsers.logs.timestamps_and_year_rollover import CachedZone, FileClock, add_years, years_to_add
 

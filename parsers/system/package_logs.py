@@ -16,7 +16,7 @@ from itertools import zip_longest
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import PackageChange, SystemFacts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.logs.line_headers import parse_stamp
 from parsers.system.local_times import NodeTime
 from parsers.text.dates import offset_s

@@ -5,8 +5,8 @@ from itertools import islice
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import PathStatus, SystemFacts
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import SECOND
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 
 _MODE = r"(?P<mode>[-dbcsp](?:[-r][-w][-xsStT]){3})"
 _PATHS_TXT_ROW = lazy_compile(

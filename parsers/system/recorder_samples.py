@@ -9,8 +9,8 @@ from operator import attrgetter
 from ha_report.cluster.cluster_data import SamplesIn, Window
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.metrics import MEASURES, Metric
-from ha_report.cluster.nodes.recorder_lines import number_in, parse_records
-from ha_report.times import SECOND
+from ha_report.common.times import SECOND
+from ha_report.logs.reader.recorder_lines import number_in, parse_records
 
 _TIME = attrgetter("time_us")
 

@@ -9,7 +9,7 @@ from html import unescape
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Account, Agent, AgentAction, AgentParameter, Need, SystemFacts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.placement.cib.values import milliseconds
 
 _MAX_LENGTH = 4000  # characters of a line

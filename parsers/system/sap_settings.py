@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import SapFile, Setting, SystemFacts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.system.service_files import sections
 
 # The same settings as collectors/node/sap_settings.sh keeps.

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import SamplesIn, Window
 from ha_report.cluster.model.metrics import Metric
 from ha_report.cluster.time_tolerances import SAR_DAY
-from ha_report.times import MONTHS, SECOND, microseconds
+from ha_report.common.times import MONTHS, SECOND, microseconds
 from parsers.logs.timestamps_and_year_rollover import DAY, CachedZone
 
 _BANNER = re.compile(r"Linux \S{1,99} \((\S{1,255})\)\s+(\d{1,4})([-/.年])(\d\d)[-/.月](\d{2,4})")

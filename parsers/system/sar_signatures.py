@@ -3,7 +3,7 @@
 Sources: sar(1), sadf(1), and the outputs of sysstat 12.
 """
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _PROMPT = r"(?:[^\n#$]{0,80}[#$](?: [^\n]*)?|```\w*)\r?\n"  # or the fence of a code block
 # iostat and pidstat have the same banner, but other lines below it.

@@ -8,8 +8,8 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Denial, Setting, SystemFacts
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import SECOND
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from parsers.logs.line_headers import parse_stamp
 from parsers.system.local_times import NodeTime
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import ConfigFile, ConfigLine, FolderEntries, SystemFacts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _HEADING = "==> "
 _PROTECTED_SUFFIX = " (not gathered: not every account may read it)"

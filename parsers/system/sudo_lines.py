@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import SudoCommand, SystemFacts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.logs.line_headers import LineReader
 from parsers.system.local_times import NodeTime
 from parsers.text.plain_text import without_terminal_codes

@@ -9,7 +9,7 @@ from ipaddress import ip_address
 from ha_report.cluster.model.configuration import VersionFacts
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import HostEntry, Mount, Setting, SystemFacts, UnitFile
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _MAX_LENGTH = 8192  # characters of a line
 _HOST = lazy_compile(r"\w[\w.-]*")

@@ -8,7 +8,7 @@ from itertools import groupby
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Setting, SystemFacts, UnitSetting
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 # Properties that should be equal on all nodes; this excludes the state, and limits derived from the memory size.
 _COMPARED_PROPERTY = lazy_compile(

@@ -6,8 +6,8 @@ Sources: coreutils date(1) in its several locales, hb_report's time.txt, crm_mon
 import calendar
 import time
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import SECOND
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 
 # Month numbers by abbreviation, as strftime's %b writes them (`abmon` in glibc's localedata/locales).  For lip, srp and
 # lis, which mean other months in Croatian, the Polish and Czech meaning is used.

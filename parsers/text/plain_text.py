@@ -1,6 +1,6 @@
 """Strips terminal colours and stray control characters from text."""
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _ANSI = lazy_compile(r"\x1b\[[0-9;]*[A-Za-z]")
 

@@ -15,9 +15,9 @@ from io import BufferedIOBase
 from pathlib import Path
 from typing import NamedTuple
 
+from ha_report.cluster.line_map import LineMap
 from ha_report.errors import UserError
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from ha_report.logs.lines.line_map import LineMap
 from parsers.recognise import HEAD_BYTES, is_binary
 from parsers.source_files import Origin
 from parsers.text.encodings import encoding_of, lines_of

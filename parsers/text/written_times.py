@@ -5,8 +5,8 @@ from datetime import datetime, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import MONTH_NAMES, SECOND, instant, named_zone
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import MONTH_NAMES, SECOND, instant, named_zone
 from parsers.logs.line_headers import microseconds
 from parsers.logs.timestamps_and_year_rollover import LineTime
 from parsers.text.dates import MONTHS, offset_s

@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.grouping import grouped
+from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.translation import Phrase
 from ha_report.results.audit import Audit, PreconditionState, Problem, Scenario
 from ha_report.results.check_result import CheckLevel
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import abbreviated_list, listed
 from reports.audit import sentences as words
 from reports.findings.remedy_steps import RemedyStep, remedy_steps
 from reports.terminal.finding import command_line, file_and_line

@@ -5,9 +5,9 @@ Its matrix has a row for each service, a column for the loss of each node, and o
 
 from typing import NamedTuple
 
+from ha_report.common.translation import Phrase
 from ha_report.results.audit import Audit, AuditedService, Problem, ServiceImpact, ServiceOutcome
 from ha_report.results.check_result import CheckLevel
-from ha_report.translation import Phrase
 from reports.audit import sentences
 from reports.findings.remedy_steps import RemedyStep, has_shell_alternatives, remedy_steps
 from reports.html.environment import environment, render_page

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.translation import Phrase
 from ha_report.results.audit import (
     Audit,
     AuditedService,
@@ -16,8 +18,6 @@ from ha_report.results.audit import (
     most_severe,
 )
 from ha_report.results.check_result import CheckLevel, CheckResult
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import abbreviated_list, listed
 
 LEVELS = {
     CheckLevel.WILL_FAIL: Phrase("Will fail"),

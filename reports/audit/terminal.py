@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
+from ha_report.common.translation import Phrase
 from ha_report.results.audit import Audit, Problem
-from ha_report.translation import Phrase
 from reports.audit import sentences
 from reports.audit.brief import brief_lines
 from reports.findings.remedy_steps import remedy_steps

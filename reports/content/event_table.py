@@ -6,7 +6,7 @@ from operator import add
 from typing import Any, NamedTuple
 
 from ha_report.cluster.model.core import Source
-from ha_report.times import microseconds, utc
+from ha_report.common.times import microseconds, utc
 
 
 class EventRow(NamedTuple):

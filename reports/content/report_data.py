@@ -9,7 +9,7 @@ from datetime import datetime, timezone
 from functools import cached_property
 from typing import NamedTuple
 
-from ha_report.cluster.changes.model import Change
+from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.core import (
     Evidence,
     FailCount,

@@ -12,7 +12,7 @@ from itertools import islice
 from typing import Any
 
 from ha_report.cluster.model.core import Event
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from reports.text.control_characters import one_line
 from reports.text.formatting import LINES_AT_ONCE, iso_times
 

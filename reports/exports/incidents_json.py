@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ha_report.times import utc
+from ha_report.common.times import utc
 from reports.exports.json_values import bounds_entry, iso_or_none, seconds_entry, source_entry
 
 if TYPE_CHECKING:

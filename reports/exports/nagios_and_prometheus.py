@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import IntEnum
 from typing import NamedTuple
 
+from ha_report.common.times import SECOND
 from ha_report.history.service_state_model import ServiceState
-from ha_report.times import SECOND
 from reports.findings.labelled_parts import short_title
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import CERTAIN_TROUBLES, Summary, is_state_unknown

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from ha_report.times import utc
+from ha_report.common.times import utc
 from reports.content.replication_data import CopyPeriod, GapEntry
 from reports.exports.json_values import iso_or_none, source_entry
 

@@ -9,8 +9,8 @@ import json
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
+from ha_report.common.times import SECOND, utc
 from ha_report.history.service_state_model import Outage
-from ha_report.times import SECOND, utc
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import bounds_entry, iso_or_none, source_entry
@@ -21,7 +21,7 @@ from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_times
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from ha_report.cluster.changes.model import Change
+    from ha_report.cluster.model.changes import Change
     from ha_report.cluster.model.core import FailedOperation, InputFile, ResourceState
     from ha_report.cluster.nodes.node_differences import NodeDifference
     from ha_report.facts.model import Fact

@@ -6,12 +6,12 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.elision import elide_middle
+from ha_report.common.times import TimeWord, microseconds
+from ha_report.common.translation import Phrase, with_words
 from ha_report.files.masked_values import without_numbers
 from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.results.trouble_evidence import Clue, TroubleEvidence
-from ha_report.times import TimeWord, microseconds
-from ha_report.translation import Phrase, with_words
-from ha_report.wording.elision import elide_middle
 from reports.findings.labelled_parts import LABELS, LabelledParts, parts_not_in_proof
 from reports.summary.answer_data import Headline, finding_of
 from reports.summary.summary_data import Summary

@@ -4,12 +4,12 @@ from collections.abc import Callable, Sequence
 from itertools import filterfalse, groupby
 from typing import NamedTuple
 
+from ha_report.common.elision import elide_around_error
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase, with_words, words_in
 from ha_report.facts.model import FactKind
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.incidents.account.model import AccountLink
 from ha_report.results.finding import Aspect, Basis, Finding, Part
-from ha_report.translation import Phrase, with_words, words_in
-from ha_report.wording.elision import elide_around_error
 from reports.summary.answer_data import Headline, finding_of
 from reports.summary.summary_data import Summary
 

@@ -3,9 +3,9 @@
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.results.finding import Finding, Topic
-from ha_report.translation import Phrase
 
 SHELLS = ("crm", "pcs")
 CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes

@@ -5,9 +5,9 @@ from collections.abc import Collection, Iterable, Sequence
 from itertools import groupby, pairwise
 from typing import NamedTuple, Protocol, cast
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.results.finding import Finding
-from ha_report.translation import Phrase
 from reports.findings.planned_steps import CLEANUP_COMMAND, CLUSTER_TOOLS, SHELLS, PlannedStep, planned_steps, steps_in
 from reports.text.formatting import list_text
 

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
-from ha_report.times import SECOND, instant
+from ha_report.common.times import SECOND, instant
 from reports.html.embedded_data import DataBlock
 
 

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.times import microseconds
+from ha_report.common.times import microseconds
 from reports.content.report_data import Report
 from reports.incident_list.model import IncidentEntry
 

@@ -10,9 +10,9 @@ from functools import lru_cache
 
 from markupsafe import Markup, escape
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import TimeWord, instant
-from ha_report.translation import separator_before, with_words
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import TimeWord, instant
+from ha_report.common.translation import separator_before, with_words
 from reports.content.report_data import MergedEvent
 from reports.text.control_characters import visible
 from reports.text.formatting import clock_text, iso_time, message_text

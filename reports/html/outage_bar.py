@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ha_report.common.translation import Phrase
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
-from ha_report.translation import Phrase
 from reports.incident_list.entry_texts import downtime_text, phase_texts_by_kind
 from reports.incident_list.model import IncidentEntry
 from reports.summary.answer_data import Answer

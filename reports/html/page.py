@@ -15,9 +15,9 @@ import jinja2
 from markupsafe import Markup
 
 from ha_report.cluster.model.core import Source
+from ha_report.common.phrases import offset_text
+from ha_report.common.times import is_known, local
 from ha_report.results.finding import Finding, Topic
-from ha_report.times import is_known, local
-from ha_report.wording.phrases import offset_text
 from reports.content.differences_table import differences_table
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import Report

@@ -3,9 +3,9 @@
 from datetime import tzinfo
 from typing import NamedTuple
 
+from ha_report.common.times import TimeWord
+from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import AccountLink
-from ha_report.times import TimeWord
-from ha_report.translation import Phrase
 from ha_report.wording.times import TimeFormatter, is_vague, when_phrase
 from reports.summary.summary_data import Summary
 from reports.text.formatting import common_day

@@ -1,10 +1,10 @@
 """The words for an incident's downtime and recovery."""
 
+from ha_report.common.phrases import duration_text
+from ha_report.common.times import SECOND, TimeWord
+from ha_report.common.translation import Phrase
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
-from ha_report.times import SECOND, TimeWord
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import duration_text
 from ha_report.wording.times import for_how_long, length_text
 from reports.incident_list.model import IncidentEntry
 

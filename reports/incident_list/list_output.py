@@ -8,9 +8,9 @@ from datetime import tzinfo
 from itertools import chain, dropwhile
 from typing import NamedTuple
 
+from ha_report.common.times import TimeWord, local, utc
+from ha_report.common.translation import Phrase
 from ha_report.history.time_bounds import Bounds, within
-from ha_report.times import TimeWord, local, utc
-from ha_report.translation import Phrase
 from ha_report.wording.times import for_how_long, length_text
 from reports.content.replication_data import GapEntry
 from reports.exports.incidents_json import incident_entry

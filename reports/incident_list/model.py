@@ -3,10 +3,10 @@
 from typing import Literal, NamedTuple
 
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.translation import Phrase
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.course_model import RecoveryCourse
-from ha_report.translation import Phrase
 from reports.findings.labelled_parts import short_title
 
 OutageState = Literal["over", "recurs", "down", "unknown"]

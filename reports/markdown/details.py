@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import Report, StoryStep
 from reports.content.story_parts import shortened_story

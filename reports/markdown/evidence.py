@@ -4,9 +4,9 @@ from collections.abc import Collection, Iterator
 from itertools import groupby
 
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.times import local
+from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect
-from ha_report.times import local
-from ha_report.translation import Phrase
 from reports.content.differences_table import differences_table
 from reports.content.report_data import PARENT_KINDS, ConfigurationRow, Report
 from reports.markdown.escaping import MarkdownSection, code, code_block, escaped, shortened, table_section

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.incidents.account.model import AccountLink
 from ha_report.results.finding import Aspect, Finding
 from reports.content.report_data import Report

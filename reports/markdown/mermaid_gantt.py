@@ -10,8 +10,8 @@ from datetime import datetime, timedelta
 from itertools import groupby
 from typing import NamedTuple
 
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.model import Fact
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.wording.times import for_how_long
 from reports.content.report_data import Bar, Lane, Mark, Report
 from reports.markdown.escaping import shortened

@@ -6,7 +6,7 @@ The state, the cause, the steps and the evidence are visible; the sequence of ev
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 from reports.content.report_data import Report
 from reports.findings.remedy_steps import numbered
 from reports.incident_list.account_rows import event_rows

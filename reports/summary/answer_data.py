@@ -3,9 +3,9 @@
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import AccountLink
 from ha_report.results.finding import Aspect, Finding
-from ha_report.translation import Phrase
 from reports.findings.planned_steps import PlannedStep
 
 _MAX_REASONS = 2

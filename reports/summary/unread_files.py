@@ -3,7 +3,7 @@
 from collections import defaultdict
 
 from ha_report.cluster.model.core import GATHERED_BY, HARMLESS_SKIPS
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 from reports.content.report_data import Report
 from reports.text.formatting import list_text
 

@@ -5,9 +5,9 @@ Explanations are cut to fit.  Steps never are: a sentence may warn of the comman
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect
-from ha_report.translation import Phrase
 from reports.findings.labelled_parts import LabelledParts, labelled_parts, row_title, short_title
 from reports.findings.remedy_steps import RemedyStep, first_steps, numbered
 from reports.summary.answer_data import Headline

@@ -7,8 +7,8 @@ or the steps that protect the data and restore the service.
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect, Finding
-from ha_report.translation import Phrase
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import labelled_parts, parts_not_in_account, parts_not_in_state_lines, row_title

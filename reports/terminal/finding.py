@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.times import is_known
+from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect, Finding
-from ha_report.times import is_known
-from ha_report.translation import Phrase
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts
 from reports.findings.remedy_steps import RemedyStep, StepCommand, group_under_headings

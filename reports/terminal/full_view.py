@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from ha_report.cluster.model.core import InputFile
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import MergedEvent, Report
 from reports.content.story_parts import shortened_story

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.times import TimeWord, instant
-from ha_report.translation import Phrase
+from ha_report.common.times import TimeWord, instant
+from ha_report.common.translation import Phrase
 from reports.content.report_data import Report
 from reports.incident_list.account_rows import AccountRow
 from reports.terminal.style import Terminal, display_width, padded

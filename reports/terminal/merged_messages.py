@@ -8,8 +8,8 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.times import instant, is_known
 from ha_report.logs.reader.message import LogMessage
-from ha_report.times import instant, is_known
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line, visible
 from reports.text.local_times import in_zone

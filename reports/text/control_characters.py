@@ -7,7 +7,7 @@ on a page (Unicode TR36), and a lone surrogate cannot be encoded at all.
 
 import re
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 BIDI = "\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069"
 INVISIBLE = lazy_compile(f"[\x00-\x08\x0b-\x1f\x7f-\x9f{BIDI}\u2028\u2029\ufeff\ud800-\udfff]")

@@ -11,9 +11,9 @@ from itertools import takewhile
 from typing import Any
 
 from ha_report.cluster.model.core import COMPLETE, FailedOperation, OcfRc
-from ha_report.times import SECOND, instant
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import interval_text, listed
+from ha_report.common.phrases import interval_text, listed
+from ha_report.common.times import SECOND, instant
+from ha_report.common.translation import Phrase
 
 # For codes without a text in the log; Pacemaker's texts differ by version (lib/common/results.c).
 RC_WORDS = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc} | {OcfRc.UNKNOWN_ERROR.value: "error"}

@@ -9,7 +9,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ha_report.translation import Phrase, Piece, pieces, translated
+from ha_report.common.translation import Phrase, Piece, pieces, translated
 
 LOCALE = Path(__file__).parents[1] / "locale"
 DOMAIN = "ha-report"

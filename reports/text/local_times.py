@@ -5,8 +5,8 @@ from dataclasses import fields, is_dataclass, replace
 from datetime import datetime, timedelta, timezone, tzinfo
 from typing import Any, TypeVar
 
-from ha_report.times import TimeWord
-from ha_report.translation import with_words
+from ha_report.common.times import TimeWord
+from ha_report.common.translation import with_words
 
 T = TypeVar("T")
 

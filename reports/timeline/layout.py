@@ -6,8 +6,8 @@ from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence, Source
-from ha_report.times import EPOCH
-from ha_report.wording.phrases import duration_text
+from ha_report.common.phrases import duration_text
+from ha_report.common.times import EPOCH
 from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.text.control_characters import one_line
 from reports.text.formatting import clock_text

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from markupsafe import Markup, escape
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.times import instant
+from ha_report.common.times import instant
 from ha_report.wording.times import for_how_long, since_phrase
 from reports.content.report_data import Bar, Lane, Mark
 from reports.text.formatting import clock_text

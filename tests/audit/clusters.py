@@ -3,7 +3,7 @@
 from ha_report.audit.audit import audit_of
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.cluster.cluster_data import FileFacts
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.placement.cibs import ONLINE, history, operation, settings, started, state
 
 MONITOR = '<operations><op id="m" name="monitor" interval="10s"{}/></operations>'

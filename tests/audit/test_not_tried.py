@@ -9,7 +9,7 @@ from ha_report.audit.audit import audit_of
 from ha_report.audit.fence_trial_plan import power_queries
 from ha_report.audit.last_success import device_success_sentences
 from ha_report.commands.main import main
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.audit import FenceTrial, FenceTrialResult, PreconditionState
 from reports.audit import page, sentences
 from tests.audit.clusters import ban, bundle, cib, corosync_conf, device, rehearsed, told

@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from collectors.node.need_questions import calls_for
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.commands.main import main
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.audit.clusters import told
 from tests.support.long_cases import first_is_quick
 from tests.support.paths import ROOT

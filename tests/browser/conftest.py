@@ -5,7 +5,7 @@ import pytest
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from reports.text.language import LANGUAGES
 from tests.browser import driver
 from tests.browser.pages import (

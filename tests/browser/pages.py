@@ -3,9 +3,9 @@
 from selenium.webdriver.common.by import By
 from selenium.webdriver.support.ui import WebDriverWait
 
-from ha_report.content.build_report import build_report
 from ha_report.masking.mask import Mask
-from ha_report.reporting import contents_of
+from ha_report.reporting.masked_report import contents_of
+from ha_report.views.build_report import build_report
 from reports.write_report import write_report
 from tests.reports.sample_data import VERSION
 

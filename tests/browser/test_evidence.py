@@ -5,7 +5,7 @@ from selenium.webdriver.common.by import By
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.browser.pages import found, lines, opened, page_of, screen, seen
 
 pytestmark = pytest.mark.browser

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from ha_report import demo
-from ha_report.reporting import report_on
+from ha_report.reporting.masked_report import report_on
 from reports.write_report import write_report
 from tests.browser.axe import AXE, RUN
 from tests.browser.pages import found, media, opened, screen, seen, texts

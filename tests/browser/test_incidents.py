@@ -4,7 +4,7 @@ import pytest
 from selenium.webdriver.common.keys import Keys
 
 from ha_report import demo
-from ha_report.reporting import report_on
+from ha_report.reporting.masked_report import report_on
 from reports.write_report import write_report
 from tests.browser.axe import AXE, RUN
 from tests.browser.copies import CATCH, file_next_to

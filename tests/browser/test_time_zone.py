@@ -8,10 +8,10 @@ import pytest
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select
 
+from ha_report.common.phrases import format_time
+from ha_report.common.times import unknown_zone
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
-from ha_report.times import unknown_zone
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import format_time
 from tests.browser.pages import found, opened, page_of, seen, texts
 from tests.browser.timelines import drag, settled
 from tests.reports.sample_data import BEGIN_US, NO_ROUTE, nic_none

@@ -2,11 +2,11 @@
 
 import pytest
 
-from ha_report.cluster.build import build
 from ha_report.cluster.cluster_data import FileFacts, Readings, with_original_lines
+from ha_report.cluster.line_map import LineMap, in_original_lines
 from ha_report.cluster.model.core import ClusterFacts, FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
-from ha_report.logs.lines.line_map import LineMap, in_original_lines
+from ha_report.reading.build import build
 from tests.reports.sample_data import NO_ROUTE, START
 from tests.support.excerpts import BEGIN, at, controller, corosync, line, result, start, stop
 

@@ -8,14 +8,14 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.cluster.nodes.metric_series import all_metrics
-from ha_report.cluster.nodes.recorder_lines import records_of
 from ha_report.commands.main import main
-from ha_report.content.incident_list.availability import availability_of
+from ha_report.common.times import SECOND, instant
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import total_length
 from ha_report.incidents.outage_phases import phases_of
 from ha_report.incidents.resource_downtime import downtime_rows
-from ha_report.times import SECOND, instant
+from ha_report.logs.reader.recorder_lines import records_of
+from ha_report.views.incident_list.availability import availability_of
 from tests.support.cluster_data import copied, data_of
 from tests.support.paths import ROOT
 

@@ -4,7 +4,7 @@ from datetime import datetime, timezone
 
 from ha_report.commands.collect_differences_and_description import write_differences
 from ha_report.files.bundle_format import Manifest, NodeRecord
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 
 NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
 COROSYNC = "totem {{\n\tversion: 2\n\ttoken: {token}\n}}\nnodelist {{\n\tnode {{\n\t\tname: node01\n\t}}\n}}\n"

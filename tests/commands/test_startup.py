@@ -135,7 +135,7 @@ def test_a_report_on_a_log_loads_no_scheduler_and_no_reader_of_documents(tmp_pat
             [
                 "reports.content.event_table",
                 "reports.content.report_data",
-                "ha_report.content.proof_lines",
+                "ha_report.answer.proof_lines",
                 "reports.findings.remedy_steps",
                 "reports.terminal",
                 "reports.timeline",
@@ -144,9 +144,9 @@ def test_a_report_on_a_log_loads_no_scheduler_and_no_reader_of_documents(tmp_pat
         (
             ["--brief"],
             [
-                "ha_report.content.event_importance",
+                "ha_report.answer.event_importance",
                 "reports.content.event_table",
-                "ha_report.content.event_excerpt",
+                "ha_report.views.event_excerpt",
                 "reports.content.report_data",
                 "reports.timeline",
             ],

@@ -8,9 +8,9 @@ from click.testing import CliRunner
 
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.commands.main import main
+from ha_report.common.times import microseconds
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
-from ha_report.times import microseconds
+from ha_report.reading.read_sources import read_cluster_data
 
 RESULT = (
     "{time} node01 pacemaker-controld[96]: notice: Result of start operation for r{number} on node01: error"

@@ -1,8 +1,8 @@
 """How the files that changed around a failure are told."""
 
-from ha_report.cluster.changes.model import FILE, Change
+from ha_report.cluster.model.changes import FILE, Change
+from ha_report.common.times import SECOND
 from ha_report.incidents.story.changes import _batches, _summary_sentence
-from ha_report.times import SECOND
 
 
 def test_files_that_changed_one_after_another_are_told_with_the_last_time():

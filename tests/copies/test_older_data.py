@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.content.answer.data_at_risk import text_beside
+from ha_report.answer.data_at_risk import text_beside
 from ha_report.copies.data_warnings import DataRisk, data_warnings
 from ha_report.copies.gaps import replication_gaps
 from ha_report.copies.setbacks import endangered_copies

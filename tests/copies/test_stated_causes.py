@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.content.chosen_evidence import with_evidence
+from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
 from tests.copies.replicated_clusters import STARTS, cluster, data_status, output
 from tests.support.timed_logs import CONTROLLER, line, logs, started

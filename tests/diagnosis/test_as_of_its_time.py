@@ -6,12 +6,12 @@ import pytest
 from click.testing import CliRunner
 
 from benchmarks.growing import CONTROLLER, Cluster
-from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.commands.main import main
+from ha_report.common.times import microseconds
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
-from ha_report.times import microseconds
+from ha_report.history.changes.earlier_settings import parameters_at
 from tests.diagnosis.causes import two_nodes
 from tests.support.cluster_data import data_of, diagnosed
 from tests.support.paths import ROOT

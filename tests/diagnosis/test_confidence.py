@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from ha_report.content.answer.headline import headline_on
+from ha_report.answer.headline import headline_on
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from tests.support.all_cases import each_case

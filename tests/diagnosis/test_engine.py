@@ -7,13 +7,13 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.operations.folded_failures import failures
 from ha_report.commands.show import show
 from ha_report.diagnosis import engine
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup
 from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
 from ha_report.diagnosis.trace import trace_of
 from ha_report.facts.of_failures import failure_ids
+from ha_report.history.operations.folded_failures import failures
 from ha_report.incidents.account.causal_links import with_causes
 from ha_report.incidents.account.cause_tests import TESTS
 from ha_report.knowledge.base import causal_links, daemon_symptoms

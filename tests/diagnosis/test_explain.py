@@ -3,8 +3,8 @@
 import pytest
 from click.testing import CliRunner
 
-from ha_report.cluster.operations.failed_and_healthy_periods import timeout_ms_in
 from ha_report.commands.show import show
+from ha_report.history.operations.failed_and_healthy_periods import timeout_ms_in
 from ha_report.results.finding import Aspect
 from tests.support.cluster_data import diagnosed, set_date
 

@@ -1,7 +1,7 @@
 """The cause that `why` gives for a failure that kept a resource off a node."""
 
-from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.why.failure_causes import with_failure_causes
+from ha_report.history.operations.folded_failures import failures
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from tests.diagnosis.probes.two_units import opener, result
 

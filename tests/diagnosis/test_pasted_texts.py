@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.history.service_state import service_state
+from ha_report.incidents.service_state import service_state
 from tests.support.cluster_data import data_of, diagnosed
 
 RESULT = (

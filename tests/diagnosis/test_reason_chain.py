@@ -2,10 +2,10 @@
 
 import pytest
 
-from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.build_summary import build_summary
 from reports.exports.nagios_and_prometheus import PluginStatus, status_of
 from tests.diagnosis.attribute_rules import agent, below, everywhere, measured, rule
 from tests.placement.cibs import (

@@ -6,19 +6,19 @@ import pytest
 from click.testing import CliRunner
 
 import ha_report
+from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.commands.analyze import analyze
 from ha_report.commands.show import show
-from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
 from ha_report.diagnosis.engine import findings_of
 from ha_report.evidence.gather import LazyEvidence, evidence_on
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.incidents.account.fault import fault_finding, is_about_fault
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.incidents.decided_troubles import decided_troubles, trouble_of_finding
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Basis
-from ha_report.troubles.decided import decided_troubles, trouble_of_finding
-from ha_report.troubles.model import TroubleKind
 from tests.support.cluster_data import data_of
 
 STORED = Path(__file__).parents[1] / "data"

@@ -2,8 +2,8 @@
 
 import pytest
 
+from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.cluster.model.core import Evidence
-from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
 from ha_report.evidence.clues import clue_of
 from ha_report.logs.reader.message import LogMessage

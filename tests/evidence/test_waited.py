@@ -5,9 +5,9 @@ from click.testing import CliRunner
 
 import ha_report
 from ha_report.commands.main import main
-from ha_report.history.absences import absences_of
-from ha_report.history.reboot_causes import boot_end_of
-from ha_report.times import instant
+from ha_report.common.times import instant
+from ha_report.history.nodes.absences import absences_of
+from ha_report.history.nodes.reboot_causes import boot_end_of
 from tests.support.cluster_data import data_of
 
 

@@ -1,6 +1,6 @@
 """Checks that each sentence on what happened names its facts, and that these are in the report."""
 
-from ha_report.content.answer.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
+from ha_report.answer.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
 from ha_report.results.finding import Aspect
 from reports.timeline.lane_members import with_members
 

@@ -1,8 +1,8 @@
 """The impact of a finding tells what followed from its facts, and nothing else."""
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
 from ha_report.results.finding import Aspect
+from ha_report.views.build_report import build_report
 from reports.markdown import ticket
 from tests.support.excerpts import fenced, line, result, row, scheduler, start, status, stop
 

@@ -2,10 +2,10 @@
 
 import pytest
 
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.transitions import decision_to_stop
-from ha_report.translation import Phrase
 from ha_report.wording.failure_reasons import with_fatal_signal
 from tests.support.excerpts import (
     at,

@@ -2,7 +2,7 @@
 
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
-from ha_report.history.dc_and_modes import dc_times
+from ha_report.history.nodes.dc_and_modes import dc_times
 from ha_report.history.periods import history_of
 from tests.support.excerpts import controller, seconds, start
 

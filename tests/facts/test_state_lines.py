@@ -1,6 +1,6 @@
 """The times and the facts of the state lines."""
 
-from ha_report.content.build_report import build_report
+from ha_report.views.build_report import build_report
 from tests.facts.fact_references import without_facts
 from tests.support.excerpts import lost, result, row, split, start, status, stop
 

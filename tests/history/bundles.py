@@ -5,7 +5,7 @@ from copy import copy
 from dataclasses import replace
 from datetime import timezone
 
-from ha_report.cluster.build import build
+from ha_report.reading.build import build
 from parsers.read import ReadOptions, read
 from tests.support.all_cases import FIELD, LAB, OWN
 from tests.support.cluster_data import DATA, copied, unpack_archives

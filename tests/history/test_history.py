@@ -2,12 +2,11 @@
 
 import pytest
 
-from ha_report.cluster.nodes.departures import departures
-from ha_report.cluster.operations.folded_failures import failures as failures_of
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import is_down_now, is_node_up, resource_location
+from ha_report.history.nodes.departures import departures
+from ha_report.history.operations.folded_failures import failures as failures_of
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.run_intervals import concurrent_runs
@@ -15,6 +14,7 @@ from ha_report.incidents.present_state import present_state
 from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.incidents.story.build_story import fact_steps
 from ha_report.placement.moves import moves
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.excerpts import (

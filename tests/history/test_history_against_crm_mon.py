@@ -9,7 +9,7 @@ import pytest
 
 from ha_report.cluster.model.core import base_name
 from ha_report.history.last_state import is_down_now, is_node_up
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.support.paths import ADMINS_PATH, ROOT
 
 OWN_CIBS = sorted(

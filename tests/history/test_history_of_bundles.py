@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
@@ -13,7 +14,6 @@ from ha_report.history.last_state import is_down_now, is_node_up
 from ha_report.history.model import INACTIVE_STATES, RUNNING_STATES
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import shown_resources, status_observations, statuses
-from ha_report.times import SECOND
 from tests.history.bundles import CASES, OTHER_FOLDERS, built, readings_of
 from tests.support.all_cases import FOLDERS, each_case, sampled_cases
 from tests.support.outputs_agree import disagreements, full_report

@@ -2,11 +2,11 @@
 
 import pytest
 
-from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.present_state import present_state
+from ha_report.views.build_summary import build_summary
 from tests.support.excerpts import (
     back,
     controller,

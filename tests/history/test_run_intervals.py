@@ -2,14 +2,14 @@
 
 import pytest
 
-from ha_report.cluster.build import build
 from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
-from ha_report.cluster.nodes.departures import departures
-from ha_report.cluster.nodes.partitions import partitions
 from ha_report.facts.model import FactKind
+from ha_report.history.nodes.departures import departures
+from ha_report.history.nodes.partitions import partitions
 from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, moves
 from ha_report.incidents.resource_downtime import downtime_rows, outage_periods
+from ha_report.reading.build import build
 from tests.support.cluster_data import DATA, copied, data_of
 
 SECOND = 1_000_000

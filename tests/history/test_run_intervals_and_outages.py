@@ -2,16 +2,16 @@
 
 import pytest
 
-from ha_report.cluster.build import build
 from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
-from ha_report.cluster.operations.old_records import may_all_be_recovered
+from ha_report.common.times import SECOND
+from ha_report.history.down_resources import impaired_resources
 from ha_report.history.last_state import has_outage, is_down_now, is_node_up, resource_location
+from ha_report.history.operations.old_records import may_all_be_recovered
 from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, possibly_running_periods
-from ha_report.history.service_state import impaired_resources
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.resource_downtime import downtime_rows
-from ha_report.times import SECOND
+from ha_report.reading.build import build
 from reports.exports.report_json import state_entry
 from tests.support.excerpts import (
     cib,

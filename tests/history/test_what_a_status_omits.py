@@ -2,8 +2,8 @@
 
 import pytest
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
+from ha_report.views.build_report import build_report
 from tests.support.cluster_data import errors
 from tests.support.excerpts import line, row, start, status, stop
 

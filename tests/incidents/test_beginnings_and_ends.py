@@ -6,10 +6,10 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.times import SECOND
 from tests.incidents.pacemaker_lines import idle, plan, result, said
 from tests.support.timed_logs import at, line, logs, write
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.times import TimeWord
+from ha_report.common.times import TimeWord
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, report_of, result
 
 STARTED = result("00:00", "start", "node01")

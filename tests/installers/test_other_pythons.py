@@ -11,7 +11,7 @@ import threading
 import pytest
 
 from ha_report import demo
-from ha_report.processes import has_threads
+from ha_report.common.processes import has_threads
 from parsers.logs.decompression import blocks_ahead
 from parsers.logs.window import count_lines_before
 from tests.support.paths import ROOT

@@ -6,7 +6,7 @@ At a release, `python -m tests.knowledge.site_names` adds the new ones to tests/
 import json
 import re
 
-from ha_report import validate_symptom_file
+from ha_report.commands import validate_symptom_file
 from ha_report.knowledge import model, schema, symptom_file
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.toml_files import shared_candidates

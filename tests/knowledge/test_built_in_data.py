@@ -8,8 +8,8 @@ from typing import get_args
 
 import pytest
 
+from ha_report.common.safe_regex import always_contains
 from ha_report.diagnosis import advice
-from ha_report.files.safe_regex import always_contains
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.index import INDEX, index_text
 from ha_report.knowledge.model import Advice, Effect

@@ -5,11 +5,11 @@ import json
 import jsonschema
 import pytest
 
+from ha_report.commands.validate_symptom_file import check
 from ha_report.knowledge.index import symptom_files
 from ha_report.knowledge.schema import schema_violations
 from ha_report.knowledge.symptom_file import SymptomFile
 from ha_report.knowledge.toml_files import DATA, parse_toml
-from ha_report.validate_symptom_file import check
 from tests.knowledge.manual import AGENT, DAEMON, ran, written
 
 pytestmark = pytest.mark.bulk

@@ -3,8 +3,8 @@
 import re
 import sys
 
+from ha_report.common.translation import filled
 from ha_report.knowledge.base import built_in_symptoms
-from ha_report.translation import filled
 
 if sys.version_info >= (3, 11):
     from re import _parser as regex_parser

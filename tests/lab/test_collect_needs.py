@@ -6,7 +6,7 @@ import time
 import pytest
 
 from ha_report.cluster.nodes.node_system import system_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 
 pytestmark = pytest.mark.cluster
 

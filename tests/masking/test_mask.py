@@ -8,13 +8,13 @@ import pytest
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
 from ha_report.cluster.model.core import Evidence, InputFile, Source
-from ha_report.content.context_lines import LONGEST_NEIGHBOUR, context_line
+from ha_report.common.times import TimeWord
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import Command
 from ha_report.masking.input_paths import short_names
 from ha_report.masking.mask import Mask
 from ha_report.results.finding import Finding
-from ha_report.times import TimeWord
-from ha_report.translation import Phrase
+from ha_report.views.context_lines import LONGEST_NEIGHBOUR, context_line
 from tests.reports.sample_data import cluster_data, event
 
 VALUE = "Kx7.pQ2z-long"

@@ -5,9 +5,9 @@ from click.testing import CliRunner
 
 from collectors.redaction import repeated_values
 from ha_report.commands.main import main
-from ha_report.content.postmortem.internal_details import without_user_names
-from ha_report.reading import read_cluster_data
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.postmortem.internal_details import without_user_names
 from tests.masking.failed_unit import bundle
 from tests.masking.outputs import files_in, run
 

@@ -6,8 +6,8 @@ from datetime import datetime, timezone
 
 import pytest
 
-from ha_report.reading import read_cluster_data
-from ha_report.times import instant, named_zone
+from ha_report.common.times import instant, named_zone
+from ha_report.reading.read_sources import read_cluster_data
 
 BERLIN = named_zone("Europe/Berlin")
 UTC = timezone.utc

@@ -10,7 +10,7 @@ import textwrap
 
 import pytest
 
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.support.paths import ROOT
 from tests.support.plain_values import fields_of, plain
 

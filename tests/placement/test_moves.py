@@ -4,10 +4,10 @@ import bz2
 
 import pytest
 
+from ha_report.common.times import SECOND
 from ha_report.placement.cib_at_time import latest_evaluation, scheduler_inputs
 from ha_report.placement.moves import moves
-from ha_report.reading import read_cluster_data
-from ha_report.times import SECOND
+from ha_report.reading.read_sources import read_cluster_data
 from tests.placement.cibs import APP, cib, primitive
 from tests.placement.elements import (
     DB,

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.why.placement_answers import MAX_ANSWERS_FOR_ALL_RESOURCES, answers_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.placement.cibs import NODES, ONLINE, cib, primitive, started, state
 
 BAN = '<rsc_location id="ban" rsc="{}" node="node03" score="-INFINITY"/>'

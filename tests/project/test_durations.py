@@ -4,14 +4,14 @@ import re
 
 import pytest
 
-from ha_report.wording.phrases import offset_text
+from ha_report.common.phrases import offset_text
 from tests.support.paths import ROOT
 
 # The placeholders of Python, TOML rows, Jinja, gettext and JavaScript.
 WITH_UNIT = re.compile(
     r"(?:\{([^{}\n]*)\}+|%\((\w+)\)[sd]|(\w+)\)? [+~] [\"'`]) (?:ms|s|secs?|min|h|(?:second|minute|hour|day)s?)\b"
 )
-WORDING = {"ha_report/wording/phrases.py": {"count"}}
+WORDING = {"ha_report/common/phrases.py": {"count"}}
 # Settings, limits and offsets of time zones, which have to be exact.
 CONFIGURED = {
     "collectors/fence_trial.py": {"timeout", "timeout_s", "waited"},
@@ -19,10 +19,10 @@ CONFIGURED = {
     "collectors/node/ssh.py": {"access.idle_timeout_s"},
     "collectors/watch/site_program.py": {"LIMIT_S"},
     "ha_report/assistant/search_tool.py": {"TIME_LIMIT_S"},
-    "ha_report/cluster/changes/model.py": {"after", "before"},
+    "ha_report/cluster/model/changes.py": {"after", "before"},
     "ha_report/cluster/nodes/token_timeout.py": {"seconds"},
     "ha_report/commands/collect_options.py": {"row.limit_s"},
-    "ha_report/content/configuration_table.py": {"operation.timeout_ms / 1000"},
+    "ha_report/views/configuration_table.py": {"operation.timeout_ms / 1000"},
     "ha_report/diagnosis/advice/bundles.py": {"seconds"},
     "ha_report/diagnosis/advice/operations.py": {"seconds"},
     "ha_report/diagnosis/checks/resources.py": {"seconds"},

@@ -11,7 +11,7 @@ pytestmark = pytest.mark.bulk
 
 COMPILE_ALL = """
 import gc, importlib, sys
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 for module in sys.argv[1:]:
     importlib.import_module(module)
 kind = type(lazy_compile(""))

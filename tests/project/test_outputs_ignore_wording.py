@@ -8,7 +8,7 @@ from tests.support.paths import ROOT
 
 FOLDERS = (
     "reports",
-    *(f"ha_report/{name}" for name in ("assistant", "audit", "commands", "content", "fleet", "placement")),
+    *(f"ha_report/{name}" for name in ("answer", "assistant", "audit", "commands", "fleet", "placement", "views")),
 )
 WORDED_FIELDS = {"title", "cause", "sentence", "clause", "template", "rule", "symptom", "skipped"}
 STRING_TESTS = {"startswith", "endswith", "find", "partition"}

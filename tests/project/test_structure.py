@@ -108,7 +108,7 @@ def test_rules_leave_times_and_impact_to_the_facts():
 @pytest.mark.parametrize(
     "source",
     [
-        "from ha_report.wording.phrases import format_time as at",
+        "from ha_report.common.phrases import format_time as at",
         "finding.time.strftime('%T')",
         "event_lookups.between(events, first, last)",
         "logged_during(incident, node, (time_us - SOON, time_us), 'quorum')",

@@ -5,7 +5,7 @@ import json
 from click.testing import CliRunner
 
 from ha_report.commands.show import show
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 
 RESULT = (
     "Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on"

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from ha_report import demo
 from ha_report.errors import UserError
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from parsers.logs.line_headers import LineReader
 from parsers.text.plain_text import without_terminal_codes
 

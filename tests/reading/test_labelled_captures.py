@@ -9,7 +9,7 @@ from fnmatch import fnmatch
 
 import pytest
 
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.support.outside import outside_cases
 from tests.support.true_failures import against_truth
 

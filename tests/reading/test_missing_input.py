@@ -10,10 +10,10 @@ import zipfile
 import pytest
 
 from collectors.archives.limits import UnpackLimits
-from ha_report import open_sources
 from ha_report.cluster.config.lookups import sbd_settings
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading import open_sources
+from ha_report.reading.read_sources import read_cluster_data
 from parsers.network.reader import is_truncated
 from tests.reading.sources import RESULT, failed, inputs, manifest, read, shown, write
 from tests.support.archives import member, tar_of

@@ -10,7 +10,7 @@ from datetime import timezone
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.reading.saved_forms import LOG, OF_BOTH, STATUS
 
 pytestmark = pytest.mark.bulk

@@ -14,7 +14,7 @@ from collectors.archives.unpack import unpack
 from ha_report.cluster.config.lookups import configurations, sbd_settings
 from ha_report.commands.analyze import analyze
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from parsers.source_files import MemberChoice
 from tests.reading.sos_report import DECOY, LOG, SOS, TOP, read_packed, tar_with
 from tests.reading.sources import AGENT, RESULT, failed, inputs, read, write

@@ -10,7 +10,7 @@ import zipfile
 import pytest
 
 from ha_report.files.destination import NoTemporaryDirectory
-from ha_report.reading import NothingToRead, read_cluster_data, source_base_name
+from ha_report.reading.read_sources import NothingToRead, read_cluster_data, source_base_name
 from tests.support.archives import member, tar_of
 
 RESULT = (

@@ -4,11 +4,11 @@ import pytest
 
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.unit_setup import unit_on
-from ha_report.cluster.operations.cron_and_timer_jobs import jobs_before
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
-from ha_report.times import SECOND
+from ha_report.history.operations.cron_and_timer_jobs import jobs_before
+from ha_report.history.operations.folded_failures import failures
+from ha_report.reading.read_sources import read_cluster_data
 from tests.reading.sos_report import SOS, TOP, read_packed, tar_with
 from tests.reading.sources import read, write
 from tests.support.archives import link

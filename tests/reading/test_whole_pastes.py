@@ -5,8 +5,8 @@ from click.testing import CliRunner
 
 from ha_report.cluster.config.lookups import configurations
 from ha_report.commands.show import show
+from ha_report.common.times import instant
 from ha_report.diagnosis.engine import findings_of
-from ha_report.times import instant
 from tests.reading.sources import read, write
 
 RESULT = "May  4 10:00:00 red pacemaker-controld[9]: error: Result of start operation for web on red: "

@@ -4,7 +4,7 @@ from functools import cache
 
 import pytest
 
-from ha_report.content.build_report import build_report
+from ha_report.views.build_report import build_report
 from reports.html.page import render
 from tests.reports.html.parsed_page import Page
 from tests.reports.sample_data import VERSION

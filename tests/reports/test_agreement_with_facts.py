@@ -3,11 +3,11 @@
 import pytest
 
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES
-from ha_report.content.node_cards import node_cards
-from ha_report.content.timeline.build_timeline import build_timeline
+from ha_report.common.times import SECOND, microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.history.final_status import members_of
-from ha_report.times import SECOND, microseconds
+from ha_report.views.node_cards import node_cards
+from ha_report.views.timeline.build_timeline import build_timeline
 from reports.timeline.lane_members import with_members
 from tests.lab.truth.store import STORED
 from tests.support.cluster_data import data_of

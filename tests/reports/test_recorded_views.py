@@ -8,9 +8,9 @@ import sys
 
 import pytest
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
+from ha_report.views.build_report import build_report
 from reports.html import page
 from reports.markdown import ticket
 from reports.terminal import full_view

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.content.build_report import build_report
 from ha_report.errors import DestinationExists, UserError
-from ha_report.reporting import contents_of
+from ha_report.reporting.masked_report import contents_of
+from ha_report.views.build_report import build_report
 from reports import write_report
 from reports.exports import events_csv
 from reports.html import page

@@ -2,7 +2,7 @@ import re
 
 import pytest
 
-from ha_report.content.build_report import build_report
+from ha_report.views.build_report import build_report
 from reports.html.markup import path_printer
 from reports.html.page import render
 from reports.text.formatting import common_folder

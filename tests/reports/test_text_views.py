@@ -6,8 +6,8 @@ from datetime import timedelta, timezone
 import pytest
 
 from ha_report.cluster.model.core import InputFile, NodeState, ResourceState
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.advice.command_type import Command
+from ha_report.views.build_report import build_report
 from reports.findings.remedy_steps import numbered_steps, remedy_steps
 from reports.markdown import ticket
 from reports.markdown.escaping import MarkdownSection, code_block, shortened

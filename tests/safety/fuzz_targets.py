@@ -25,18 +25,18 @@ from collectors.archives.unpack import unpack
 from collectors.node import stream
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
+from ha_report.answer.event_importance import by_column
 from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.model.core import InputFile
-from ha_report.content.build_report import build_report
-from ha_report.content.compare import compare
-from ha_report.content.event_importance import by_column
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
 from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, compression_of, open_decompressed
 from ha_report.files.zstandard import zstd
 from ha_report.knowledge.base import patterns
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.build_report import build_report
+from ha_report.views.compare import compare
 from parsers.configuration import cib_configuration, cib_snapshot
 from parsers.documents import read_document
 from parsers.logs.convert_to_utc import DatedLog, DatingParameters, clues_of

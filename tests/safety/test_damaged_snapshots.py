@@ -7,8 +7,8 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.reading import read_cluster_data
-from ha_report.wording.phrases import MAX_LISTED_NAMES, listed
+from ha_report.common.phrases import MAX_LISTED_NAMES, listed
+from ha_report.reading.read_sources import read_cluster_data
 
 pytestmark = pytest.mark.bulk
 

@@ -4,9 +4,9 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.build_report import build_report
 from reports.html import page as html
 
 pytestmark = pytest.mark.bulk

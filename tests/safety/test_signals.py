@@ -77,7 +77,7 @@ main()
 """
 
 
-@pytest.mark.parametrize("module", ["click", "ha_report.commands.main", "ha_report.reading"])
+@pytest.mark.parametrize("module", ["click", "ha_report.commands.main", "ha_report.reading.read_sources"])
 def test_ctrl_c_during_the_imports_gives_no_traceback(module):
     program = PRESSES_CTRL_C.replace("MODULE", repr(module))
     done = subprocess.run(

@@ -4,8 +4,8 @@ import sys
 from collections import Counter
 from contextlib import contextmanager
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
+from ha_report.views.build_report import build_report
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
 

@@ -11,8 +11,8 @@ import pytest
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.config.lookups import multi_node_resources, parents_of
 from ha_report.cluster.model.configuration import Configuration
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from reports.html import page
 from reports.text.language import ENGLISH

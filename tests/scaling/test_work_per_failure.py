@@ -6,11 +6,11 @@ import pytest
 
 from benchmarks import generate, growing
 from ha_report.cluster.model.core import OperationRecord, Source
-from ha_report.cluster.operations.folded_failures import failures
-from ha_report.cluster.operations.merge_records import failed_operations
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.findings import equal_failures
-from tests.cluster.operations.records import BASE, SYSLOG
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.merge_records import failed_operations
+from tests.history.operations.records import BASE, SYSLOG
 from tests.scaling.line_counts import faster_than_linear, lines_run, work_on
 from tests.support.cluster_data import data_of
 

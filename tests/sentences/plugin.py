@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 from tests.sentences.recording.template_recorder import PACKAGES, VARIABLE, start_recording
 from tests.support.parts import PARTS
 

@@ -20,7 +20,7 @@ def pytest_addoption(parser):
     parser.addoption("--complete", action="store_true")
 """
 PRODUCT = """
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 USED = Phrase("used {word}", word=Phrase("word of a used constant"))
 UNUSED = Phrase("unused {word}", word=Phrase("word of an unused constant"))
 def sentence(kind):

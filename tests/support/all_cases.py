@@ -14,10 +14,10 @@ from unittest import mock
 import pytest
 
 from benchmarks.field.cases import INCLUDED, cases_in
-from ha_report.cluster.build import build
+from ha_report.common.times import named_zone
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
-from ha_report.times import named_zone
+from ha_report.reading.build import build
 from tests.support import small_cases
 from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.outputs_agree import full_report

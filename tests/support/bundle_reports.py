@@ -1,10 +1,10 @@
 """The JSON report on a stored bundle."""
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
 from ha_report.knowledge.base import using_site
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Aspect
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 
 

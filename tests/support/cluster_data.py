@@ -8,10 +8,10 @@ from pathlib import Path
 
 from benchmarks.field.cases import set_date
 from collectors.archives.unpack import unpack
-from ha_report.content.chosen_evidence import with_evidence
+from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.support.paths import ROOT
 
 DATA = ROOT / "tests/data/rules"

@@ -2,7 +2,7 @@
 
 from datetime import datetime, timedelta, timezone
 
-from ha_report.times import SECOND, microseconds
+from ha_report.common.times import SECOND, microseconds
 
 BEGIN = datetime(2026, 5, 4, 10, tzinfo=timezone.utc)
 ANSWERS = {0: "ok", 1: "unknown error", 7: "not running", 8: "master"}

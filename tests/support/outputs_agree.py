@@ -1,11 +1,11 @@
 """Compares what the parts of a report say is running at the end."""
 
 from ha_report.cluster.config.lookups import parents_of, primitives_in
-from ha_report.content.build_report import build_report
+from ha_report.common.times import microseconds
 from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.history.last_state import is_down_now
 from ha_report.history.periods import history_of
-from ha_report.times import microseconds
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from reports.timeline.lane_members import with_members
 

@@ -3,7 +3,7 @@
 import gzip
 from datetime import datetime, timedelta, timezone
 
-from ha_report.times import microseconds
+from ha_report.common.times import microseconds
 from tests.support.cluster_data import data_of
 
 MIDNIGHT = datetime(2026, 11, 23, tzinfo=timezone.utc)

@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
+from ha_report.views.build_report import build_report
 from reports.exports.report_json import document_without_events
 from reports.postmortem.as_markdown import render
 from tests.support.cluster_data import data_of, diagnosed

@@ -214,4 +214,4 @@ def test_other_clusters_load_none_of_this(tmp_path):
     command = [sys.executable, "-X", "importtime", "-m", "ha_report", "show", "--all", tmp_path]
     imports = subprocess.run(command, capture_output=True, text=True, check=True).stderr
     assert "causes.decide" in imports
-    assert "ha_report.vendors" not in imports
+    assert "ha_report.evidence.vendors" not in imports

@@ -9,7 +9,7 @@ from functools import lru_cache
 from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.line_values import LineValues
 from collectors.redaction.settings.shapes import KnownNames
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span, has_safe_arguments, private_arguments
 
 UNIT_COMMAND, PROCESS_ARGUMENTS = "command line of a unit", "arguments of a process"

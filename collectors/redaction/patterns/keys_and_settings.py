@@ -14,7 +14,7 @@ from collectors.redaction.patterns.resource_arguments import RESOURCE_ARGUMENTS
 from collectors.redaction.patterns.service_logs import SERVICES
 from collectors.redaction.patterns.sudo_commands import SUDO
 from collectors.redaction.sql_strings import GAP, passwords_at
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 BODY = rb"[A-Za-z0-9+/=\s\\:,.-]"
 FIELD = rb"(?:[^:\s\\]|\\.){1,80}"  # of pgpass

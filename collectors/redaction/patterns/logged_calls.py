@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.line_values import LineValues
 from collectors.redaction.settings.shapes import KnownNames
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span
 
 CALL_ARGUMENTS, LOGGED_LOGIN = "arguments of a call", "logged login"

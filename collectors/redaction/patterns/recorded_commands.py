@@ -6,7 +6,7 @@ An argument with a blank, a quote or a control character is written in hex, as i
 """
 
 from collectors.redaction.patterns.model import DecodedText, SecretPattern
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _ARGUMENT = lazy_compile(rb'=(?:"(?P<quoted>[^"]*)"|(?P<hex>(?:[0-9A-F]{2}){2,})(?!\S)|(?P<bare>\S+))')
 

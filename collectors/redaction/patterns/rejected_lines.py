@@ -11,7 +11,7 @@ from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.keywords import deletion_variants, is_keyword, words_of
 from collectors.redaction.settings.names import SECRET_KINDS, SettingKind, setting_kind
 from collectors.redaction.settings.shapes import is_switch_or_reference
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span
 
 REJECTED_SETTING = "setting in an error"

@@ -6,7 +6,7 @@ Sources: "Log format" of sudoers(5); audit_log_user_command(3), which writes a c
 from collections.abc import Iterator
 
 from collectors.redaction.patterns.model import SecretPattern
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span, private_arguments
 
 SUDO_ARGUMENTS = "arguments of sudo"

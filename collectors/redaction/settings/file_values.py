@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from collectors.redaction.settings.line_values import LineValues, PrivateSpan
 from collectors.redaction.settings.names import SECRET_KINDS, SettingKind
 from collectors.redaction.settings.shapes import KnownNames
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import MASKED
-from ha_report.files.safe_regex import lazy_compile
 
 _COMMENT = lazy_compile(r"\s*(?:#+|;+|//+)")
 _COLLECTOR_COMMENT = lazy_compile(r"# ha-report: (?:service-config|a long line is left out|the rest is left out)\s*")

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from collectors.redaction.settings.keywords import is_keyword, words_of
 from collectors.redaction.settings.names import ACCOUNT, HOST, SettingKind, setting_kind
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _COMMENT = lazy_compile(r"(?m)^[ \t]*(?:#|;|//).*")
 # A name before an operator, in a tag, or as an option; a name followed by a blank counts only at the start of a

@@ -6,7 +6,7 @@ Any plain word can be a password, so unlisted words are masked.  Add only techni
 from functools import cache, lru_cache
 
 from collectors.redaction.common_words import ALL_WORDS, SYSTEM_USERS
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 SWITCHES = frozenset("yes no on off true false none null nil enabled disabled enable disable auto required".split())
 _TERMS = """

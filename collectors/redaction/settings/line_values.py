@@ -17,7 +17,7 @@ from collectors.redaction.settings.shapes import (
     looks_like_password,
     private_parts,
 )
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _NAME = r"[-$@!]{0,2}[A-Za-z_][\w.-]{0,100}"
 _SIGN = r"(?:=>|[:+?]?=(?!=)|::?(?=\s|$))"

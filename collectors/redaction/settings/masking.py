@@ -14,7 +14,7 @@ from collectors.redaction.settings.keywords import is_keyword
 from collectors.redaction.settings.quoted_lines import QuotedLines
 from collectors.redaction.settings.sections import Sections
 from collectors.redaction.settings.shapes import KnownNames, looks_like_password
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 SERVICE_SETTING = "setting of a service"
 _NODE = lazy_compile(rb"""<node\b[^<>]{0,400}?\buname=["']([\w-]{1,64})""")

@@ -10,8 +10,8 @@ from itertools import pairwise
 from os.path import commonprefix
 
 from collectors.redaction.detect import Secret
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.literal_search import Match, literal_finder
+from ha_report.common.literal_search import Match, literal_finder
+from ha_report.common.safe_regex import lazy_compile
 
 MIN_LINE_LENGTH = 12  # shorter lines match only as a whole text, or in quotes
 PREFIX_BYTES = 32  # leading bytes of a line that are searched for; a quote may be cut off after them

@@ -8,7 +8,7 @@ from pathlib import PurePosixPath
 
 from collectors.redaction.settings.file_values import FileValues
 from collectors.redaction.settings.shapes import KnownNames
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _COMPRESSION_SUFFIX = lazy_compile(r"\.(?:gz|bz2|xz|zst)$")
 _CONFIGURATION = lazy_compile(

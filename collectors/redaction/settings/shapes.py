@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from collectors.redaction.settings.keywords import SWITCHES, is_keyword
 from collectors.redaction.settings.names import SECRET_KINDS, SettingKind, setting_kind
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import MASKED
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span, looks_generated
 
 

@@ -14,7 +14,7 @@ from collectors.redaction.structure.json_syntax import JSON
 from collectors.redaction.structure.known_names import is_known_name
 from collectors.redaction.structure.model import Quoting, Slot, Syntax
 from collectors.redaction.structure.xml_syntax import XML
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 MAX_DOCUMENT_BYTES = 16 << 20  # a larger file is masked block by block, as plain text
 _MAX_SETTINGS_BYTES = 1 << 18  # of YAML and TOML, whose parsers are slow

@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator
 
 from collectors.redaction.structure.model import Key, Quoting, Slot, Syntax, is_secret_key
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 BACKSLASH_ESCAPE = rb"\\(?:x[0-9A-Fa-f]{2}|u[0-9A-Fa-f]{4}|U[0-9A-Fa-f]{8}|.)"
 _TOKEN = lazy_compile(rb'"(?P<string>[^"\\]*(?:\\.[^"\\]*)*)"(?P<colon>\s*:)?|(?P<bare>[\w+.-]+)')

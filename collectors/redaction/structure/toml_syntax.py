@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from collectors.redaction.structure.json_syntax import BACKSLASH_ESCAPE, outline_of_data
 from collectors.redaction.structure.model import Quoting, Slot, Syntax, is_secret_key
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.knowledge.toml_files import parse_toml
 
 _TOKEN = lazy_compile(

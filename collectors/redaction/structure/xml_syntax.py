@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from xml.parsers import expat
 
 from collectors.redaction.structure.model import Slot, Syntax
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _MARKUP = lazy_compile(
     rb"(?s)<!--(?P<comment>.*?)(?:-->|\Z)|<!\[CDATA\[(?P<data>.*?)(?:\]\]>|\Z)|<\?xml\s[^>]*>|<\?[^\s?]*(?P<instruction>.*?)(?:\?>|\Z)"

@@ -8,7 +8,7 @@ import yaml
 
 from collectors.redaction.structure.json_syntax import BACKSLASH_ESCAPE
 from collectors.redaction.structure.model import Key, Quoting, Slot, Syntax, is_secret_key
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _AS_ASCII = bytes.maketrans(bytes(range(0x80, 0x100)), b"_" * 0x80)  # so that offsets are those of bytes
 _COMMENT = lazy_compile(rb"#([^\r\n]*)")

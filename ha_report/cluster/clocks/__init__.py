@@ -1,1 +1,1 @@
-"""Puts the times of all logs and nodes on one scale, and says where that is not possible."""
+"""The zone of the logs, and the steps of the nodes' clocks."""

@@ -9,7 +9,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import CLOCKS_DIFFER_S, ROUNDING
-from ha_report.times import SECOND
+from ha_report.common.times import SECOND
 
 _CLUSTER_DOWN = frozenset({"booted", "stack-stopped"})
 _CLUSTER_UP = frozenset({"operation-result", "controller-state", "membership"})

@@ -12,7 +12,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations, members_in, parents_of, states_of
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import base_name
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 MOVE_CONSTRAINT_PREFIXES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # of the ids that crm_resource creates
 DRBD_CONSTRAINT_PREFIX = "drbd-fence-by-handler"  # of the ids that crm-fence-peer.sh of drbd-utils creates

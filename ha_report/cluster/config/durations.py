@@ -3,7 +3,7 @@
 Sources: crm_get_msec() and crm_time_parse_duration() in Pacemaker's lib/common.
 """
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _NUMBER_AND_UNIT = lazy_compile(r"(\d{1,12})\s*([a-z]*)")
 UNITS_MS = {"": 1000, "s": 1000, "sec": 1000, "ms": 1, "msec": 1, "us": 0.001, "usec": 0.001}

@@ -7,17 +7,15 @@ from collections.abc import Mapping
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import (
-    agent_of,
     agent_type,
     configurations,
     known_nodes,
     multi_node_resources,
     parameters_of,
 )
-from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import ConfiguredResource
-from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
+from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.node_network import (
     base_interface_name,
     ip_of,
@@ -25,41 +23,8 @@ from ha_report.cluster.nodes.node_network import (
     network_contains,
     network_of,
 )
-from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
-from ha_report.files.safe_regex import lazy_compile
 
 ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
-
-_OF_ADDRESS_AGENT = lazy_compile(
-    r"findif|Unable to find nic|Invalid interface name|address collision|available, but device has status"
-)
-_LINK_DOWN = lazy_compile(r"available, but device has status")
-
-
-def is_address(failure: Failure) -> bool:
-    """Say whether the resource is an IP address: by its agent, or if that is not known, by its exit reason.
-
-    An id that spells out the agent, as in res_IPaddr2_web, counts too.
-    """
-    if failure.agent_type is not None:
-        return failure.agent_type in ADDRESS_AGENTS
-    return "IPaddr" in failure.resource or _OF_ADDRESS_AGENT.search(failure.reason) is not None
-
-
-def is_link_down(failure: Failure) -> bool:
-    """Say whether the interface had no link: resource-agents 4.17 returns 5 then, though nothing is missing."""
-    return is_address(failure) and _LINK_DOWN.search(failure.reason) is not None
-
-
-def monitor_found_stopped(failure: Failure) -> bool:
-    """Say whether a recurring monitor found the resource unexpectedly stopped."""
-    return (
-        failure.operation == "monitor"
-        and not failure.is_probe
-        and failure.rc == OcfRc.NOT_RUNNING
-        and not failure.timed_out
-    )
 
 
 @per_cluster
@@ -101,24 +66,6 @@ def _address_is_current(data: ClusterData, resource: ConfiguredResource) -> bool
     """Say whether no later file gives the resource another address."""
     latest = (parameters_of(data, resource.id) or {}).get("ip")
     return latest is None or ip_of(latest) == ip_of(resource.parameters["ip"])
-
-
-def preceding_address_stop(data: ClusterData, failure: Failure) -> Event | None:
-    """Return the last stop of another address on the node, if the failed monitor is the first one after it."""
-    failed_us = failure.time_us
-    if failed_us is None:
-        return None
-    since_us = failed_us - DEFAULT_TIMEOUT
-    if failure.first.interval_ms:
-        since_us -= 2 * failure.first.interval_ms * 1000
-    stops = [
-        event
-        for event in between(events_of(data, "operation-result"), since_us, failed_us - 1)
-        if event.operation == "stop" and event.rc == OcfRc.OK and event.node == failure.node
-        and event.resource is not None and base_name(event.resource) != failure.resource
-        and agent_type(agent_of(data, event.resource)) in ADDRESS_AGENTS
-    ]  # fmt: skip
-    return stops[-1] if stops else None
 
 
 def segment_of(data: ClusterData, address: str | None, parameters: Mapping[str, str] | None) -> str | None:

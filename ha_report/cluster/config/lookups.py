@@ -25,8 +25,8 @@ from ha_report.cluster.model.core import (
     base_name,
     looks_like_fence_device,
 )
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import SECOND
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 
 # Log tags that are known to be agents; any other tag on such a line may be a daemon's.
 _AGENT_LOG_TAGS = (

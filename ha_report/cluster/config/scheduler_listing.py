@@ -1,12 +1,13 @@
 """Finds the agents of failed resources in the list of resources that the scheduler of Pacemaker 1 logs with each run."""
 
+from collections.abc import Iterator
 from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import events_of
-from ha_report.cluster.model.core import Source, base_name
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.reader.positions import lines_from
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event, Evidence, base_name
+from ha_report.common.safe_regex import lazy_compile
 
 _MAX_RESOURCES, _LINES_AFTER = 20, 60
 # Syslog may write a tab as #011.
@@ -18,8 +19,15 @@ def agents_listed_by_scheduler(data: ClusterData) -> dict[str, str]:
     """Return the agents by resource.  The list follows the scheduler's reports of failures, and only that part is read."""
     reports = {event.resource: event for event in events_of(data, "operation-failed") if event.program == "pengine"}
     agents = {}
-    for report in islice(reports.values(), _MAX_RESOURCES):
-        for line in lines_from(data, Source(report.file, report.line), _LINES_AFTER):
-            if listed := _LISTED.search(line.text):
-                agents[base_name(listed["resource"])] = listed["agent"].replace("::", ":")
+    for line in _lines_after(data, list(islice(reports.values(), _MAX_RESOURCES))):
+        if listed := _LISTED.search(line.text):
+            agents[base_name(listed["resource"])] = listed["agent"].replace("::", ":")
     return agents
+
+
+def _lines_after(data: ClusterData, reports: list[Event]) -> Iterator[Evidence]:
+    for file, events in grouped(reports, lambda event: event.file).items():
+        ranges = [(event.line, event.line + _LINES_AFTER) for event in events]
+        data.quotes.read_ahead(file, ranges)  # a compressed log is unpacked once for all
+        for first, last in ranges:
+            yield from data.quotes.line_range(file, first, last)

@@ -18,7 +18,7 @@ from ha_report.cluster.crm_shell.words import (
     require_no_children,
     require_only,
 )
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 SETS_OF_ALERT = {"meta_attributes": "meta", "instance_attributes": "attributes"}
 SELECT_KEYWORDS = {"select_nodes": "nodes", "select_fencing": "fencing", "select_resources": "resources"}

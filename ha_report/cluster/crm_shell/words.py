@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 LINE_CONTINUATION = " \\\n"
 COLLECTIVE_RESOURCES = ("group", "clone", "master", "bundle")

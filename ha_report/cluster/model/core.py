@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.cluster.model.file_formats import is_log_format
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _FENCE_DEVICE_NAME = lazy_compile(r"fence|fencing|stonith|(?:^|[_-])st[_-]", re.IGNORECASE)
 
@@ -106,7 +106,7 @@ class Event(NamedTuple):
 class OperationRecord(NamedTuple):
     """A report on one execution of an operation, by a log line or a snapshot.
 
-    An execution can have many records; `ha_report.cluster.operations` merges them.
+    An execution can have many records; `ha_report.history.operations` merges them.
     """
 
     node: str | None

@@ -1,1 +1,1 @@
-"""The nodes: their membership, fencing, boots, networks and system set-up."""
+"""Looks up how each node is set up: its network, paths, accounts, units and fence devices."""

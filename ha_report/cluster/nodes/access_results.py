@@ -9,8 +9,8 @@ from ha_report.cluster.model.node_system import Need, PathStatus
 from ha_report.cluster.nodes.node_paths import cluster_links, cluster_mounts, is_below
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.common.times import SECOND
 from ha_report.files.needed_paths import PATH_KINDS, with_parents
-from ha_report.times import SECOND
 
 # The letters in the result of `NeedTests.access`.
 EXISTS, DIRECTORY, SOCKET, NOT_EMPTY, REMOTE = "e", "d", "S", "s", "n"

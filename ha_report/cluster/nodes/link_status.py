@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list
 from ha_report.cluster.model.configuration import Link, StackFacts
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _DOWN = lazy_compile(r"^disconnected|FAULTY|^dead")
 

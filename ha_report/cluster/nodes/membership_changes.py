@@ -14,7 +14,7 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.node_network import ip_of
 from ha_report.cluster.time_order import follows_within
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, COROSYNC_TO_PACEMAKER_LOSS, MEMBERSHIP_COMPLETE, ROUNDING
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 LOST_STATES, MEMBER_STATES = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
 _LEFT = lazy_compile(r"\bleft: ([\d ]+)")

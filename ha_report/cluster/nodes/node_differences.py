@@ -1,6 +1,6 @@
 """Finds differences between nodes that should be identical: packages, paths, accounts, names, routes and settings."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -15,9 +15,8 @@ from ha_report.cluster.nodes.node_paths import (
     statuses_of,
 )
 from ha_report.cluster.nodes.node_system import system_of
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.results.finding import Finding
-from ha_report.translation import Phrase
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 
 MISSING = Phrase("missing")
 _PRESENT = Phrase("present")
@@ -67,9 +66,8 @@ KINDS = {
 _Rows = Iterable[tuple[str, str, Source]]  # name, value, line
 
 
-def differences_of(data: ClusterData, findings: Sequence[Finding] = ()) -> list[NodeDifference]:
-    """Return the differences between the nodes, first those that the findings rest on."""
-    quoted = {Source(line.file, line.line) for finding in findings for line in finding.evidence}
+def differences_of(data: ClusterData, quoted: Collection[Source] = ()) -> list[NodeDifference]:
+    """Return the differences between the nodes, first those that one of the `quoted` lines shows."""
     rows = [row._replace(is_relevant=any(value.source in quoted for value in row.values)) for row in _differences(data)]
     return sorted(rows, key=lambda row: not row.is_relevant)
 

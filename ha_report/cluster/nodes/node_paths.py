@@ -7,7 +7,7 @@ from ha_report.cluster.config.lookups import agent_type, configurations, configu
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.node_system import PathStatus
 from ha_report.cluster.nodes.node_system import system_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _VOLATILE_SUFFIXES = (".pid", ".sock", ".socket", ".lock", ".state")
 _VOLATILE_FOLDERS = ("/run", "/var/run", "/var/lock", "/tmp", "/dev", "/proc", "/sys")  # noqa: S108 - not opened

@@ -9,7 +9,7 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.model.node_system import PackageChange, PathStatus, SudoCommand, SystemFacts
 from ha_report.cluster.time_order import follows_within, untimed_first
 from ha_report.cluster.time_tolerances import DENIAL_TO_FAILURE, LONGEST_UPGRADE
-from ha_report.times import SECOND
+from ha_report.common.times import SECOND
 
 
 @per_cluster

@@ -21,7 +21,7 @@ from ha_report.cluster.model.core import CANCELLED, PENDING, Event, OcfRc
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.membership_changes import LOST_STATES
 from ha_report.cluster.time_tolerances import LOSS_REPORTED, ONE_MOMENT
-from ha_report.times import MILLISECOND
+from ha_report.common.times import MILLISECOND
 
 _CONTROLLERS = ("crmd", "pacemaker-controld", None)
 

@@ -11,8 +11,8 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.node_system import ConfigFile, ConfigLine
 from ha_report.cluster.nodes.node_network import network_at
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import are_comparable, without_numbers
-from ha_report.files.safe_regex import lazy_compile
 
 _KEY = lazy_compile(r"[^\s=:]*")
 _TOKEN = lazy_compile(r"[\w.-]+")

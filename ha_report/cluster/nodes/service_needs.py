@@ -12,11 +12,9 @@ from ha_report.cluster.model.node_system import Need
 from ha_report.cluster.nodes.node_lookups import listeners_on
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_config_differences import config_files, differing_lines
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import SECOND
-from ha_report.troubles.model import Trouble
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 
-_ACCOUNT_PARAMETER = lazy_compile(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
 _SECRET_PARAMETER = lazy_compile(r"(?i)pass|pwd|secret|token|key")
 _HOST = lazy_compile(r"(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[A-Za-z][\w.-]{0,200})(?::(\d{1,5}))?(?![\w.-])")
 _PROGRAMS = {"pgsql": ("postgres", "postmaster"), "mysql": ("mysqld", "mariadbd"), "apache": ("apache2", "httpd"), "redis": ("redis-server",)}  # fmt: skip
@@ -30,16 +28,6 @@ def needs_of(data: ClusterData, node: str, resource: str, *kinds: str) -> list[N
 @per_cluster
 def _needs_by_resource(data: ClusterData, node: str) -> dict[str, list[Need]]:
     return grouped(system_of(data, node).needs, lambda need: need.resource)
-
-
-def account_names(data: ClusterData, trouble: Trouble, node: str, defaults: dict[str, str]) -> list[str]:
-    """Return the accounts of a resource, by its parameters, its agent's defaults, its unit and its processes."""
-    facts, settings = system_of(data, node), {**defaults, **trouble.named}
-    names = [value for name, value in settings.items() if _ACCOUNT_PARAMETER.fullmatch(name)]
-    unit = f"{trouble.agent_type.removesuffix('.service')}.service User"
-    names += [row.value for row in facts.unit_settings if row.name == unit]
-    names += [need.thing for need in needs_of(data, node, trouble.resource, "user", "account")]
-    return [name for name in dict.fromkeys(names) if name not in ("", "-", "root")]
 
 
 def ports_of(data: ClusterData, node: str, resource: str) -> list[ListeningPort]:

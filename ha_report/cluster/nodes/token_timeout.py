@@ -11,8 +11,8 @@ from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 
 SECOND_MS = 1000
 OLD_DEFAULT_TOKEN_MS, DEFAULT_TOKEN_MS = 1000, 3000  # before corosync 3.1, and since

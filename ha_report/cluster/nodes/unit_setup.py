@@ -12,7 +12,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.node_system import Setting, UnitSetting
 from ha_report.cluster.nodes.node_system import system_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 PACEMAKER_DROP_IN = "/50-pacemaker.conf"  # the drop-in that a unit has while the cluster runs it
 MANAGED_DIRECTORIES = {

@@ -5,16 +5,16 @@ from math import ceil
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list
-from ha_report.cluster.nodes.boots import has_booted_since
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, token_timeout, token_timeout_at
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, journal, start_cluster, system
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_node_up
-from ha_report.history.reboot_causes import BootEnd, ShutdownKind
+from ha_report.history.nodes.boots import has_booted_since
+from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind
 from ha_report.history.remaining_effects import outside_cluster, rejoined_after_boot
-from ha_report.translation import Phrase
 
 _MARGIN, _STEP_S = 1.5, 5  # the advised timeout is the pause times the margin, rounded up to the step
 _MAX_TOLERATED_PAUSE_MS = 40_000  # no value is advised for longer pauses: a failover would take minutes

@@ -8,14 +8,14 @@ from collections.abc import Iterable
 from itertools import groupby, pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice.bundles import redirect_to_bundle
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.logs_and_checks import JOURNAL_KERNEL_FILTER, system_log
 from ha_report.diagnosis.advice.nodes import LINKS, QUORUM, show_links
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd, is_debian, is_heartbeat, runs_pacemaker
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
 
 _HEARTBEAT_NODES = Command("cl_status nodestatus NODE")
 _SYSTEMD_COMMAND = lazy_compile(r"(?:^|&& )(?:systemctl|journalctl|coredumpctl)")

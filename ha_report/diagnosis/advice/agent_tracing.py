@@ -10,11 +10,11 @@ from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
-from ha_report.cluster.operations.agent_traces import trace_of
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat, shells
-from ha_report.translation import Phrase
+from ha_report.history.operations.agent_traces import trace_of
+from ha_report.history.operations.model import Failure
 
 _TRACE_FOLDER = "/var/lib/heartbeat/trace_ra"
 # Agents in Perl, Python or C, and the connection that the controller itself keeps.

@@ -8,9 +8,9 @@ from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import resource_of, states_of
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
 
 _IMPLICIT_ID = lazy_compile(r"(?P<bundle>.{1,200}?)-(?:(?P<engine>docker|podman|rkt)-\d+|ip-[\da-fA-F._]+|\d+)")
 _EDIT = lazy_compile(

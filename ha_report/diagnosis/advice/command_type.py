@@ -15,9 +15,9 @@ import shlex
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Literal
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.knowledge.model import Effect
-from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from typing_extensions import Self

@@ -9,10 +9,10 @@ from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, is_promotable
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version
-from ha_report.translation import Phrase
 
 _PCS_WITH_PROMOTED_ROLE = (0, 11)  # the pcs version that renamed the role "master" to "Promoted"
 

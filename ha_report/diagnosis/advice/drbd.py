@@ -12,12 +12,12 @@ from ha_report.cluster.nodes.drbd_status import (
     are_all_copies_known,
     drbd_statuses,
 )
+from ha_report.common.translation import Phrase
 from ha_report.copies.drbd_health import cluster_resource_of, is_numbered
 from ha_report.copies.drbd_recovery import copy_to_discard
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import storage
 from ha_report.history.last_state import promoted_nodes
-from ha_report.translation import Phrase
 
 
 def show_drbd(device: str) -> Command:

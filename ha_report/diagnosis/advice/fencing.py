@@ -10,6 +10,7 @@ from shlex import quote
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, parameters_of, properties_of
 from ha_report.cluster.nodes.fence_devices import fence_devices, host_map
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.nodes import set_property, watch
 from ha_report.diagnosis.advice.resources import show_resource
@@ -18,7 +19,6 @@ from ha_report.history.last_state import (
     current_away_periods,
 )
 from ha_report.history.model import Membership
-from ha_report.translation import Phrase
 
 # Fence agent parameters that are also command-line options, with "-" for "_". Some also have a legacy name.
 _OPTIONS = frozenset(

@@ -5,11 +5,11 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
+from ha_report.common.translation import Phrase
+from ha_report.copies.hana_replication import HanaDatabase, HanaSite
 from ha_report.copies.model import Copy
 from ha_report.diagnosis.advice import Command, cleanup, sap, start_cluster
 from ha_report.history.last_state import is_node_up
-from ha_report.translation import Phrase
-from ha_report.vendors.hana_replication import HanaDatabase, HanaSite
 
 
 def registration_steps(data: ClusterData, database: HanaDatabase, former: HanaSite, primary: HanaSite) -> Iterator[str]:

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.fixed_commands import cluster_daemons, storage, system
-from ha_report.translation import Phrase
 
 
 def thaw_steps(node: str, path: str) -> Iterator[str]:

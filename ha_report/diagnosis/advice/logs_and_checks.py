@@ -13,6 +13,10 @@ from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import looks_like_fence_device
 from ha_report.cluster.time_tolerances import LOG_READ_AFTER, LOG_READ_BEFORE, WHOLE_RUN_LOGGED
+from ha_report.common.phrases import format_time
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import instant
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.tools_and_versions import (
     has_pacemaker,
@@ -21,11 +25,7 @@ from ha_report.diagnosis.advice.tools_and_versions import (
     is_heartbeat,
     is_pacemaker_1_0,
 )
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.reader.node_messages import system_lines
-from ha_report.times import instant
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import format_time
 
 _KERNEL_LINE = lazy_compile(r" kernel: ")
 _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run

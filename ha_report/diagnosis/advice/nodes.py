@@ -11,6 +11,8 @@ from ha_report.cluster.config.lookups import agent_type, configured_resources, k
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.nodes.membership_changes import name_if_known
 from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking, repairs
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell
@@ -25,8 +27,6 @@ from ha_report.diagnosis.advice.tools_and_versions import (
 )
 from ha_report.history.last_state import resource_location
 from ha_report.knowledge.model import Effect
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _CRM_VERBS = {"unstandby": "online", "unmaintenance": "ready"}
 _TWO_NODES = 2

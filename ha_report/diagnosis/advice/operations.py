@@ -9,12 +9,12 @@ from shlex import quote
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.model.configuration import ConfiguredOperation
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.bundles import bundle_implying, default_timeout_steps
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, format_options, pcs_command_prefix
 from ha_report.diagnosis.advice.tools_and_versions import package_version, shells
-from ha_report.translation import Phrase
 
 _CRMSH_WITH_SET_OPERATION = (4, 2, 1)  # the first crmsh version whose "configure set" supports operations
 # pcs refuses any other option of an operation, such as trace_ra.  With --force it would write that as an attribute of

@@ -5,8 +5,8 @@ from pathlib import PurePosixPath
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.nodes.node_paths import statuses_of
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.advice.symptom_steps import command_of
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.model import CommandStep, Shell, Symptom
 
 _PATH = lazy_compile(r"/[\w./-]+")

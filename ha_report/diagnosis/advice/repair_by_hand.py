@@ -14,7 +14,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, parameters_of, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, results_of
 from ha_report.cluster.model.core import PROMOTED, OcfRc
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.copies.data_warnings import erased_primary
 from ha_report.copies.directories import data_directory
 from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced
@@ -27,9 +28,8 @@ from ha_report.diagnosis.advice.fixed_commands import databases, storage
 from ha_report.diagnosis.advice.nodes import node_command, watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
 from ha_report.history.last_state import is_down_now, last_promoted_node, promoted_nodes, resource_location
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge.model import Effect
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _POSTGRESQL = ("pgsql", "pgsqlms")
 _RECOVER_POSTGRESQL = Command(

@@ -4,7 +4,9 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
+from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import TABLES
+from ha_report.copies.copy_sentences import witness_words
 from ha_report.copies.model import CopyState, ReplicationGap
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copy_at
@@ -14,8 +16,6 @@ from ha_report.diagnosis.advice.fixed_commands import databases, sap, storage
 from ha_report.diagnosis.advice.nodes import delete_attribute, watch_attributes
 from ha_report.diagnosis.advice.resources import cleanup, set_parameter
 from ha_report.history.last_state import promoted_nodes
-from ha_report.translation import Phrase
-from ha_report.wording.copy_sentences import witness_words
 
 
 def show_replication(data: ClusterData, gap: ReplicationGap) -> Command:

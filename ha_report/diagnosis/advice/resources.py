@@ -8,12 +8,12 @@ from shlex import quote
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.durations import parse_duration_ms
 from ha_report.cluster.config.lookups import configurations, parameters_of, parents_of, resource_of, states_of
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, format_options, pcs_command_prefix
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
 from ha_report.knowledge.model import Effect
-from ha_report.translation import Phrase
 
 # Meta attributes of clones, which are often mistaken for parameters of the agent.
 CLONE_ATTRIBUTES = (

@@ -14,11 +14,11 @@ from ha_report.cluster.cluster_data import per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type, parents_of, resource_of
 from ha_report.cluster.model.core import base_name, looks_like_fence_device
 from ha_report.cluster.nodes.fence_devices import STORAGE_AGENTS
-from ha_report.cluster.nodes.fencing import fencings
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.history.nodes.fencing import fencings
 from ha_report.placement.cib_at_time import StateFile, evaluate_cib, latest_evaluation
 from ha_report.placement.model import ResourceKind
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 if TYPE_CHECKING:
     from ha_report.cluster.cluster_data import ClusterData

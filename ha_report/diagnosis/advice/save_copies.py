@@ -10,6 +10,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import linked_resources, name_and_parent_names
 from ha_report.cluster.config.lookups import configured_resources
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import GALERA, REDIS
 from ha_report.copies.directories import data_directory
 from ha_report.copies.replicated import replicated_resources
@@ -18,7 +21,6 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import node_command
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import (
     cluster_nodes,
     current_away_periods,
@@ -26,8 +28,6 @@ from ha_report.history.last_state import (
     promoted_nodes,
     resource_location,
 )
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 # Besides those that resume: each can end with the cluster starting an instance that it has held back.
 _RELEASES = lazy_compile(

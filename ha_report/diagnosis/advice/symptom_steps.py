@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Iterator, Mapping
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.command_type import Command, concrete_values, fill_template, is_command
 from ha_report.diagnosis.advice.preconditions import PRECONDITIONS
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import Advice, CommandStep, Shell, Step
-from ha_report.translation import Phrase
 
 _QUORUM_SERVER = Phrase("the quorum server")
 # The commands that do not belong on the node of the symptom.

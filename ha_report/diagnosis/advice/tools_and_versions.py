@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.configuration import VersionFacts
 from ha_report.cluster.nodes.node_system import system_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.

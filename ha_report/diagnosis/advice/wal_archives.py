@@ -10,9 +10,9 @@ from shlex import quote
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes, parameters_of
 from ha_report.cluster.nodes.node_paths import status_of
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
 
 _ARCHIVE = lazy_compile(r"(?<![\w:])(/[\w./-]+)/%f")
 

@@ -6,18 +6,18 @@ Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-a
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import is_address
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.node_network import ip_of, network_at
-from ha_report.cluster.operations.folded_failures import agent_answered, agent_message, failures_at, lines_of_agent
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import ADDRESS_RESTARTED
+from ha_report.common.safe_regex import anchor_leading_runs, lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.can_start import start_faults
 from ha_report.diagnosis.probes.inquiry import Fault
-from ha_report.files.safe_regex import anchor_leading_runs, lazy_compile
-from ha_report.translation import Phrase
+from ha_report.history.changes.earlier_settings import parameters_at
+from ha_report.history.operations.address_failures import is_address
+from ha_report.history.operations.folded_failures import agent_answered, agent_message, failures_at, lines_of_agent
+from ha_report.history.operations.model import Failure
 
 # findif.sh (resource-agents 3.9.4 and later), then the findif program before it.
 NO_ROUTE = lazy_compile(

@@ -4,15 +4,15 @@ from enum import Enum, IntEnum
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence, Source
+from ha_report.common.message_clarity import Clarity, clarity
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.symptom_match import error_class_symptom
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence, weakest
 from ha_report.knowledge.model import Symptom
-from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import LogLevel, clarity_at_level, is_complaint, is_generic_error
 from ha_report.logs.reader.message import LogMessage
 from ha_report.results.finding import Basis, Claim, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble
 
 WHY_IT_CRASHED = Phrase("why the process crashed is not known")
 WHO_SENT_THE_SIGNAL = Phrase("who sent the signal is not known")

@@ -18,8 +18,6 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.nodes.departures import departures
-from ha_report.cluster.nodes.ended_units import failed_unit_events, is_about_other_unit
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
 from ha_report.cluster.time_tolerances import (
     CONSEQUENCE_REPORTED,
@@ -27,13 +25,15 @@ from ha_report.cluster.time_tolerances import (
     LATEST_JOIN,
     START_OR_STOP_NOTICED,
 )
+from ha_report.common.phrases import strip_trailing_punctuation
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.causes.pasted_lines import unresolved_lines
 from ha_report.diagnosis.causes.symptom_match import has_usable_values
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.nodes.departures import departures
+from ha_report.history.nodes.ended_units import failed_unit_events, is_about_other_unit
 from ha_report.knowledge.base import active_site, cached_by_site, daemon_symptoms
 from ha_report.knowledge.model import DAEMON_DOWN, Symptom
-from ha_report.times import SECOND
-from ha_report.wording.phrases import strip_trailing_punctuation
 
 _PROBLEM_LEVELS = ("crit", "error", "warning", None)  # None: the program logs no level
 _PROBLEM_KINDS = ("unexplained", "daemon-warning")

@@ -2,6 +2,7 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import VENDOR_AGENTS
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, ProgramMessage
 from ha_report.diagnosis.causes.deciding_line import stated_wait
 from ha_report.diagnosis.causes.node_causes import node_causes
@@ -11,11 +12,10 @@ from ha_report.diagnosis.causes.quotations import Testimony, is_service_reason, 
 from ha_report.diagnosis.causes.service_endings import is_beside_kill, signal_cause
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.causes.symptom_search import symptom_for
+from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.results.finding import Basis
-from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import NodeTrouble
-from ha_report.troubles.model import Trouble
 
 # The first of these that a trouble has is its cause.  What is not listed, such as a broken object that no message
 # agrees with, never is.  An entry with a confidence takes only the causes that have it.

@@ -7,18 +7,21 @@ from collections.abc import Iterable
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import OcfRc
-from ha_report.cluster.operations.failed_and_healthy_periods import baseline_period
-from ha_report.cluster.time_order import is_before, untimed_first, with_times
+from ha_report.cluster.time_order import TimeRange, is_before, untimed_first, with_times
 from ha_report.cluster.time_tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
+from ha_report.common.message_clarity import Clarity, clarity
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.program_messages import messages_in, messages_of, related_messages, statements_of
 from ha_report.diagnosis.causes.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.causes.symptom_match import error_class_symptom
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.routine import baseline
 from ha_report.evidence.said import is_usual
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.history.operations.failed_and_healthy_periods import baseline_period
 from ha_report.knowledge.base import is_harmless
-from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import (
     LogLevel,
     is_complaint,
@@ -26,9 +29,6 @@ from ha_report.logs.lines.message_form import (
     without_varying_numbers,
 )
 from ha_report.logs.lines.named_things import Message
-from ha_report.logs.reader.routine import baseline
-from ha_report.times import SECOND
-from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 # Errors that a client gets from a service that is merely slow.
 _NOT_READY = lazy_compile(

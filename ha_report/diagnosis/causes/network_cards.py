@@ -10,12 +10,12 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.causes.pasted_lines import unresolved_lines
 from ha_report.evidence.gather import evidence_on
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble
+from ha_report.evidence.troubles.model import Trouble
 
 _OFFLOAD_ADVICE = Phrase(
     "Turning off segmentation offload often cures hangs on Intel cards. This lasts until the next boot, and interrupts the link for a moment:"

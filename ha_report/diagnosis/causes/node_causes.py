@@ -3,33 +3,34 @@
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.changes.model import COMMAND, PACKAGE
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import between, events_of, quotes, timed_between
+from ha_report.cluster.model.changes import COMMAND, PACKAGE
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Panic
 from ha_report.cluster.nodes.token_timeout import token_timeout_at
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import LINK_DETECTION_TIME, LINK_REPORTED, LONGEST_TOKEN
+from ha_report.common.phrases import format_time
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, networking, system
 from ha_report.diagnosis.advice.absent_nodes import stall_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.episodes import Episode
 from ha_report.facts.model import Fact, distinct_sources
 from ha_report.facts.of_stalls import stall_seconds
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.history.absences import Onset
-from ha_report.history.reboot_causes import BootEnd, ShutdownKind, panic_of
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind, panic_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.message_form import without_header
 from ha_report.results.finding import Aspect, Basis, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import NodeTrouble
-from ha_report.troubles.model import TimeRange, Trouble
 from ha_report.wording.node_sentences import stall_duration_phrase
-from ha_report.wording.phrases import format_time
 
 WHY_FROZEN = Phrase(
     "Most likely the machine was overloaded, or its hypervisor paused it for a snapshot, backup or migration."

@@ -15,21 +15,22 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS
 from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
-from ha_report.cluster.nodes.ended_units import is_about_other_unit
-from ha_report.cluster.operations.agent_traces import is_agent_trace
-from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.time_tolerances import PASTED_TOGETHER_S, PROGRAM_CLOCKS_S
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.message_clarity import clarity
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.timestamps import stamps_of
 from ha_report.history.later_recovery import cluster_has_worked, cluster_recovered_after, is_cured_by_change
+from ha_report.history.nodes.ended_units import is_about_other_unit
+from ha_report.history.operations.agent_traces import is_agent_trace
+from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER_DAEMONS
-from ha_report.logs.lines.message_clarity import clarity
 from ha_report.logs.lines.message_form import is_complaint, without_varying_numbers
 from ha_report.logs.lines.pasted_text import pasted_text
 from ha_report.logs.lines.shell_prompt import parse_any_prompt
-from ha_report.logs.lines.timestamps import DAY_S, PartialTimestamp, stamp_of, stamps_of
-from ha_report.times import SECOND
-from ha_report.troubles import from_failures
+from ha_report.logs.lines.timestamps import DAY_S, PartialTimestamp, stamp_of
 
 _WARNING_OR_AGENT = lazy_compile(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
 _ANY_DAY = (0, 0)

@@ -5,21 +5,21 @@ import posixpath
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.drbd_status import STANDALONE, drbd_connections
-from ha_report.cluster.operations.cron_and_timer_jobs import is_recurring_monitor
-from ha_report.cluster.operations.folded_failures import failures, failures_at, failures_of_resource
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import STOP_FOLLOWS_MONITOR
+from ha_report.common.phrases import shortened
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.service_endings import service_end
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.evidence.gather import evidence_on_failure
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.failure_onset import failure_times_us
+from ha_report.history.operations.cron_and_timer_jobs import is_recurring_monitor
+from ha_report.history.operations.folded_failures import failures, failures_at, failures_of_resource
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.results.finding import Aspect, Basis, Part
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
-from ha_report.troubles.model import Trouble
-from ha_report.wording.phrases import shortened
 
 _MAX_COMPARED_FAILURES = 5
 

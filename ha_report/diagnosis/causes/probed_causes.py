@@ -8,15 +8,14 @@ import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 
-from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.ip_addresses import is_address
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.operations.folded_failures import failures_of_resource
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import Command, is_command
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.deciding_line import leads_of
@@ -36,18 +35,19 @@ from ha_report.diagnosis.probes.inquiry import (
 from ha_report.diagnosis.probes.parameters import misspelt_parameter_faults
 from ha_report.diagnosis.probes.service_config import setting_faults, stale_value_faults
 from ha_report.diagnosis.probes.software import software_faults
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.failure_onset import onset_of
 from ha_report.history.last_state import cluster_nodes, resource_location
+from ha_report.history.operations.address_failures import is_address
+from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.remaining_effects import end_of_failures
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Basis, Part
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
-from ha_report.troubles.model import Trouble, TroubleKind
-from ha_report.wording.phrases import listed
 
 _MAX_LINES = 50  # lines of the trouble that are searched for more names
 _STORAGE_EVENT_KINDS = ("disk-error", "task-blocked", "drbd-suspended")

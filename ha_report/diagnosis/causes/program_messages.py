@@ -10,16 +10,10 @@ from ha_report.cluster.config.service_names import matches_program_name, service
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.unit_setup import optional_commands
-from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
-from ha_report.cluster.operations.failed_and_healthy_periods import texts_of_good_starts
-from ha_report.cluster.operations.folded_failures import (
-    agent_message,
-    failures,
-    failures_at,
-    is_noise,
-    is_result_logged,
-)
-from ha_report.cluster.time_order import is_before
+from ha_report.cluster.time_order import TimeRange, is_before
+from ha_report.common.message_clarity import Clarity, clarity
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.pasted_lines import (
     PastedLine,
@@ -31,9 +25,18 @@ from ha_report.diagnosis.causes.pasted_lines import (
 from ha_report.evidence.adjacent import logged_just_before
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.said import collected_lines, in_own_logs
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.evidence.troubles.timestamps import stamps_of
+from ha_report.history.operations.agent_log import agent_line_message, agent_lines_before_result
+from ha_report.history.operations.failed_and_healthy_periods import texts_of_good_starts
+from ha_report.history.operations.folded_failures import (
+    agent_message,
+    failures,
+    failures_at,
+    is_noise,
+    is_result_logged,
+)
 from ha_report.knowledge.model import CLUSTER_DAEMONS
-from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import (
     LogLevel,
     bare_message,
@@ -45,13 +48,10 @@ from ha_report.logs.lines.message_form import (
     without_varying_numbers,
 )
 from ha_report.logs.lines.message_gist import is_stack_frame
-from ha_report.logs.lines.timestamps import stamps_of
 from ha_report.logs.reader.continuations import statements_in
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.log_text import few_repeats
 from ha_report.logs.reader.message import LogMessage, is_outside_cluster
-from ha_report.times import SECOND
-from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 # Programs that log errors on any busy machine, rarely about a resource.
 _BACKGROUND_PROGRAM = lazy_compile(

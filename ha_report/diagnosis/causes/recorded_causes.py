@@ -5,24 +5,24 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, RECORDER_TICKS, SAME_BOOT
+from ha_report.common.phrases import duration_text, format_time, listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.advice.lasting_waits import cgroup_steps, continue_steps, holder_steps, thaw_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.waited.holders import freezer_of, other_end_of
 from ha_report.evidence.waited.node_silence import NodeSilence, SilenceKind, boot_time_us, stalled_samples
 from ha_report.evidence.waited.polled_files import polled_file
 from ha_report.evidence.waited.recorded_clues import activity, top_user, top_user_for
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
 from ha_report.evidence.waited.wait_words import awaited, halted_state, top_use, who
-from ha_report.history.absences import Onset
 from ha_report.history.last_state import is_down_now, is_node_up
+from ha_report.history.nodes.absences import Onset
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Basis, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import NodeTrouble
-from ha_report.troubles.model import Trouble, TroubleKind
-from ha_report.wording.phrases import duration_text, format_time, listed
 
 
 def recorded_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause | None:

@@ -8,15 +8,16 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom, applicable_symptoms, searchable_text, values_in
 from ha_report.evidence.said import first_of_each_shape, in_own_logs, is_usual
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import BREADTH_ONE_AGENT
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.merged_logs import nodes_of
 from ha_report.logs.reader.message import LogMessage
-from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 _WRITER = "logged_on"
 

@@ -7,9 +7,9 @@ from itertools import groupby
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence, has_name
-from ha_report.cluster.nodes.boots import boots_by_node
-from ha_report.cluster.operations.failure_wording import exit_status_clause
-from ha_report.cluster.operations.folded_failures import agent_message
+from ha_report.common.message_clarity import Clarity, clarity
+from ha_report.common.phrases import join_escaped_lines
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, ProgramMessage
@@ -28,17 +28,17 @@ from ha_report.diagnosis.causes.symptom_match import (
 from ha_report.diagnosis.probes.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.probes.row_tests import TESTS
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.last_state import cluster_nodes, resource_location
+from ha_report.history.nodes.boots import boots_by_node
+from ha_report.history.operations.failure_wording import exit_status_clause
+from ha_report.history.operations.folded_failures import agent_message
 from ha_report.knowledge.base import needs_service
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, RULED_OUT
 from ha_report.knowledge.model import Advice, CandidateCause, CommandStep, Step, Symptom
-from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import without_header
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Aspect, Basis, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble, TroubleKind
-from ha_report.wording.phrases import join_escaped_lines
 
 _MAX_LINES = 30  # only an agent's last lines: a waiting agent repeats itself
 _MAX_PROOF = 3  # lines of the system log, and of lsof or fuser

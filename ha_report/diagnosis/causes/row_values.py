@@ -3,12 +3,12 @@
 import re
 from collections.abc import Mapping
 
-from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.model.configuration import OpenFile
-from ha_report.cluster.nodes.path_users import describe_processes, path_users
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
+from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import TABLES
 from ha_report.diagnosis.advice.command_type import concrete_values, fill_template
 from ha_report.diagnosis.advice.database_clients import with_client_values
@@ -19,11 +19,12 @@ from ha_report.diagnosis.causes.symptom_match import (
     placeholder_values_in,
 )
 from ha_report.evidence.said import in_own_logs
+from ha_report.evidence.troubles.from_failures import UNKNOWN_FENCE_AGENT
+from ha_report.evidence.troubles.model import Trouble
+from ha_report.history.changes.earlier_settings import parameters_at
+from ha_report.history.nodes.path_users import describe_processes, path_users
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_form import clause_of
-from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import UNKNOWN_FENCE_AGENT
-from ha_report.troubles.model import TimeRange, Trouble
 
 _DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if the parameters are known
 
@@ -44,7 +45,7 @@ def placeholder_values(
         if logged and logged[-1].origin:
             names["server_log"] = logged[-1].origin
     if "InstanceName" in names:
-        from ha_report.vendors.instances import sap_names  # noqa: PLC0415 - only for SAP
+        from ha_report.evidence.vendors.instances import sap_names  # noqa: PLC0415 - only for SAP
 
         names = sap_names(names) | names
     if sap_sid := names.get("sap_sid") or names.get("SID"):

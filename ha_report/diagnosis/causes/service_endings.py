@@ -9,6 +9,10 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.time_order import is_before, with_times
+from ha_report.common.message_clarity import Clarity
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.cause import (
     WHO_SENT_THE_SIGNAL,
     WHY_IT_CRASHED,
@@ -19,14 +23,10 @@ from ha_report.diagnosis.causes.cause import (
 )
 from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.evidence.gather import evidence_on
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import LIKELY
-from ha_report.logs.lines.message_clarity import Clarity
 from ha_report.logs.lines.message_form import LogLevel, is_shutdown_request
 from ha_report.results.finding import Basis
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble
 
 _PROCESS_ENDED = lazy_compile(
     r"process exited, code=(?:exited,? status=([1-9]\d*)|killed, status=\d+/(KILL|TERM|HUP|INT|USR\d))"

@@ -8,15 +8,15 @@ from typing import NamedTuple
 
 from ha_report.cluster.config.service_names import SERVICE_CLASSES
 from ha_report.cluster.nodes.node_paths import is_program_path
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.phrases import join_escaped_lines, strip_trailing_punctuation
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.knowledge.base import active_site, built_in_symptoms, cached_by_site, symptoms
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS, BREADTH_FAMILY, BREADTH_ONE_AGENT, Symptom
 from ha_report.logs.lines.message_form import is_generic_error
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.logs.reader.message import LogMessage
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import join_escaped_lines, strip_trailing_punctuation
 
 MAX_SEARCHED_LENGTH = 2048  # characters of a message: longer than a stack trace; only a crafted line is longer
 # An error of the shell begins with the script that it runs: an OCF agent, or one of haresources or init.d.

@@ -3,10 +3,9 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.nodes.fence_devices import fence_agent_text
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.operations.failure_wording import reported_reason
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.message_clarity import Clarity, clarity
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.copies.agent_tables import TABLES
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
@@ -28,16 +27,17 @@ from ha_report.diagnosis.causes.symptom_match import (
 )
 from ha_report.evidence.stated_waits import says_it_waits
 from ha_report.evidence.statements import is_clients_complaint
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.history.nodes.fence_agent_messages import fence_agent_text
+from ha_report.history.operations.failure_wording import reported_reason
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS, BREADTH_ONE_AGENT, CLUSTER_DAEMONS, Symptom
-from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import LogLevel, without_varying_numbers
 from ha_report.logs.lines.named_things import Error
 from ha_report.logs.lines.timestamps import stamp_of
 from ha_report.logs.reader.message import text_and_level
-from ha_report.troubles import from_failures
-from ha_report.troubles.model import Trouble, TroubleKind
 
 _LONG_MATCH = 30  # characters
 _ANY_AGENT = "ocf:any:any"  # matches only the symptoms for all agents

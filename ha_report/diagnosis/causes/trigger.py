@@ -9,17 +9,18 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.changes.model import FILE, PACKAGE, Change
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import VENDOR_AGENTS
 from ha_report.cluster.event_lookups import START_OF_TIME, quotes
+from ha_report.cluster.model.changes import FILE, PACKAGE, Change
 from ha_report.cluster.model.core import OcfRc, Source, has_name
 from ha_report.cluster.nodes.node_lookups import listener_on
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
-from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
-from ha_report.cluster.operations.folded_failures import failures
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import RECENT_COMMAND, TRIGGER_TO_EXIT
+from ha_report.common.phrases import format_time
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.causes.cause import CauseKind, Decision
 from ha_report.diagnosis.causes.service_endings import EndedBy, service_end, was_ended_from_outside
@@ -32,19 +33,18 @@ from ha_report.evidence.activities import (
     was_running,
 )
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.failure_onset import onset_of
+from ha_report.history.operations.failed_and_healthy_periods import last_good_start
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.model import Failure
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_form import is_complaint
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Aspect, Part
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble
-from ha_report.wording.phrases import format_time
 
 _STOP_WORDS = lazy_compile(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
 _SYSTEM_DIRECTORY = lazy_compile(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")

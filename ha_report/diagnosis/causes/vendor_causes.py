@@ -6,24 +6,24 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import COMMAND_ENDS_INSTANCE, JOB_STALLS_INSTANCE
+from ha_report.common.phrases import format_time
+from ha_report.common.times import end_of_moment
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.quotations import Testimony
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.evidence.activities import Activity, was_running
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.troubles.model import Trouble
+from ha_report.evidence.vendors.enqueue_replicas import arrival_of_central_services
+from ha_report.evidence.vendors.instance_ends import EndKind, InstanceEnd, first_end, first_exit
+from ha_report.evidence.vendors.vendor_errors import VendorError, error_stack, stalled_dependency
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS
 from ha_report.logs.lines.message_form import LogLevel, clause_of
 from ha_report.logs.reader.message import LogMessage
 from ha_report.results.finding import Aspect, Basis, Part
-from ha_report.times import end_of_moment
-from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble
-from ha_report.vendors.enqueue_replicas import arrival_of_central_services
-from ha_report.vendors.instance_ends import EndKind, InstanceEnd, first_end, first_exit
-from ha_report.vendors.vendor_errors import VendorError, error_stack, stalled_dependency
-from ha_report.wording.phrases import format_time
 
 
 def deciding_symptom(data: ClusterData, trouble: Trouble, found: FoundSymptom | None) -> FoundSymptom | None:

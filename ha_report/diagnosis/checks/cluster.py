@@ -19,14 +19,14 @@ from ha_report.cluster.model.configuration import Configuration, ConfiguredResou
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.model.node_system import Setting
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.tools_and_versions import package_version
 from ha_report.diagnosis.checks.verdicts import NO_CIB, UnmetCondition
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, milliseconds, score_sum, whole_number
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.placement.model import Resource, ResourceKind, Role, with_ancestors
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 TWO_NODES = 2
 REMOTE_AGENT = "ocf:pacemaker:remote"

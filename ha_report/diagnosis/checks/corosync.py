@@ -9,6 +9,8 @@ from ha_report.cluster.config.lookups import corosync_node_list, properties_of, 
 from ha_report.cluster.model.node_system import Setting
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.nodes.link_status import link_statuses
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     COROSYNC_FILES,
     QUORUM,
@@ -44,10 +46,8 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_node_up
 from ha_report.knowledge.checks import check_texts
-from ha_report.translation import Phrase
 
 _SHARED_PREFIXES = ("totem.", "quorum.", "nodelist.")
 _NODE_SETTING = lazy_compile(r"nodelist\.node\.(\d+)\.(.+)")

@@ -8,6 +8,7 @@ from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, 
 from ha_report.cluster.config.lookups import primitives_in, properties_of, property_source, states_of
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import Source
+from ha_report.common.phrases import listed
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
     cleanup,
@@ -37,7 +38,6 @@ from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.values import boolean, is_true, line_of
 from ha_report.placement.cib_at_time import LatestCib, latest_cib
 from ha_report.placement.model import Resource, ResourceKind
-from ha_report.wording.phrases import listed
 
 
 @check("leftover-constraints", needs_configuration)

@@ -10,6 +10,7 @@ from ha_report.cluster.config.lookups import (
     property_source,
 )
 from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import set_default, set_meta, set_property
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.checks import fencing
@@ -36,7 +37,6 @@ from ha_report.diagnosis.checks.verdicts import (
 from ha_report.history.last_state import promoted_nodes, resource_location
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import milliseconds, score_of
-from ha_report.translation import Phrase
 
 _SHORTEST_PRIORITY_DELAY_S = 15  # that is advised
 

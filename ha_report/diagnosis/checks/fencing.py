@@ -21,6 +21,7 @@ from ha_report.cluster.nodes.fence_devices import (
     host_map,
     listed_hosts,
 )
+from ha_report.common.phrases import listed
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     constraints_of,
@@ -60,7 +61,6 @@ from ha_report.diagnosis.checks.verdicts import (
 )
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
 from ha_report.placement.cib_at_time import latest_cib
-from ha_report.wording.phrases import listed
 
 HOST_LISTS = ("pcmk_host_list", "pcmk_host_map")
 _DEFAULT_FENCING_MS = 60_000

@@ -12,6 +12,7 @@ from ha_report.cluster.nodes.feature_release import feature_release
 from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.cluster.nodes.node_network import ip_of
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.common.phrases import listed
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.checks.cluster import (
     clone_of,
@@ -25,7 +26,6 @@ from ha_report.diagnosis.checks.cluster import (
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdict, Verdicts, Violation, check
 from ha_report.knowledge.checks import check_texts
 from ha_report.results.check_result import CheckLevel
-from ha_report.wording.phrases import listed
 
 _FULL_PERCENT = 90
 _STACK_PACKAGES = (

@@ -15,18 +15,18 @@ from ha_report.cluster.config.lookups import stack_facts
 from ha_report.cluster.event_lookups import between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
-from ha_report.cluster.nodes.signs_of_life import pause_ms
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
 from ha_report.diagnosis.checks.cluster import devices, format_seconds, primitives, timeout_ms, token_ms
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, UnmetCondition, Verdicts, Violation, Words, check
 from ha_report.evidence.waited.slow_runs import SlowRun, lasting_wait, slow_runs
 from ha_report.evidence.waited.wait_words import awaited
 from ha_report.files.recorder_format import TICK_S
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.nodes.signs_of_life import pause_ms
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cib_at_time import latest_cib
-from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -3,13 +3,13 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Source
 from ha_report.copies.agent_tables import DRBD, HANA
+from ha_report.copies.copy_sentences import witness_words
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.model import CURRENT, ReplicationGap
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copies_at, copy_at, copy_proof
 from ha_report.diagnosis.advice.replicas import show_replication
 from ha_report.diagnosis.checks.verdicts import PASSED, Verdicts, Violation, check, failing_if
-from ha_report.wording.copy_sentences import witness_words
 
 
 @check("replicas-in-sync")

@@ -16,6 +16,8 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.model.configuration import ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.cluster.model.core import PROMOTED
+from ha_report.common.phrases import alternatives, listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     add_colocation,
     add_monitor,
@@ -46,8 +48,6 @@ from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Ve
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, score_of, total_score
 from ha_report.results.check_result import CheckLevel
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import alternatives, listed
 
 # ocf_suse_SAPStartSrv(7) forbids a monitor, as its failure would restart the SAP instance.
 _NEVER_MONITORED = ("pingd", "SysInfo", "ClusterMon", "MailTo", "SAPStartSrv")

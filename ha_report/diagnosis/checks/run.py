@@ -6,11 +6,11 @@ from functools import cache
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.checks.verdicts import Check, MissingInput, Violation
 from ha_report.knowledge.checks import check_texts
 from ha_report.results.check_result import CheckLevel, CheckOutcome, CheckResult
-from ha_report.translation import Phrase
 
 # Each is a module of this package and a file of texts.  A module is imported when one of its checks runs.
 SUBJECTS = (

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import constraints_on, name_and_parent_names, outermost_resource
 from ha_report.cluster.model.configuration import ConfiguredResource, Constraint
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.advice import constraints_of, set_meta, set_parameter, show_resource
 from ha_report.diagnosis.checks.cluster import (
     TWO_NODES,
@@ -30,7 +31,6 @@ from ha_report.diagnosis.checks.sap_lookups import (
     sap_instances,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Verdict, Verdicts, Violation, check
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import INFINITY, milliseconds, score_of
 from ha_report.results.check_result import CheckLevel

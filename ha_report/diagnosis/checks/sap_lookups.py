@@ -9,6 +9,8 @@ from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.model.node_system import SapFile
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.copies.hana_replication import is_true
 from ha_report.diagnosis.checks.cluster import (
     allowed_nodes,
     full_nodes,
@@ -17,10 +19,8 @@ from ha_report.diagnosis.checks.cluster import (
     resources_with_agent,
 )
 from ha_report.diagnosis.checks.verdicts import MissingInput
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.placement.model import Role
-from ha_report.vendors.hana_replication import is_true
 
 NO_SETTINGS = MissingInput("sap_settings.txt")
 CENTRAL_SERVICES, REPLICATOR, DATABASE = ("ASCS", "SCS"), "ERS", "HDB"

@@ -2,6 +2,7 @@
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.node_system import SapFile, Setting
+from ha_report.common.phrases import listed
 from ha_report.diagnosis.advice import repairs, sap, system
 from ha_report.diagnosis.checks.cluster import needs_configuration, system_facts_by_name
 from ha_report.diagnosis.checks.sap_lookups import (
@@ -16,7 +17,6 @@ from ha_report.diagnosis.checks.sap_lookups import (
     sap_instances,
 )
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdicts, Violation, check
-from ha_report.wording.phrases import listed
 
 _CLUSTER_GROUP = "haclient"
 

@@ -13,6 +13,8 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.model.configuration import ConfiguredResource, SbdHeader, SbdSetting, SbdSlot
 from ha_report.cluster.nodes.fence_devices import fences_by_watchdog, fencing_is_off
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons, fence_devices, set_parameter, set_property
 from ha_report.diagnosis.checks.cluster import (
     TWO_NODES,
@@ -42,9 +44,7 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.placement.cib.values import boolean, is_true, milliseconds, whole_number
-from ha_report.wording.phrases import listed
 
 _NO_SETTINGS, _NO_HEADER = MissingInput("sbd.env"), MissingInput("sbd.txt")
 _DISK = lazy_compile(r"[^\s,;]+")

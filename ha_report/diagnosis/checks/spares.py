@@ -22,6 +22,7 @@ from ha_report.cluster.nodes.service_needs import (
     possible_hosts,
 )
 from ha_report.cluster.time_tolerances import EXPIRES_SOON
+from ha_report.common.phrases import format_date_time, listed
 from ha_report.diagnosis.advice import add_order, cluster_daemons, networking, reprobe_command, system
 from ha_report.diagnosis.checks.cluster import (
     CheckedService,
@@ -45,7 +46,6 @@ from ha_report.diagnosis.probes import inquiry
 from ha_report.diagnosis.probes.can_start import start_faults, start_proof
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.check_result import CheckLevel
-from ha_report.wording.phrases import format_date_time, listed
 
 _ACCOUNT_PARAMETERS = ("user", "pgdba")
 

@@ -15,6 +15,7 @@ from ha_report.cluster.nodes.drbd_status import (
     is_connected,
 )
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
+from ha_report.copies.copy_sentences import witness_words
 from ha_report.copies.drbd_health import DETACHED, is_paused, own_disk_state
 from ha_report.copies.model import BROKEN, CopyState
 from ha_report.copies.states import copies_at
@@ -52,7 +53,6 @@ from ha_report.knowledge.checks import check_texts
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.cib.values import is_true, line_of, whole_number
 from ha_report.placement.cib_at_time import latest_cib
-from ha_report.wording.copy_sentences import witness_words
 
 _CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
 
@@ -246,7 +246,7 @@ def _check_hana_replication(data: ClusterData) -> Verdicts:
 
 
 def _hana_verdict(data: ClusterData, resource: str, sid: str) -> Verdict:
-    from ha_report.vendors import hana_replication as hana  # noqa: PLC0415 - only for HANA
+    from ha_report.copies import hana_replication as hana  # noqa: PLC0415 - only for HANA
 
     database, copies = hana.HanaDatabase(sid, resource), copies_at(data, resource)
     steps, verify = [sap.HANA_REPLICATION.fill(sid=sid)], [watch_attributes(data)]

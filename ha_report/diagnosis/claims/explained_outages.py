@@ -2,6 +2,7 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
+from ha_report.common.times import microseconds
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended_outages
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.facts.all_facts import facts_of_resource
@@ -10,7 +11,6 @@ from ha_report.history.remaining_effects import starts_under_way
 from ha_report.history.run_gaps import is_superseded
 from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.results.finding import Depth, Finding, Topic
-from ha_report.times import microseconds
 
 _NEEDS_FENCING = ("node-lost", "node-lost-for-good", "waits-for-fencing")
 _NEEDS_CONNECTION = ("remote-offline", "guest-offline")

@@ -9,8 +9,10 @@ from ha_report.cluster.config.lookups import configurations, known_nodes, parent
 from ha_report.cluster.config.typos import similar_names
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.nodes.fencing import fencings
-from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
+from ha_report.common.message_clarity import Clarity
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cleanup, for_this_cluster
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.network_cards import pasted_card_fault
@@ -20,19 +22,17 @@ from ha_report.diagnosis.findings.from_cause import also_relevant
 from ha_report.diagnosis.findings.last_changes import with_changes
 from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
 from ha_report.diagnosis.rule_definition import Rule, with_shown_confidence
+from ha_report.evidence.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.facts.all_facts import fact_with_id, facts_of
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_failures import failed_facts
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import has_node_list
+from ha_report.history.nodes.fencing import fencings
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
-from ha_report.logs.lines.message_clarity import Clarity
 from ha_report.logs.lines.message_form import is_mentioned
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.translation import Phrase
-from ha_report.troubles.model import NO_RESOURCE, Trouble, TroubleKind
-from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
 _NETWORK_TOPICS = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)

@@ -13,12 +13,12 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.causes.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.operations.model import Failure
 from ha_report.incidents.claim_order import are_of_different_incidents, can_follow, quoted_messages, seconds_between
 from ha_report.incidents.claim_subjects import (
     explained_failures,

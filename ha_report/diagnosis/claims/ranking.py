@@ -1,4 +1,4 @@
-"""Orders the list of findings: what is wrong now comes first.  The headline is chosen in content/answer/subject.py."""
+"""Orders the list of findings: what is wrong now comes first.  The headline is chosen in answer/subject.py."""
 
 from bisect import bisect_right
 from collections.abc import Collection, Mapping
@@ -10,19 +10,20 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, cluster_events
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
-from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
-from ha_report.cluster.operations.old_records import may_all_be_recovered
 from ha_report.cluster.time_tolerances import OLD_FINDING
+from ha_report.common.times import microseconds
 from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.model import FactKind
+from ha_report.history.down_resources import down_resources
 from ha_report.history.last_state import is_down_now, is_node_up, resource_location
 from ha_report.history.later_recovery import cluster_recovered_after_finding
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
+from ha_report.history.operations.folded_failures import failures, failures_of_resource
+from ha_report.history.operations.old_records import may_all_be_recovered
 from ha_report.history.remaining_effects import is_cleaned_up, starts_under_way
 from ha_report.history.run_gaps import is_superseded
-from ha_report.history.service_state import down_resources
 from ha_report.history.waiting_resources import waiting_for
 from ha_report.incidents.account.fault import is_about_fault
 from ha_report.incidents.all_incidents import incidents_of
@@ -35,7 +36,6 @@ from ha_report.incidents.story.outdated import is_outdated
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.results.finding import SEVERITIES, Basis, Depth, Finding, Topic
-from ha_report.times import microseconds
 
 
 class Urgency(IntEnum):

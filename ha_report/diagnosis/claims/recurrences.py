@@ -5,19 +5,19 @@ from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.phrases import listed
+from ha_report.common.times import microseconds
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import CLEAN_UP, is_command
 from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
 from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, is_only_compared
 from ha_report.diagnosis.findings.from_failures import cleanup_commands
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.facts.all_facts import fact_with_id
+from ha_report.history.operations.model import Failure
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.their_findings import is_asked_for
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
-from ha_report.times import microseconds
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 MergedClaim = tuple[Finding, list[Edge]]  # the merged claim, and an edge to each claim that it replaces
 

@@ -3,19 +3,19 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import stack_facts
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.resources import CLEAN_UP, CLEAN_UP_ONLY
 from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.origins import remote_node_of
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.later_recovery import cluster_recovered_after_finding
+from ha_report.history.operations.folded_failures import failures, failures_of_resource
 from ha_report.history.run_intervals import next_start
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.present_state import present_state
 from ha_report.results.finding import Aspect, Depth, Finding, Topic
-from ha_report.translation import Phrase
 
 
 def as_notice_if_harmless(data: ClusterData, finding: Finding) -> Finding:

@@ -5,10 +5,10 @@ from collections.abc import Iterable, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.fence_devices import resources_awaiting_fencing
+from ha_report.common.phrases import abbreviated_list
+from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact
 from ha_report.results.finding import Aspect, Part
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import abbreviated_list
 from ha_report.wording.statements import describe_end, describe_start, describe_state
 
 _MAX_TITLE_LENGTH_WITH_TIME = (

@@ -7,6 +7,10 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.common.message_clarity import Clarity
+from ha_report.common.phrases import listed
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import watch
 from ha_report.diagnosis.causes.cause import WHY_IT_CRASHED, Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.decide import decide
@@ -15,16 +19,12 @@ from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.findings.new_claim import claim_on
 from ha_report.diagnosis.findings.remedy import FindingFrame, protected_config_files, remedy_for
 from ha_report.diagnosis.findings.title import open_question_of, quotation_clause, title_of_trouble
+from ha_report.evidence.troubles.from_failures import UNKNOWN_FENCE_AGENT
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.confidence import CERTAIN, POSSIBLE, shown_confidence
 from ha_report.logs.lines.citations import cite
-from ha_report.logs.lines.message_clarity import Clarity
 from ha_report.logs.lines.message_form import is_mentioned, without_varying_numbers
 from ha_report.results.finding import Aspect, Basis, Depth, Finding, Part, Tested
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import UNKNOWN_FENCE_AGENT
-from ha_report.troubles.model import Trouble, TroubleKind
-from ha_report.wording.phrases import listed
 
 _MAX_OTHER_FAULTS = 3  # sentences
 _MAX_NODES = 3  # nodes whose lines are quoted

@@ -10,9 +10,9 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.operations.failure_wording import NO_RESULT, failure_title, on_nodes_phrase
-from ha_report.cluster.operations.folded_failures import failures, lines_of_agent, result_lines
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.phrases import format_date_time, listed
+from ha_report.common.times import microseconds, utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin_after_fencing
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
@@ -25,20 +25,20 @@ from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_s
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import open_question_of, title_of_failures, title_of_trouble
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.from_states import as_state
 from ha_report.facts.of_failures import failure_ids
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.last_state import promoted_nowhere, resource_location
+from ha_report.history.operations.failure_wording import NO_RESULT, failure_title, on_nodes_phrase
+from ha_report.history.operations.folded_failures import failures, lines_of_agent, result_lines
+from ha_report.history.operations.model import Failure
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
 from ha_report.history.run_gaps import is_superseded
 from ha_report.knowledge.confidence import CERTAIN, rank_of
 from ha_report.logs.lines.message_form import is_mentioned
 from ha_report.results.finding import Aspect, Finding, Part
-from ha_report.times import microseconds, utc
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
-from ha_report.troubles.from_states import as_state
-from ha_report.wording.phrases import format_date_time, listed
 
 _MAX_EVIDENCE_LINES = 12
 _AGENT_LINES = 3  # quoted for each failure

@@ -6,30 +6,11 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.node_network import last_networks
-from ha_report.cluster.operations.folded_failures import failures_at
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.copies.copy_sentences import copy_label
 from ha_report.copies.gaps import lasting_gaps
-from ha_report.copies.model import Copy
-from ha_report.copies.states import copies_at, copy_at, refused_copies
-from ha_report.diagnosis.advice import Command, cleanup, sap, watch_attributes
-from ha_report.diagnosis.advice.hana import registration_steps, steps_without_primary
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
-from ha_report.diagnosis.findings.from_cause import decided_finding
-from ha_report.diagnosis.findings.from_failures import finding_from
-from ha_report.diagnosis.findings.from_records import state_cause
-from ha_report.diagnosis.findings.promotion_waits import former_primary, refusal_finding
-from ha_report.diagnosis.findings.replication_gaps import gap_finding, latest_gaps, network_parts
-from ha_report.history.last_state import is_node_up
-from ha_report.history.remaining_effects import is_cleaned_up
-from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.logs.lines.status_lines import status_line_of
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_replicas import trouble_of_gap
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.vendors.hana_replication import (
+from ha_report.copies.hana_replication import (
     PRIMARY,
     SECONDARY,
     STANDALONE,
@@ -42,8 +23,27 @@ from ha_report.vendors.hana_replication import (
     sites_at,
     unregistered_site,
 )
-from ha_report.wording.copy_sentences import copy_label
-from ha_report.wording.phrases import listed
+from ha_report.copies.model import Copy
+from ha_report.copies.states import copies_at, copy_at, refused_copies
+from ha_report.diagnosis.advice import Command, cleanup, sap, watch_attributes
+from ha_report.diagnosis.advice.hana import registration_steps, steps_without_primary
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_failures import finding_from
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.promotion_waits import former_primary, refusal_finding
+from ha_report.diagnosis.findings.replication_gaps import gap_finding, latest_gaps, network_parts
+from ha_report.evidence.troubles.from_replicas import trouble_of_gap
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
+from ha_report.history.last_state import is_node_up
+from ha_report.history.operations.folded_failures import failures_at
+from ha_report.history.operations.model import Failure
+from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 
 _NEEDS_SYNC = Phrase(
     "The agent starts and promotes a database only if the replication state shows which database has the latest data."

@@ -3,26 +3,26 @@
 from collections.abc import Iterator, Sequence
 from operator import attrgetter
 
-from ha_report.cluster.changes.model import COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list, members_in, parents_of
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.changes import COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
 from ha_report.cluster.model.core import base_name, has_name
 from ha_report.cluster.nodes.node_network import base_interface_name, network_at
 from ha_report.cluster.time_tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
+from ha_report.common.phrases import format_date_time, format_time, listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.voice import voice_of_resource
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.incidents.decided_troubles import trouble_of_finding
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.placement.cib.values import is_true
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.troubles.decided import trouble_of_finding
-from ha_report.troubles.model import Trouble, TroubleKind
-from ha_report.wording.phrases import format_date_time, format_time, listed
 
 _MAX_REPORTED, _MAX_RESOURCES = 3, 20
 _AFFECTS_STACK = lazy_compile(

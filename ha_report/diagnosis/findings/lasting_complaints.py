@@ -2,18 +2,19 @@
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import TRIGGER_TO_EXIT, TROUBLE_ONSET
+from ha_report.common.phrases import format_time
+from ha_report.common.times import end_of_moment, microseconds
+from ha_report.common.translation import Phrase
 from ha_report.evidence.activities import activities_before
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.used_things import used_things
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.message import LogMessage
 from ha_report.results.finding import Aspect, Part
-from ha_report.times import end_of_moment, microseconds
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange, Trouble
-from ha_report.wording.phrases import format_time
 
 _MAX_CHANGES = 2
 

@@ -2,13 +2,13 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.decided_troubles import decided_troubles
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Claim
-from ha_report.troubles.decided import decided_troubles
-from ha_report.troubles.model import Trouble
 
 _OBSTACLES = (FactKind.ABSENT, FactKind.BANNED, FactKind.PING_LOST)
 _FAILURE_PREFIX = f"{FactKind.FAILED.value}-"

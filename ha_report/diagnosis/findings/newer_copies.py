@@ -4,6 +4,8 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.common.times import SECOND, utc
+from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import PGSQL
 from ha_report.copies.data_warnings import setback_clause
 from ha_report.copies.replicated import replicated_resources
@@ -14,13 +16,11 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.promotion_waits import steps_to_bring_back
 from ha_report.diagnosis.findings.trouble_context import outage_of_service
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.last_state import promoted_nodes
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Claim, Finding
-from ha_report.times import SECOND, utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
 from ha_report.wording.times import time_formatter
 
 

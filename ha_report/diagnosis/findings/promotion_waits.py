@@ -5,9 +5,11 @@ from itertools import chain
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.operations.folded_failures import failures_at
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import GALERA, PGSQL
 from ha_report.copies.bootstrap import awaited_nodes
+from ha_report.copies.copy_sentences import copy_label
 from ha_report.copies.data_warnings import erased_primary
 from ha_report.copies.model import Copy
 from ha_report.copies.replicated import replicated_resources
@@ -28,18 +30,16 @@ from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import unpromoted_clause
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import promotion_obstacles
+from ha_report.evidence.troubles.from_replicas import trouble_of_replica
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_failures import failure_ids
 from ha_report.history.last_state import is_node_up
+from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Claim, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_replicas import trouble_of_replica
-from ha_report.wording.copy_sentences import copy_label
-from ha_report.wording.phrases import listed
 
 
 def wait_finding(data: ClusterData, resource: str, dependents: Sequence[str]) -> Finding | None:

@@ -4,7 +4,10 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import DRBD, HANA
+from ha_report.copies.copy_sentences import gap_clause
 from ha_report.copies.drbd_health import degraded_devices
 from ha_report.copies.gaps import gaps_in_window, repaired_us
 from ha_report.copies.model import Copy, ReplicationGap
@@ -17,12 +20,9 @@ from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.evidence.troubles.from_replicas import trouble_of_gap
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_replicas import trouble_of_gap
-from ha_report.wording.copy_sentences import gap_clause
 
 _MAX_PAST_GAPS = 3  # of a resource; `list` has all
 

@@ -10,6 +10,8 @@ from ha_report.cluster.model.node_system import PathStatus
 from ha_report.cluster.nodes.node_paths import statuses_of
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT, TROUBLE_ONSET
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.replica_symptoms import replica_symptom
@@ -19,13 +21,11 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import lasting_outages
+from ha_report.evidence.troubles.from_replicas import trouble_of_pending
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.last_state import resource_location
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Basis, Claim, Finding
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_replicas import trouble_of_pending
-from ha_report.troubles.model import Trouble
 
 _OPERATIONS: dict[str | None, str] = {"Starting": "start", "Promoting": "promote"}
 _COLLECT_AGAIN = Phrase(

@@ -7,11 +7,11 @@ than how the cluster lists them, or what it refuses to do.  A `label` is printed
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.lasting_facts import facts_at_end, ongoing_facts_of_services
 from ha_report.facts.model import FactKind
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import abbreviated_list, listed
 
 
 def stopped_clause(data: ClusterData, names: Sequence[str], label: str | None = None) -> Phrase:

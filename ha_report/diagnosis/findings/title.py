@@ -4,9 +4,8 @@ from collections.abc import Iterator
 from pathlib import PurePosixPath
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.operations.failure_wording import failure_title
-from ha_report.cluster.operations.fenced_for_failure import decision_to_fence
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.trigger import Trigger, trigger_clause
 from ha_report.diagnosis.findings.fact_sentences import with_reason
@@ -14,9 +13,10 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.evidence.stated_waits import says_it_waits
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.history.operations.failure_wording import failure_title
+from ha_report.history.operations.fenced_for_failure import decision_to_fence
+from ha_report.history.operations.model import Failure
 from ha_report.results.finding import WHAT_LED_TO_IT, Basis
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 LONGEST_HEADLINE = 140  # characters; a title is longer only if its cause or its quotation needs that
 

@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import MAX_FLAPPING_INTERVAL
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind
@@ -15,7 +16,6 @@ from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Aspect, Finding, Part
-from ha_report.translation import Phrase
 from ha_report.wording.statements import (
     Statement,
     describe_facts,

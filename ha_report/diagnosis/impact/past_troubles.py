@@ -2,21 +2,21 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.common.phrases import format_time
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.impact.corrected_parameters import is_needless_change, without_needless_changes
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.model import FactKind
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.down_resources import impaired_resources
 from ha_report.history.last_state import is_node_up
-from ha_report.history.service_state import impaired_resources
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import affected_nodes, affected_resources
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import ServiceOutage
 from ha_report.results.finding import Finding, Topic
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import format_time
 
 _STOPS = lazy_compile(r" (?:stop|disable|Stopped)\b")  # other commands that interrupt change a setting
 _RESTARTS = lazy_compile(r" (?:--)?restart\b")

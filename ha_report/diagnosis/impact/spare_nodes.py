@@ -7,18 +7,18 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import CLONES, failure_timeout_of, parents_of, properties_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import OcfRc
-from ha_report.cluster.operations.folded_failures import failures_at
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import clear_bans, node_command
 from ha_report.diagnosis.probes.can_start import start_faults
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, why_no_failover
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.history.last_state import is_node_up, resource_location
+from ha_report.history.operations.folded_failures import failures_at
+from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.placement.reasons.reason import Reason
 from ha_report.results.finding import Aspect, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_failure
 
 _PASSIVE_STATES = ("standby", "maintenance")
 _DATA_AGENTS = lazy_compile(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)

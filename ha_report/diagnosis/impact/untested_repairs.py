@@ -2,13 +2,13 @@
 
 from collections.abc import Collection
 
-from ha_report.cluster.changes.model import Change
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.model.changes import Change
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.evidence.activities import changes_on_node
+from ha_report.history.operations.model import Failure
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 
 def untested_repair_step(

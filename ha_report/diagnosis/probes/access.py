@@ -20,6 +20,8 @@ from ha_report.cluster.nodes.node_paths import (
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.probes.file_systems import noexec_mount_fault, read_only_mount_fault
 from ha_report.diagnosis.probes.inquiry import (
@@ -33,12 +35,10 @@ from ha_report.diagnosis.probes.inquiry import (
 )
 from ha_report.diagnosis.probes.parameters import defaults_of
 from ha_report.diagnosis.probes.service_config import service_lines
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import cluster_nodes
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error
 from ha_report.results.finding import Part
-from ha_report.translation import Phrase
 
 # Excludes test_user and similar parameters, which are database logins.
 ACCOUNT_PARAMETER = lazy_compile(

@@ -11,14 +11,14 @@ from ha_report.cluster.nodes.access_results import need_tests_on
 from ha_report.cluster.nodes.node_lookups import host_entry
 from ha_report.cluster.nodes.node_network import Ip, NodeNetwork, ip_of, network_at, route_to, routes_to_others
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import constraints_of, networking, repairs
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.diagnosis.probes.service_config import config_line_parts, service_lines
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, weakest
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.translation import Phrase
 
 _UNREACHABLE = lazy_compile(r"(?i)network is unreachable|no route to host|E(?:NET|HOST)UNREACH")
 _REJECT_ROUTE_TYPES = ("unreachable", "blackhole", "prohibit")

@@ -17,6 +17,7 @@ from ha_report.cluster.nodes.node_paths import (
     status_of,
 )
 from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.probes.access import ACCOUNT_PARAMETER, probe_access, wanted_access
 from ha_report.diagnosis.probes.addresses import probe_name
 from ha_report.diagnosis.probes.file_systems import probe_file_system
@@ -25,11 +26,10 @@ from ha_report.diagnosis.probes.interfaces import interface_fault
 from ha_report.diagnosis.probes.parameters import defaults_of
 from ha_report.diagnosis.probes.paths import missing_input_fault
 from ha_report.diagnosis.probes.software import agent_fault, missing_package_fault, probe_account
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.last_state import cluster_nodes, resource_location
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib_at_time import latest_cib
-from ha_report.troubles.model import Trouble, TroubleKind
 
 # Parameters that name what a service reads or runs. It may create other paths itself, and agents find a substitute for
 # a missing httpd.

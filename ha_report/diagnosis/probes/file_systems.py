@@ -13,17 +13,17 @@ from ha_report.cluster.nodes.node_lookups import mount_of
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, provider_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import DISK_FULL_LOOK_BACK
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs, set_parameter, system
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.program_messages import messages_in
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.lines.named_things import Error
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange
 
 _FULL_PERCENT = 100
 NEARLY_FULL_PERCENT = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root

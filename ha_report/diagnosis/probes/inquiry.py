@@ -5,7 +5,6 @@ from functools import wraps
 from types import MappingProxyType
 from typing import NamedTuple, TypeVar
 
-from ha_report.cluster.changes.earlier_settings import resource_at
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, quotes
 from ha_report.cluster.model.configuration import ConfiguredResource
@@ -15,18 +14,19 @@ from ha_report.cluster.model.probe_state import ProbeState
 from ha_report.cluster.nodes.access_results import need_tests_on
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.cluster.nodes.unit_setup import Unit, unit_name, unit_on
-from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
 from ha_report.cluster.time_tolerances import RECENT_CHANGE
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.advice.command_type import concrete_values
 from ha_report.evidence.gather import LazyEvidence, evidence_on
+from ha_report.evidence.troubles.model import Trouble
+from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.last_state import resource_location
+from ha_report.history.operations.failed_and_healthy_periods import last_good_start
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Aspect, Part
-from ha_report.times import SECOND
-from ha_report.troubles.model import Trouble
 
 Result = TypeVar("Result")
 # Kinds of a unit's faults: one that any node with the same setting has, and one of a single run.

@@ -21,12 +21,12 @@ from ha_report.cluster.nodes.node_network import (
     network_at,
     network_of,
 )
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import Command, delete_parameter, networking
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.results.finding import Part
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _MAX_LINES = 3
 

@@ -7,12 +7,12 @@ from ha_report.cluster.config.typos import similar_names
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.node_paths import is_below
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import delete_parameter, set_parameter
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.stock_agents import stock_parameters
-from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble
 
 _PARAMETER_ERRORS = (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED)
 

@@ -20,14 +20,14 @@ from ha_report.cluster.nodes.node_paths import (
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.common.phrases import format_time
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import install_package, repairs, system
 from ha_report.diagnosis.probes.file_systems import probe_mount
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.files.needed_paths import PATH_KINDS
 from ha_report.knowledge.confidence import POSSIBLE
 from ha_report.logs.lines.gathered_sections import gathered_sections
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import format_time
 
 _TEXT_SUFFIXES = (".conf", ".cfg", ".cnf", ".ini", ".json", ".toml", ".xml", ".yaml", ".yml", ".pem", ".key")
 

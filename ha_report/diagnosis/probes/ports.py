@@ -14,18 +14,18 @@ from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
 from ha_report.cluster.time_tolerances import ONE_TRANSITION
+from ha_report.common.phrases import format_time
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking, system
 from ha_report.diagnosis.advice.constraints import add_order
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.diagnosis.probes.service_config import config_line_parts, service_lines
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import cluster_nodes, resource_location
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import format_time
 
 _ANY_ADDRESS = ("0.0.0.0", "::", "*", "")  # noqa: S104 - not bound
 _LISTENS = lazy_compile(r"(?i)listen|bind|port\b|socket|accept")

@@ -5,19 +5,19 @@ import re
 from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.nodes.lock_holders import held_locks
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import ACTIVITY_LOOK_BACK
+from ha_report.common.phrases import format_time
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.evidence.voice import voice_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.nodes.lock_holders import held_locks
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.lines.named_things import Error
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange
-from ha_report.wording.phrases import format_time
 
 _KILL = lazy_compile(r"(?:\S*/)?kill (?!-0 |-(?:SIG)?(?:CONT|HUP|USR\d) )")
 

@@ -33,6 +33,10 @@ from ha_report.cluster.nodes.token_timeout import (
 )
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.time_tolerances import PARALLEL_STARTS
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.diagnosis.probes.file_systems import NEARLY_FULL_PERCENT, disks_of, probe_mount
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, TestResult, sound
@@ -40,13 +44,9 @@ from ha_report.diagnosis.probes.paths import probe_path
 from ha_report.diagnosis.probes.ports import probe_port
 from ha_report.diagnosis.probes.service_config import service_lines
 from ha_report.diagnosis.probes.software import UNIT_MISSING, probe_account, probe_unit
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import resource_location
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.logs.lines.message_form import without_header
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _DENIAL = r'(?:avc: +denied(?!.*permissive=1)|apparmor="DENIED").*[/"]{name}"'
 _UNKNOWN = TestResult(None)

@@ -12,12 +12,12 @@ from typing import NamedTuple
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.node_paths import is_below, path_ancestors
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.translation import Phrase
 
 _DENIED = lazy_compile(r'avc: +denied +\{ (?P<access>[^}]{1,200}) \}(?!.*permissive=1)|apparmor="DENIED"')
 _FIELD = lazy_compile(r'\b(\w+)=(?:"([^"]*)"|(\S+))')

@@ -10,20 +10,20 @@ from ha_report.cluster.model.core import has_name
 from ha_report.cluster.model.node_system import ConfigLine
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.cluster.nodes.service_config_differences import LineDifference, config_files, key_of
-from ha_report.cluster.operations.failed_and_healthy_periods import last_good_run
-from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
+from ha_report.cluster.time_order import TimeRange
+from ha_report.common.phrases import shortened
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.causes.symptom_match import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry, per_inquiry
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.operations.failed_and_healthy_periods import last_good_run
+from ha_report.history.operations.folded_failures import failures, failures_of_resource
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Part
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange
-from ha_report.wording.phrases import shortened
 
 # An error located in program code is usually caused by the program's input.
 _PROGRAM_DIRECTORIES = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")

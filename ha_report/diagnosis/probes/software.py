@@ -12,13 +12,13 @@ from ha_report.cluster.nodes.node_paths import is_program_path
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_on
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import install_package, repairs, reprobe_command, system, units
 from ha_report.diagnosis.probes.access import ACCOUNT_PARAMETER
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Part
-from ha_report.translation import Phrase
 
 UNIT_MASKED, UNIT_MISSING, UNIT_INVALID = "unit-masked", "no-unit", "unit-invalid"  # kinds of faults
 _MIN_WORD_LENGTH = 4  # letters of a word that can point to a package

@@ -15,15 +15,15 @@ from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.nodes.node_paths import provider_of
 from ha_report.cluster.time_tolerances import STORAGE_ERROR_NOTICED
+from ha_report.common.phrases import format_time
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repair_file_system, storage, system
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error
 from ha_report.results.finding import Part
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import format_time
 
 _FILE_SYSTEM_MESSAGE = lazy_compile(r"(?:EXT[234]-fs|XFS) \(([^)]+)\)")
 _IO_ERROR = lazy_compile(r"(?i)input/output error|\bI/O error|\bEIO\b|structure needs cleaning")

@@ -6,10 +6,10 @@ Sources: the agents ping, ifspeed, attribute, SysInfo and Health* of Pacemaker, 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, configured_resources
 from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.common.phrases import alternatives
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking, system, watch_attributes
 from ha_report.placement.reasons.reason import Reason
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import alternatives
 
 _PING_AGENTS = ("ping", "pingd")
 CONNECTIVITY_AGENTS = (*_PING_AGENTS, "ethmonitor", "ifspeed")

@@ -6,9 +6,9 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes, stack_facts
 from ha_report.cluster.model.firewall import FirewallRule
 from ha_report.cluster.nodes.firewall import Packet, probe_firewall, rule_against_connection
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking
 from ha_report.placement.reasons.reason import Reason
-from ha_report.translation import Phrase
 
 _QNETD_PORT = "5403"
 

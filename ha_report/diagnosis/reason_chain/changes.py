@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.changes.model import COMMAND, FILE, SETTING, TICKET, Change
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of
 from ha_report.cluster.config.service_names import programs_of
+from ha_report.cluster.model.changes import COMMAND, FILE, SETTING, TICKET, Change
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_changes_and_jobs import change_facts
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.placement.reasons.reason import Reason
 from ha_report.wording.statements import describe_start
 

@@ -12,8 +12,8 @@ from ha_report.cluster.model.core import Evidence, Source
 from ha_report.diagnosis.reason_chain.changes import CHANGE
 from ha_report.diagnosis.reason_chain.origins import latest_answers, unconnected_remote_reasons, with_origins
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure, remedies
+from ha_report.history.down_resources import impaired_resources
 from ha_report.history.last_state import is_down_now, stopped_everywhere
-from ha_report.history.service_state import impaired_resources
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.for_all_nodes import merge_across_nodes

@@ -8,6 +8,8 @@ from ha_report.cluster.event_lookups import START_OF_TIME, events_about, time_or
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_order import untimed_first
+from ha_report.common.phrases import shortened
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
 from ha_report.diagnosis.advice.resources import reprobe_command
 from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
@@ -25,8 +27,6 @@ from ha_report.placement.intended_stops import NO_OWNER
 from ha_report.placement.reasons.for_all_nodes import merge_across_nodes
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, configured_id
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import shortened
 
 _MAX_DEPTH = 8  # prevents loops: a rule can ban the resource that sets its attribute
 

@@ -7,6 +7,8 @@ from ha_report.cluster.config.constraint_graph import DRBD_CONSTRAINT_PREFIX, MO
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.nodes.fence_devices import listed_hosts
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
     QUORUM,
@@ -33,8 +35,6 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.causes.probed_causes import start_obstacles
 from ha_report.history.last_state import cluster_nodes
 from ha_report.placement.reasons.reason import Reason, links_of
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _Remedy = Callable[["ClusterData", "Reason"], Iterable[str]]
 

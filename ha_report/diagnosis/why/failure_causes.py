@@ -6,19 +6,19 @@ from collections.abc import Iterable
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.operations.failure_wording import reported_reason
-from ha_report.cluster.operations.folded_failures import failures
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_order import untimed_first
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.findings.equal_failures import is_only_compared
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
+from ha_report.history.operations.failure_wording import reported_reason
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.model import Failure
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.placement.reasons.reason import PlacementAnswer, Reason
 from ha_report.results.finding import Finding
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
 
 
 def with_failure_causes(

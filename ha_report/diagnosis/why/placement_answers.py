@@ -5,6 +5,8 @@ from collections.abc import Iterable, Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.model.core import Source
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.probed_causes import start_obstacles
 from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.reason_chain.remedies import remedies
@@ -18,8 +20,6 @@ from ha_report.results.placement_answers import (
     NodeAnswer,
     ResourceAnswers,
 )
-from ha_report.times import utc
-from ha_report.translation import Phrase
 
 # Limits on the resource-node pairs that are explained. A hundred pairs add ten milliseconds to the page.
 MAX_ANSWERS_FOR_ALL_RESOURCES = 300  # above this, only resources that are held back are explained

@@ -1,13 +1,14 @@
 """Joins the recorder's clues and those of the logs."""
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_order import TimeRange
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.waited.logged_clues import interrupted_work_clues, long_job_clues, shared_file_clues
 from ha_report.evidence.waited.node_silence import NodeSilence
 from ha_report.evidence.waited.recorded_clues import recorded_clues
 from ha_report.evidence.waited.slow_runs import LastingWait
 from ha_report.evidence.waited.wait_words import awaited
 from ha_report.results.trouble_evidence import Clue
-from ha_report.troubles.model import TimeRange, Trouble
 
 
 def waited_clues(

@@ -4,14 +4,14 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.nodes.recorder_lines import RecorderLine
 from ha_report.cluster.time_tolerances import RECENT_COMMAND
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.activities import Activity, activities_before
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
 from ha_report.evidence.waited.wait_words import program_of
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.gathered_sections import gathered_lines
 from ha_report.logs.lines.named_things import Message
+from ha_report.logs.reader.recorder_lines import RecorderLine
 
 _FREEZE_TOOL = lazy_compile(r"\b(?:fsfreeze|xfs_freeze)\b(?! (?:-u|--unfreeze)\b)")
 # A row of ps as the collector calls it, whose command follows the start and the processor time.

@@ -7,14 +7,19 @@ from statistics import median
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configured_resources
 from ha_report.cluster.event_lookups import between, results_of
-from ha_report.cluster.nodes.boots import boots_by_node
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import JOB_HISTORY, ROUNDING, STOP_FOLLOWS_MONITOR
+from ha_report.common.phrases import duration_text, format_time
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND, instant
+from ha_report.common.translation import Phrase
 from ha_report.evidence.clues import clue_of
 from ha_report.evidence.said import first_of_each_shape
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.voice import voice_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.nodes.boots import boots_by_node
 from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.reader.jobs import (
     cron_runs,
@@ -26,10 +31,6 @@ from ha_report.logs.reader.jobs import (
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import node_messages, system_messages
 from ha_report.results.trouble_evidence import Clue
-from ha_report.times import SECOND, instant
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange, Trouble
-from ha_report.wording.phrases import duration_text, format_time
 
 _LOCK_FILE = lazy_compile(r"(?:\b|_)(?:lock|lck)\b")
 _FAR_LONGER = 3  # times the usual duration

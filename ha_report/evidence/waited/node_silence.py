@@ -5,15 +5,15 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.nodes.recorder_lines import RecorderLine, records_between, records_of
 from ha_report.cluster.nodes.token_timeout import token_timeout_at
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LINK_DETECTION_TIME, LONGEST_TOKEN, RECORDER_TICKS
+from ha_report.common.phrases import duration_text, format_time
+from ha_report.common.times import MILLISECOND, SECOND
+from ha_report.common.translation import Phrase
+from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.files.recorder_format import TICK_S
-from ha_report.times import MILLISECOND, SECOND
-from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import NodeTrouble
-from ha_report.troubles.model import Trouble
-from ha_report.wording.phrases import duration_text, format_time
+from ha_report.logs.reader.recorder_lines import RecorderLine, records_between, records_of
 
 _DETECTION = 2.2  # token timeouts from the silence to its report: the token, then the consensus
 _MEMORY_PRESSURE, _IO_PRESSURE, _SWAPPED_PAGES = 40, 70, 1000

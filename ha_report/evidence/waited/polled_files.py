@@ -6,11 +6,11 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.waited.slow_runs import LastingWait
 from ha_report.evidence.waited.wait_words import who
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble
 
 _LOCK_ENDINGS = (".lock", ".lck", ".lock.d", "lockdir")
 

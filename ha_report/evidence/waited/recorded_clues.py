@@ -5,15 +5,15 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.nodes.recorder_lines import RecorderLine, records_between
 from ha_report.cluster.time_tolerances import TOP_USER_HOLDS
+from ha_report.common.times import instant
+from ha_report.common.translation import Phrase
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.waited.node_silence import NodeSilence
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
 from ha_report.evidence.waited.wait_words import awaited, halted_state, program_of, top_use, who
+from ha_report.logs.reader.recorder_lines import RecorderLine, records_between
 from ha_report.results.trouble_evidence import Clue
-from ha_report.times import instant
-from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble
 
 
 def recorded_clues(

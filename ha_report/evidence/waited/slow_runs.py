@@ -9,11 +9,11 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.nodes.recorder_lines import RecorderLine, records_of
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.time_tolerances import RECORDER_TICKS, ROUNDING
-from ha_report.times import SECOND
-from ha_report.troubles.model import Trouble, TroubleKind
+from ha_report.common.times import SECOND
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.logs.reader.recorder_lines import RecorderLine, records_of
 
 UNSPECIFIC_WAITS = ("", "sleep", "busy")  # they name nothing that held the process up
 _MEMORY_LIMIT_CHANNELS = ("mem_cgroup_oom", "mem_cgroup_handle_over_high")  # mm/memcontrol.c

@@ -2,11 +2,11 @@
 
 from itertools import pairwise
 
-from ha_report.cluster.nodes.recorder_lines import RecorderLine
+from ha_report.common.phrases import alternatives
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.evidence.waited.slow_runs import LastingWait, Look, kind_of
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import alternatives
+from ha_report.logs.reader.recorder_lines import RecorderLine
 
 _TITLE = lazy_compile(r"([\w.-]+): ")
 _SHARED_UNITS = ("pacemaker", "corosync", "cron", "ssh", "user@")  # they say nothing of who a process is

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_RESULT_SPREAD
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
@@ -27,7 +28,6 @@ from ha_report.incidents.model import Incident
 from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.incidents.outage_phases import maintenance_before, noticed_trouble
 from ha_report.results.finding import Finding
-from ha_report.translation import Phrase
 from ha_report.wording.statements import describe_start, statement_of
 from ha_report.wording.times import time_formatter
 

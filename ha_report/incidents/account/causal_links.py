@@ -11,6 +11,7 @@ from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.node_paths import path_ancestors
 from ha_report.cluster.time_tolerances import CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
+from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.incidents.account.cause_tests import TESTS
 from ha_report.incidents.claim_order import can_follow, quoted_messages, seconds_between
@@ -18,7 +19,6 @@ from ha_report.knowledge.base import causal_links
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.logs.lines.named_things import Message
 from ha_report.results.finding import Finding, Topic
-from ha_report.times import microseconds
 
 
 def with_causes(data: ClusterData, claims: Mapping[int, Finding]) -> dict[int, Finding]:

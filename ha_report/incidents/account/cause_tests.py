@@ -9,6 +9,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLOCK_SKEW_S, CONSEQUENCE_PRECEDES_S
+from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import fact_with_id, facts_of_node
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import FactKind, order_of
@@ -19,9 +20,8 @@ from ha_report.incidents.claim_subjects import (
     affected_resources,
     involves_node_loss,
 )
+from ha_report.incidents.decided_troubles import trouble_of_finding
 from ha_report.results.finding import Depth, Finding, Topic
-from ha_report.times import microseconds
-from ha_report.troubles.decided import trouble_of_finding
 
 
 def _absent_nodes(data: ClusterData, finding: Finding) -> set[str]:

@@ -2,13 +2,13 @@
 
 import re
 
-from ha_report.cluster.changes.model import COMMAND, CONSTRAINT
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.changes import COMMAND, CONSTRAINT
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NAMED_COMMAND_CHANGES_CIB, SETTLED
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
-from ha_report.files.safe_regex import lazy_compile
 
 _CONFIRM = lazy_compile(r"\b(?:stonith_admin (?:--confirm|-C)|pcs stonith confirm)[ =](\S+)")
 _CLEAN_UP = lazy_compile(r"\b(?:crm_resource .*(?:--cleanup|-C)|(?:crm|pcs) resource cleanup)\b")

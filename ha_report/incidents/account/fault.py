@@ -6,15 +6,15 @@ from itertools import islice, takewhile
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ROUNDING, SETTLED
+from ha_report.common.times import microseconds
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.absences import Onset
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import is_later
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import involves_node_loss
 from ha_report.incidents.model import Incident
 from ha_report.knowledge.confidence import rank_of
 from ha_report.results.finding import SEVERITIES, Basis, Depth, Finding, Topic
-from ha_report.times import microseconds
 
 _LOSSES_OF_CONTACT = (
     FactKind.LINK_DOWN, FactKind.PING_LOST, FactKind.HUNG, FactKind.DAEMON_DIED, FactKind.SPLIT, FactKind.ABSENT,

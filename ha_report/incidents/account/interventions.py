@@ -2,12 +2,15 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, CONSTRAINT, FILE, NODE_KINDS, TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
+from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, CONSTRAINT, FILE, NODE_KINDS, TICKET
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING, SETTLED
+from ha_report.common.phrases import listed
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.time_bounds import Bounds
@@ -26,9 +29,6 @@ from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.results.finding import Aspect, Finding
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start, group_similar, statement_of
 
 _SEPARATIONS = (FactKind.LINK_DOWN, FactKind.SPLIT, FactKind.ABSENT)

@@ -7,13 +7,13 @@ from typing import NamedTuple
 
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.results.finding import Finding
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 from ha_report.wording.statements import Statement, describe_end
 
 

@@ -7,6 +7,8 @@ from ha_report.cluster.config.lookups import multi_node_resources, primitives_in
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
+from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -17,8 +19,6 @@ from ha_report.incidents.account.model import AccountLink, LinkRole, end_link, i
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.incidents.service_downtime import with_planned_stop
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import abbreviated_list, listed
 from ha_report.wording.statements import (
     describe_recurrence,
     describe_start,

@@ -7,9 +7,12 @@ from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW, SETTLED
+from ha_report.common.phrases import listed
+from ha_report.common.times import microseconds
+from ha_report.common.translation import Phrase
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
-from ha_report.history.absences import Onset
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds, at, is_later
 from ha_report.incidents.account.fault import (
     can_explain,
@@ -23,10 +26,7 @@ from ha_report.incidents.account.model import AccountLink, ExplainedLink, LinkRo
 from ha_report.incidents.account.trouble_roles import TroubleRoles, silent_nodes
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding, Topic
-from ha_report.times import microseconds
-from ha_report.translation import Phrase
 from ha_report.wording.failure_reasons import with_fatal_signal
-from ha_report.wording.phrases import listed
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar, statement_of
 from ha_report.wording.times import time_formatter
 

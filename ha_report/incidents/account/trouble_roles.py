@@ -1,6 +1,5 @@
 """Decides whether a later trouble is a further fault, a response, an obstacle or aftermath."""
 
-from ha_report.cluster.changes.earlier_settings import resource_at, was_fencing_off
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.nodes.fence_devices import fence_devices
@@ -8,7 +7,8 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import facts_during, facts_following
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.absences import Onset
+from ha_report.history.changes.earlier_settings import resource_at, was_fencing_off
+from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.account.fault import is_spontaneous
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.account.responses import run_after

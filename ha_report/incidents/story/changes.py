@@ -4,19 +4,19 @@ from collections.abc import Iterator, Sequence
 from heapq import merge
 from typing import NamedTuple
 
-from ha_report.cluster.changes.all_changes import changes_of
-from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, Change, describe_change
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
+from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, Change, describe_change
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_UPGRADE
+from ha_report.common.phrases import format_date_time, listed
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_changes_and_jobs import change_facts
+from ha_report.history.changes.all_changes import changes_of
 from ha_report.incidents.story.model import FactStep
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import format_date_time, listed
 from ha_report.wording.statements import statement_of
 
 _MAX_SEPARATE_STEPS, _MAX_NAMED = 3, 5

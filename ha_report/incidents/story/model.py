@@ -3,9 +3,9 @@
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
+from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.absences import Onset
-from ha_report.translation import Phrase
+from ha_report.history.nodes.absences import Onset
 from ha_report.wording.statements import Statement
 
 _ERROR_KINDS = frozenset({

@@ -2,10 +2,10 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
+from ha_report.common.times import SECOND, microseconds
+from ha_report.history.down_resources import impaired_resources, is_fence_device_down
 from ha_report.history.last_state import is_node_up
-from ha_report.history.service_state import impaired_resources, is_fence_device_down
 from ha_report.results.finding import Finding
-from ha_report.times import SECOND, microseconds
 
 
 def is_older_than_logs(data: ClusterData, time_us: int) -> bool:

@@ -9,8 +9,8 @@ from ha_report.cluster.time_tolerances import BRIEF_OUTAGE, ROUNDING
 from ha_report.facts.all_facts import facts_following, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.absences import Onset
 from ha_report.history.model import PeriodCause
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds
 from ha_report.wording.statements import displayed_time
 

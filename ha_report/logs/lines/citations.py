@@ -5,8 +5,8 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence, Source
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.safe_regex import lazy_compile
 
 _NEARBY_LINES = 20
 _MAX_SOURCES = 20

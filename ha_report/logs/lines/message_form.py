@@ -4,16 +4,16 @@ from enum import IntEnum
 from functools import lru_cache
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.message_clarity import (
+from ha_report.common.elision import elide_middle
+from ha_report.common.message_clarity import (
     Clarity,
     clarity,
     has_path_or_quoted_name,
     reports_result_or_reaction,
     without_traceback,
 )
-from ha_report.wording.elision import elide_middle
-from ha_report.wording.phrases import join_escaped_lines
+from ha_report.common.phrases import join_escaped_lines
+from ha_report.common.safe_regex import lazy_compile
 
 _MAX_CLAUSE_LENGTH, _MAX_BARE_LENGTH = 300, 200  # characters of a quotation, and of one in a title
 _MAX_SEARCHED_LENGTH = 2048  # characters of a message

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.message_clarity import Clarity, clarity, has_path_or_quoted_name
+from ha_report.common.message_clarity import Clarity, clarity, has_path_or_quoted_name
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.lines.message_form import clause_of, is_generic_error
 
 _MAX_SEARCHED_LENGTH = 2048  # characters of a line

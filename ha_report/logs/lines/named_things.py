@@ -5,7 +5,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.nodes.node_network import Ip, ip_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _HIGHEST_PORT = 65535
 _PATH_CHARACTER = r"[\w.+@%~/-]|&(?![a-z]+;)(?=\w)"  # R&D, but no entity of XML and no operator of the shell

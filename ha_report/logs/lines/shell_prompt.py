@@ -5,7 +5,7 @@ Such lines are "[root@node01 ~]# lsof /srv", "node01:~ # crm_node -p" and "$ ps 
 
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 _PROMPT = lazy_compile(
     r"\[?(?:[\w.-]{1,64}@(?P<host>[\w.-]{1,255})|(?P<bare>[\w.-]{1,255}):)[^#$]{0,255}[#$](?:\s+(?P<command>.*))?"

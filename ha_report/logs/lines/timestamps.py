@@ -4,10 +4,8 @@ from datetime import timezone, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import ClusterData
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import MONTH_NAMES, SECOND, instant
-from ha_report.troubles.model import Trouble
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import MONTH_NAMES, SECOND, instant
 
 DAY_S = 86400
 _HEADER_LENGTH = 80  # characters
@@ -52,15 +50,6 @@ def _month_and_day(text: str) -> tuple[int, int] | None:
     if not month:
         return None
     return month, int(date["day"] or date["day_2"] or date["day_3"])
-
-
-def stamps_of(data: ClusterData, trouble: Trouble) -> list[PartialTimestamp]:
-    """Return the timestamps of the lines that report a trouble; without any, its time in the zone of the logs."""
-    texts = (data.quotes.evidence(source).text for source in sorted(trouble.sources)[:3])
-    logged_stamps = [stamp for text in texts if (stamp := stamp_of(text))]
-    if logged_stamps or trouble.time_us is None:
-        return logged_stamps
-    return [stamp_at(trouble.time_us, data.zone)]
 
 
 def stamp_at(time_us: int, zone: tzinfo = timezone.utc) -> PartialTimestamp:

@@ -6,7 +6,9 @@ statements: an error with its DETAIL, its HINT or its stack trace, even if these
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.logs.lines.message_form import clause_of, is_complaint, is_generic_error
 from ha_report.logs.lines.message_gist import (
     DETAIL_OR_HINT,
@@ -17,10 +19,8 @@ from ha_report.logs.lines.message_gist import (
     is_banner,
     is_stack_frame,
 )
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
 from ha_report.logs.reader.line_times import LineTimes
 from ha_report.logs.reader.message import is_cluster_program
-from ha_report.times import SECOND
 
 PROCESS_TAG = lazy_compile(r" ([^\s\[]{1,80})\[\d+\]: ")
 # What follows the header in the later lines of a stack trace or a report.

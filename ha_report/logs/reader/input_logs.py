@@ -8,17 +8,17 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.model.core import Event, InputFile
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_tolerances import AROUND_WINDOW
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import microseconds
 from ha_report.files.service_log_paths import SERVICE_LOG_PATHS
 from ha_report.files.vendor_traces import is_vendor_trace, may_hold_traces
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
 from ha_report.logs.reader.input_texts import readable_inputs, text_of, too_large_to_unpack
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE, LineTimes, overlaps
 from ha_report.logs.reader.text_file import (
     TextFile,
 )
-from ha_report.times import microseconds
 
 _KNOWN_LOG_PATH = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" in row.regex))
 _KNOWN_LOG_NAME = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" not in row.regex))
@@ -100,7 +100,7 @@ def line_times_of(data: ClusterData, file: TextFile, name: str) -> LineTimes:
     events = [(event.line, event.time_us) for event in _events_by_file(data)[name] if event.time_us is not None]
     times = LineTimes(file, sorted(events), data.zone, end_of_logs(data))
     times.shift_us = data.clock_shifts.get(file.node or "", 0)
-    times.writer_of_trace = partial(_writer_of_trace, data, file.node)
+    times.writer_of_trace = partial(data.writer_of_trace, data, file.node)
     times.node_of_host = _nodes_by_host(data, file, name)
     return times
 
@@ -113,12 +113,6 @@ def _nodes_by_host(data: ClusterData, file: TextFile, name: str) -> dict[str | N
     }
     counts = Counter(hosts.values())
     return {host: node for node, host in hosts.items() if host and counts[host] == 1}
-
-
-def _writer_of_trace(data: ClusterData, holder: str | None, path: str, time_us: int) -> str | None:
-    from ha_report.logs.reader.trace_writers import writer_of  # noqa: PLC0415
-
-    return writer_of(data, holder, path, time_us)
 
 
 def end_of_logs(data: ClusterData) -> int:

@@ -6,9 +6,9 @@ from pathlib import Path
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import PARTLY_READ, InputFile
+from ha_report.cluster.quotes import LineOffsets
 from ha_report.files.compression import is_compressed
 from ha_report.files.destination import free_temporary_bytes
-from ha_report.logs.lines.quotes import LineOffsets
 from ha_report.logs.reader.text_file import (
     TextFile,
     TextPage,

@@ -4,9 +4,9 @@ import posixpath
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_tolerances import ROUNDING
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.reader.message import LogMessage
 
 CRON_PROGRAMS = r"CROND?|crond?|/USR/SBIN/CRON"

@@ -12,11 +12,11 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.time_tolerances import BACK_FOR_DAY, BACK_FOR_YEAR, LINES_OUT_OF_ORDER
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND, instant, microseconds
 from ha_report.files.vendor_traces import TRACES_FILE, may_hold_traces, place_of
 from ha_report.logs.lines.timestamps import DAY_S, PartialTimestamp, stamp_of
 from ha_report.logs.reader.text_file import TextFile, TextPage
-from ha_report.times import SECOND, instant, microseconds
 
 SERVICE_LOGS_FILE = "service_logs.txt"
 MAX_CONTINUATION_LINES = 30  # lines without a time that belong to the line before them, as those of a stack trace do

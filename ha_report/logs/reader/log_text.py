@@ -6,8 +6,8 @@ from pathlib import PurePosixPath
 
 from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.model.core import Evidence, LineFields
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.reader.continuations import PROCESS_TAG, continues_behind_header
 from ha_report.logs.reader.line_times import LineTimes, Trace
 from ha_report.logs.reader.message import LogMessage, is_cluster_program, text_and_level

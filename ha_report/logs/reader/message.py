@@ -7,9 +7,9 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from ha_report.cluster.model.core import Evidence, Source
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
-from ha_report.times import SECOND
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 
 _LEVEL_WORDS = {
     "crit": "emerg emergency alert crit critical fatal panic severe",

@@ -9,16 +9,16 @@ from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.model.core import Evidence, InputFile
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
 from ha_report.cluster.nodes.node_system import denials_near
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import JOBS_END_WITHIN, RELATED_LINES
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.times import SECOND, end_of_moment
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.log_text import LineFilter
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.sessions import is_session_line
 from ha_report.logs.reader.unit_names import with_units
-from ha_report.times import SECOND, end_of_moment
-from ha_report.troubles.model import TimeRange
 
 MAX_LINES_READ = 50_000  # of a period, from its end
 MAX_MESSAGES = 600  # that are parsed of these

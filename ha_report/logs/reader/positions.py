@@ -9,7 +9,7 @@ from itertools import chain, dropwhile, islice
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence, Source
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.logs.reader.input_texts import text_of
 from ha_report.logs.reader.sessions import is_session_line
 from ha_report.logs.reader.text_file import TextFile

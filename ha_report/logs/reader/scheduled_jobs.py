@@ -4,12 +4,12 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.time_order import TimeRange
 from ha_report.logs.reader.input_logs import job_lists
 from ha_report.logs.reader.jobs import cron_job_in, may_report_job, starting_name_in, unit_job_in
 from ha_report.logs.reader.merged_logs import LogReader, nodes_of
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import system_messages, whole_seconds
-from ha_report.troubles.model import TimeRange
 
 _MAX_TIMERS = 5000
 

@@ -1,7 +1,7 @@
 """Recognises the lines of logins and cron: the part of the baseline that needs neither times nor a healthy period."""
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.reader.jobs import CRON_PROGRAMS, CRON_RECORD
 from ha_report.logs.reader.message import LogMessage
 

@@ -12,9 +12,9 @@ from pathlib import Path
 from tempfile import SpooledTemporaryFile
 from typing import IO, NamedTuple
 
+from ha_report.cluster.line_map import LineMap
+from ha_report.cluster.quotes import LineOffsets
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from ha_report.logs.lines.line_map import LineMap
-from ha_report.logs.lines.quotes import LineOffsets
 
 try:
     from stringzilla import count

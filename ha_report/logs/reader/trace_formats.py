@@ -8,11 +8,11 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta, timezone, tzinfo
 from functools import lru_cache
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import MONTH_NAMES, microseconds
 from ha_report.files.vendor_traces import DB2, HANA, ORACLE, SAP
 from ha_report.logs.reader.message import text_and_level
 from ha_report.logs.reader.text_file import TextFile
-from ha_report.times import MONTH_NAMES, microseconds
 
 _HEAD_LENGTH = 200  # characters in which a line has its time
 _BLOCK_LINES = 512  # that are dated together

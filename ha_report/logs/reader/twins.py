@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby
 
 from ha_report.cluster.time_tolerances import TWINS_APART
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.logs.reader.message import LogMessage
-from ha_report.times import SECOND
 
 _UPTIME = lazy_compile(
     r"^(?:\[ *\d+\.\d+\] ?)(?:\[ *[TC]\d+\])?"

@@ -12,11 +12,11 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.nodes.unit_setup import unit_described_as
+from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_tolerances import LONG_UNIT_JOB
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.logs.reader.message import LogMessage
-from ha_report.times import SECOND
 
 _JOB = lazy_compile(
     r"(?P<verb>Start(?:ing|ed)|Stopp(?:ing|ed)|Reloading|Finished|Failed to start) "

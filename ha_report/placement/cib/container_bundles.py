@@ -4,7 +4,7 @@ Source: Pacemaker's lib/pengine/bundle.c (pe__unpack_bundle).
 """
 
 from ha_report.cluster.config.cib_tree import Element
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.placement.cib.elements import ImplicitElement, child, implied_settings
 from ha_report.placement.cib.nodes import add_node
 from ha_report.placement.cib.resources import allow_by_default, read_resource, read_settings

@@ -8,7 +8,7 @@ import hashlib
 from collections.abc import Mapping
 
 from ha_report.cluster.config.cib_tree import Element
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.placement.cib.elements import add_settings
 from ha_report.placement.cib.operations import configured_operation, interval_of
 from ha_report.placement.cib.resources import parameters_on

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.model.core import base_name
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.placement.cib.operations import history_entries, interval_of
 from ha_report.placement.cib.values import line_of, milliseconds, score_of, score_sum, whole_number
 from ha_report.placement.cluster_model import ClusterModel

@@ -6,7 +6,7 @@ Source: Pacemaker's lib/pengine/pe_actions.c (pcmk__parse_on_fail, pe__is_newer_
 from enum import IntEnum
 
 from ha_report.cluster.config.cib_tree import Element
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import RuleInput

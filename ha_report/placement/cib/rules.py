@@ -10,7 +10,7 @@ from operator import eq, ge, gt, le, lt, ne
 from typing import NamedTuple
 
 from ha_report.cluster.config.cib_tree import Element
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.placement.cib.values import milliseconds, parse_date, three_way_compare, whole_number
 
 _SUBMATCH = lazy_compile(r"%(\d)")

@@ -11,7 +11,7 @@ from functools import lru_cache, reduce
 from typing import TYPE_CHECKING, Any
 
 from ha_report.cluster.config.durations import UNITS_MS, parse_duration_ms
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 if TYPE_CHECKING:
     from typing_extensions import Self

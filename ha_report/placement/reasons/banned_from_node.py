@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.model.core import OcfRc
+from ha_report.common.translation import Phrase
 from ha_report.placement.assignment.assign import is_banned_by_fail_count
 from ha_report.placement.assignment.capacity import colocated_resources, placement_strategy
 from ha_report.placement.cib.fail_counts import fail_count
@@ -22,7 +23,6 @@ from ha_report.placement.reasons.reason import (
     format_score,
     health_reason,
 )
-from ha_report.translation import Phrase
 
 
 def node_ban_reasons(placement: SchedulerResult, resource: Resource, node: Node) -> Iterator[Reason]:

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.config.cib_tree import Element
+from ha_report.common.translation import Phrase
 from ha_report.placement.cib.elements import ImplicitElement
 from ha_report.placement.cib.rules import RuleInput, expand_submatches, is_met, misleading_type
 from ha_report.placement.cib.values import line_of
 from ha_report.placement.reasons.reason import Reason
-from ha_report.translation import Phrase
 
 _NODE_NAME_ATTRIBUTES = ("#uname", "#id")
 _BUILT_IN_ATTRIBUTES = ("#kind", "#is_dc", "#cluster-name", "#site-name")

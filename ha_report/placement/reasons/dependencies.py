@@ -2,14 +2,14 @@
 
 from collections.abc import Callable, Iterator
 
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.placement.assignment.blocked import StartBlocker
 from ha_report.placement.assignment.colocated_scores import has_influence
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.model import Colocation, Node, Order, Resource, ResourceKind, Role, with_ancestors
 from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 Explain = Callable[[Resource, Node], tuple[Reason, ...]]  # why another resource is not on a node
 

@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Iterator
 from itertools import islice
 
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.placement.assignment.blocked import StartBlocker
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.model import Node, Resource, ResourceKind, Role, with_ancestors
@@ -13,8 +15,6 @@ from ha_report.placement.reasons.not_promoted import promotion_reasons
 from ha_report.placement.reasons.preferences import negative_score_reasons, preference_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult, configured_id
 from ha_report.placement.reasons.stopped_everywhere import setting_reasons
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _MAX_DEPTH = 6  # of a chain of dependencies
 _UNMANAGED_KINDS = (

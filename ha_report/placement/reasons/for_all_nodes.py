@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 
 from ha_report.cluster.grouping import grouped
+from ha_report.common.phrases import listed
+from ha_report.common.translation import with_words
 from ha_report.placement.reasons.reason import Reason, links_of
-from ha_report.translation import with_words
-from ha_report.wording.phrases import listed
 
 # Kinds of reason whose text still reads well with a list of nodes. The clauses of all kinds do.
 _MERGEABLE_KINDS = (

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator
 
+from ha_report.common.translation import Phrase
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.values import line_of
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node
 from ha_report.placement.reasons.reason import Reason
-from ha_report.translation import Phrase
 
 _WHY_LOST = {
     "left": Phrase("it left the cluster unexpectedly"),

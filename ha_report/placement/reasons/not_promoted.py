@@ -4,6 +4,8 @@ from collections.abc import Callable, Iterator
 
 from ha_report.cluster.config.constraint_graph import DRBD_CONSTRAINT_PREFIX, MOVE_CONSTRAINT_PREFIXES
 from ha_report.cluster.model.core import base_name
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.placement.cib.constraints import has_ticket
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, line_of
@@ -12,8 +14,6 @@ from ha_report.placement.reasons.banned_from_node import rule_reasons
 from ha_report.placement.reasons.dependencies import waiting_reason
 from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id, format_score
 from ha_report.placement.reasons.stopped_everywhere import meta_attribute_owner
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 
 def promotion_reasons(

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator
 
+from ha_report.common.translation import Phrase
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.model import Colocation, Location, Node, Resource, ResourceKind
 from ha_report.placement.reasons.banned_from_node import bad_health_reason, locations_of
 from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id, format_score
-from ha_report.translation import Phrase
 
 
 def preference_reasons(placement: SchedulerResult, resource: Resource, chosen: Node, node: Node) -> Iterator[Reason]:

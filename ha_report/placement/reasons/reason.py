@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.translation import Phrase
 from ha_report.placement.cib.values import INFINITY
-from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from ha_report.common.translation import Phrase
 from ha_report.placement.cib.constraints import has_ticket
 from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.resources import role_of
@@ -9,7 +10,6 @@ from ha_report.placement.cib.values import is_true, line_of
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Ban, Resource, ResourceKind, Role, with_ancestors
 from ha_report.placement.reasons.reason import Reason, configured_id, fill_placeholders
-from ha_report.translation import Phrase
 
 
 def setting_reasons(cluster: ClusterModel, resource: Resource) -> Iterator[Reason]:

@@ -16,7 +16,9 @@ from ha_report.cluster.event_lookups import START_OF_TIME, distinct_events, even
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import Evidence, FailCount, NodeState, Source, base_name
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import instant
+from ha_report.common.translation import Phrase
 from ha_report.history.hidden_resources import hidden_resources
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.cib.elements import ImplicitElement
@@ -24,8 +26,6 @@ from ha_report.placement.cib.rules import RuleInput, is_met
 from ha_report.placement.cib.values import INFINITY, score_of
 from ha_report.placement.reasons.conditions import condition_reasons
 from ha_report.placement.reasons.reason import Reason, ban_reason, health_reason
-from ha_report.times import instant
-from ha_report.translation import Phrase
 
 _EXPRESSION = lazy_compile(
     r"\b(?P<test>not_defined|defined)\s+(?P<name>[#\w.-]+)|(?P<attribute>[#\w.-]+)\s+(?P<operation>lte|gte|lt|gt|eq|ne)\s+"

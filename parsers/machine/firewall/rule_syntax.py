@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.firewall import FirewallRule, PacketCondition
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 
 PROTOCOL_NAMES = {"0": "all", "1": "icmp", "6": "tcp", "17": "udp", "58": "icmpv6", "ipv6-icmp": "icmpv6"}
 _NFT_FIELDS = {

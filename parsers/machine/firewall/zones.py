@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.model.configuration import MachineFacts
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.firewall import FirewallRule, PacketCondition, PacketFilter
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.machine.firewall.summaries import with_summaries
 
 _ZONE = lazy_compile(r"\S+(?: \(([a-z, ]+)\))?")

@@ -4,7 +4,7 @@ import html
 import re
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.text.forms.model import Form, Lines, NumberedLine, per_line
 
 _SINGLE_QUOTES, _DOUBLE_QUOTES = "‘’‚‛´", "“”„‟"

@@ -6,7 +6,7 @@ from functools import lru_cache
 from html import unescape
 from itertools import chain, dropwhile, islice
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.text.forms.export import DamagedExportError, Entry, Export
 from parsers.text.forms.known_text import has_known_format
 from parsers.text.forms.log_columns import Columns, columns_by_content, columns_by_name, row_entry

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from html import escape
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.recognise import xml_format
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined
 

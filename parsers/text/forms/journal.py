@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.text.forms.log_line import iso_time, journal_line
 from parsers.text.forms.model import Form, Lines, NumberedLine, per_line
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from itertools import accumulate, islice
 from typing import Any
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines
 from parsers.text.forms.journal import value_text
 from parsers.text.forms.known_text import has_known_format

@@ -3,7 +3,7 @@
 import re
 from functools import lru_cache
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.recognise import text_format, xml_format
 from parsers.status.recognise import looks_like_status
 from parsers.system.sar_signatures import is_sar_text

@@ -6,7 +6,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.cluster.canonical_names import short_host_name
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.logs.unknown_errors import DAEMONS
 from parsers.text.forms.export import Entry
 from parsers.text.forms.log_line import syslog_header

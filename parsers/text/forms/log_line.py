@@ -4,8 +4,8 @@ import re
 from collections.abc import Mapping
 from functools import lru_cache
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import instant
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import instant
 from parsers.logs.line_headers import LineReader
 
 LEVELS = ("emerg", "alert", "crit", "error", "warning", "notice", "info", "debug")

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.time_tolerances import LOG_LINES_APART
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.logs.line_headers import LineReader
 from parsers.logs.timestamps_and_year_rollover import timed_lines
 from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines

@@ -11,8 +11,8 @@ from io import BytesIO
 from itertools import chain, takewhile
 from typing import TYPE_CHECKING
 
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, decompressed
-from ha_report.files.safe_regex import lazy_compile
 from parsers.recognise import HEAD_BYTES, describe_unsupported, is_binary
 from parsers.text.encodings import encoding_of
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined, lines_in

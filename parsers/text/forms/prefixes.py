@@ -6,7 +6,7 @@ from functools import lru_cache
 from itertools import chain, islice, takewhile
 from textwrap import dedent
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.text.forms.known_text import has_known_format
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined
 

@@ -6,7 +6,7 @@ Source: ECMA-48, sections 5.4 (control sequences) and 8.3; xterm's "Control Sequ
 import re
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.text.forms.model import Form, Lines, per_line
 
 _CURSOR_JUMP = lazy_compile(r"\x1b\[[0-9;]*[HfdEF]|\x1b\[[23]?J|\x1b[Mc]")

@@ -6,7 +6,7 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.system.sar_signatures import is_sar_text
 from parsers.text.forms.model import Form, Lines, NumberedLine
 

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.common.safe_regex import lazy_compile
 from parsers.text.forms.export import DamagedExportError, Entry, Export
 from parsers.text.forms.json_text import entries_of_document
 from parsers.text.forms.known_text import has_known_format

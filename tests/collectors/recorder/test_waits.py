@@ -14,7 +14,7 @@ from collectors.recorder.look import process_lines
 from collectors.recorder.measures import measures_between, read_counters
 from collectors.recorder.mounts import MountEntry, infer_mount
 from collectors.recorder.waits import WaitFinder
-from ha_report.cluster.nodes.recorder_lines import parse_records
+from ha_report.logs.reader.recorder_lines import parse_records
 
 
 @pytest.fixture

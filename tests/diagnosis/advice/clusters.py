@@ -1,6 +1,5 @@
 """A cluster of which no more is known than its configuration and versions, and all that can be advised for it."""
 
-from ha_report.cluster.build import build
 from ha_report.cluster.cluster_data import FileFacts, Readings
 from ha_report.cluster.model.configuration import (
     Configuration,
@@ -10,6 +9,7 @@ from ha_report.cluster.model.configuration import (
     VersionFacts,
 )
 from ha_report.cluster.model.core import Source
+from ha_report.reading.build import build
 
 VERSIONS = ("1.0.12", "1.1.7", "1.1.12", "1.1.16", "1.1.24", "2.0.5", "2.1.10", "3.0.2")
 HERE = Source("cib.xml", 1)

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.engine import findings_of
+from ha_report.views.build_report import build_report
 from tests.diagnosis.advice.clusters import OPERATIONS, RESOURCES, data_with
 from tests.support.cluster_data import DATA, copied, data_of, diagnosed
 

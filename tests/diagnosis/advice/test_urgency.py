@@ -2,8 +2,8 @@
 
 import pytest
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
+from ha_report.views.build_report import build_report
 from reports.html.page import render
 from reports.markdown import ticket
 from reports.terminal import full_view

@@ -6,7 +6,7 @@ from click.testing import CliRunner
 from ha_report.commands.audit import audit
 from ha_report.commands.show import show
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.support.paths import ROOT
 
 KINDS = ROOT / "tests/data/kinds"

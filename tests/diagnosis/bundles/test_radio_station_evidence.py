@@ -3,8 +3,8 @@
 import pytest
 from click.testing import CliRunner
 
+from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.commands.main import main
-from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT

@@ -5,9 +5,9 @@ from functools import cache
 
 import pytest
 
-from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.history.changes.all_changes import changes_of
+from ha_report.reading.read_sources import read_cluster_data
 from tests.support.cluster_data import clues, data_of
 from tests.support.paths import ROOT
 

@@ -17,8 +17,8 @@ import re
 import sys
 import time
 
+from ha_report.common.translation import Phrase
 from ha_report.knowledge.base import built_in_symptoms
-from ha_report.translation import Phrase
 from tests.diagnosis.cases.conclusions import (
     SEPARATOR,
     Clause,

@@ -5,14 +5,14 @@ from datetime import timezone
 from itertools import pairwise
 
 from benchmarks.field.causes import Label, judge
+from ha_report.answer.subject import Question
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.requested_window import AskedWindow
-from ha_report.content.answer.subject import Question
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.choice import chosen_incident
 from ha_report.placement.cib_at_time import latest_evaluation
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from tests.support.all_cases import FIELD, Diagnosed, each_case, label_of
 from tests.support.known_failures import check_verdict

@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of, rules
 from ha_report.diagnosis.rule_loading import rules_for
+from ha_report.views.build_summary import build_summary
 from tests.support.all_cases import each_case
 from tests.support.cluster_data import DATA, copied, data_of, diagnosed, diagnosed_copy, errors, without_one_line
 from tests.support.each_row import by_id, for_each

@@ -2,9 +2,9 @@
 
 import pytest
 
+from ha_report.common.elision import elide_middle
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
-from ha_report.wording.elision import elide_middle
 from parsers.system.service_files import configurations
 from tests.diagnosis.probes.two_units import EXITED, STOPPING, failed_start, first_of, line, opener, result
 

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 
 LOG = """\
 2026-03-02T10:00:00.100000+00:00 red pacemaker-controld[9]:  notice: Result of start operation for shop on red: ok

@@ -58,7 +58,8 @@ def examiner(tmp_path):
         with data_of(tmp_path) as data:
             findings = findings_of(data)
             examined.differs = clues(data, findings[0], "differs")
-            examined.differences = differences_of(data, findings)
+            quoted = {(line.file, line.line) for finding in findings for line in finding.evidence}
+            examined.differences = differences_of(data, quoted)
         assert list(harms_of(findings[0])) == []
         return findings[0]
 

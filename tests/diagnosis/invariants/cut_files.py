@@ -2,10 +2,10 @@
 
 import random
 
+from ha_report.answer.state_lines import overall_lines
 from ha_report.cluster.model.core import base_name
-from ha_report.content.answer.state_lines import overall_lines
 from ha_report.history.last_state import is_down_now, is_node_up
-from ha_report.history.service_state import service_state
+from ha_report.incidents.service_state import service_state
 from tests.support.cluster_data import set_date
 
 CUTS = 3  # of each case

@@ -9,11 +9,11 @@ from ha_report.cluster.config.lookups import agent_of, multi_node_resources
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, base_name
 from ha_report.cluster.nodes.drbd_status import drbd_connections
-from ha_report.cluster.nodes.fencing import fencings
-from ha_report.cluster.operations.folded_failures import failures
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import cluster_nodes, is_node_up
+from ha_report.history.nodes.fencing import fencings
+from ha_report.history.operations.folded_failures import failures
 from ha_report.history.periods import history_of
 
 PAUSE, STEP = timedelta(minutes=20), timedelta(seconds=2)

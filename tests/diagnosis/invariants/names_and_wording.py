@@ -6,9 +6,9 @@ import re
 from dataclasses import replace
 from unittest import mock
 
-from ha_report import translation
-from ha_report.content.build_summary import build_summary
+from ha_report.common import translation
 from ha_report.history.periods import history_of
+from ha_report.views.build_summary import build_summary
 from tests.diagnosis.invariants.differences import differences
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES
 from tests.support.all_cases import Diagnosed

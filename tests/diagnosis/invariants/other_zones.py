@@ -3,7 +3,7 @@
 import re
 from datetime import datetime, timezone
 
-from ha_report.times import MONTH_NAMES
+from ha_report.common.times import MONTH_NAMES
 
 _MONTH = "|".join(MONTH_NAMES)
 _WEEKDAY = r"(?P<weekday>(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) )?"

@@ -5,8 +5,8 @@ import re
 from ha_report.diagnosis.advice import Command
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
+from ha_report.history.down_resources import down_resources
 from ha_report.history.last_state import is_down_now, is_node_up, resource_location
-from ha_report.history.service_state import down_resources
 from tests.diagnosis.invariants.healing import recovery_of
 from tests.facts.fact_references import without_facts
 from tests.support.cluster_data import set_date

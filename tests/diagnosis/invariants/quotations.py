@@ -2,9 +2,9 @@
 
 import re
 
+from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.cluster.model.core import Source
-from ha_report.content.chosen_evidence import with_evidence
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 
 
 def words_of(text):

@@ -3,10 +3,10 @@
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind, ids_of
+from ha_report.incidents.decided_troubles import trouble_of_finding
 from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Topic
-from ha_report.troubles.decided import trouble_of_finding
 from tests.support.all_cases import OWN, each_case
 
 

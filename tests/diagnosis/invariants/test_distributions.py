@@ -9,8 +9,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from ha_report.common.times import instant
 from ha_report.knowledge.confidence import rank_of
-from ha_report.times import instant
 from tests.diagnosis.invariants.distributions import DISTRIBUTIONS, reworded, rewrite
 from tests.diagnosis.invariants.other_zones import in_zone
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES

@@ -7,13 +7,13 @@ import pytest
 
 from benchmarks.growing import BEGIN, CONTROLLER, Cluster
 from ha_report.cluster.cluster_data import ALL_TIMES, Window
+from ha_report.common.times import SECOND, microseconds
 from ha_report.diagnosis.engine import findings_of
 from ha_report.history.degraded_and_flapping import flapping_services
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.their_findings import findings_by_number
-from ha_report.reading import read_cluster_data
-from ha_report.reporting import report_on
-from ha_report.times import SECOND, microseconds
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.reporting.masked_report import report_on
 from reports.write_report import write_report
 from tests.lab.truth.forms import Form, unpack
 from tests.lab.truth.store import STORED

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import pytest
 
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 from tests.diagnosis.invariants.cut_files import reversed_by_cuts
 from tests.diagnosis.invariants.healing import recovery_of
 from tests.diagnosis.invariants.names_and_wording import changed_by_names, changed_by_wording, new_names

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.content.chosen_evidence import with_evidence
+from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.findings.remedy import changes_node
 from ha_report.results.finding import Basis

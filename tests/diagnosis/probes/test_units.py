@@ -3,10 +3,10 @@
 import pytest
 
 from ha_report.cluster.model.core import OcfRc
+from ha_report.common.times import utc
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.probes.can_start import start_faults
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.times import utc
 from tests.diagnosis.causes.two_nodes import paths
 from tests.diagnosis.probes.two_units import (
     DROP_IN,

@@ -2,16 +2,16 @@
 
 import pytest
 
-from ha_report.cluster.nodes.boots import boots_by_node
-from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.membership_changes import node_names
+from ha_report.common.phrases import format_time
 from ha_report.diagnosis.engine import findings_of
 from ha_report.history.last_state import is_node_up
 from ha_report.history.model import Membership
+from ha_report.history.nodes.boots import boots_by_node
+from ha_report.history.nodes.departures import departures
+from ha_report.history.nodes.reboot_causes import ShutdownKind, boot_ends
 from ha_report.history.periods import history_of
-from ha_report.history.reboot_causes import ShutdownKind, boot_ends
 from ha_report.incidents.story.build_story import fact_steps
-from ha_report.wording.phrases import format_time
 from tests.support.cluster_data import data_of, set_date
 
 RUNNING = """\

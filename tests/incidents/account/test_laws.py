@@ -7,13 +7,13 @@ from itertools import pairwise
 import pytest
 
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING
+from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import total_length
-from ha_report.times import microseconds
 from ha_report.wording.times import for_how_long
 from reports.incident_list.entry_texts import downtime_text
 from tests.support.all_cases import FOLDERS, OWN, Diagnosed, each_case

@@ -1,9 +1,9 @@
 """Links that are easily told at the wrong time, in the wrong role or twice."""
 
-from ha_report.content.incident_list.entries import incident_entries
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.course_model import PhaseKind
+from ha_report.views.incident_list.entries import incident_entries
 from tests.support.all_cases import Diagnosed, each_case
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT

@@ -4,7 +4,7 @@ import tarfile
 
 import pytest
 
-from ha_report.content.answer.subject import Question, choose_subject
+from ha_report.answer.subject import Question, choose_subject
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.present_state import present_state

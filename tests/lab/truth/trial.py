@@ -7,12 +7,12 @@ from datetime import timezone
 from pathlib import Path
 from typing import Any
 
-from ha_report.content.incident_list.entries import incident_entries, planned_entries
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.incident_list.entries import incident_entries, planned_entries
 from reports.exports.report_json import fact_entry
 from tests.incidents.agreement import LEAD_IN_S
 from tests.incidents.bundle_forms import COMPLETE_FORMS, SKEW_S, forms_of

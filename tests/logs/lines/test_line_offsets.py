@@ -5,7 +5,7 @@ from array import array
 import pytest
 
 from ha_report.cluster.model.core import Source
-from ha_report.logs.lines.quotes import LineOffsets, Quotes
+from ha_report.cluster.quotes import LineOffsets, Quotes
 
 
 def places():

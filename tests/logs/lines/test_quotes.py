@@ -3,9 +3,9 @@ from array import array
 
 import pytest
 
+from ha_report.cluster import quotes
 from ha_report.cluster.model.core import Evidence, Source
-from ha_report.logs.lines import quotes
-from ha_report.logs.lines.quotes import LineOffsets, Quotes
+from ha_report.cluster.quotes import LineOffsets, Quotes
 
 
 @pytest.fixture(params=["plain", "compressed"])

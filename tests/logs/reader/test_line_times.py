@@ -6,10 +6,10 @@ from datetime import datetime, timedelta, timezone
 import pytest
 
 from ha_report.cluster.cluster_data import Window
-from ha_report.logs.lines.quotes import LineOffsets
+from ha_report.cluster.quotes import LineOffsets
+from ha_report.common.times import microseconds
 from ha_report.logs.reader.line_times import LineTimes
 from ha_report.logs.reader.text_file import PAGE_BYTES, TextFile, page_in_memory, pages_of
-from ha_report.times import microseconds
 
 TOKYO = timezone(timedelta(hours=9))
 

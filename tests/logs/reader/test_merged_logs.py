@@ -5,10 +5,10 @@ import random
 import pytest
 
 from ha_report.cluster.cluster_data import Window
+from ha_report.evidence.routine import baseline
 from ha_report.logs.reader import input_texts
 from ha_report.logs.reader.merged_logs import log_reader, thorough_log_reader
 from ha_report.logs.reader.message import text_and_level
-from ha_report.logs.reader.routine import baseline
 from tests.support.timed_logs import at, failed, line, logs, started
 
 

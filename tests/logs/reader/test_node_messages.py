@@ -2,9 +2,9 @@
 
 import re
 
+from ha_report.cluster.time_order import TimeRange
 from ha_report.logs.reader.node_messages import system_lines
 from ha_report.logs.reader.scheduled_jobs import scheduled_jobs
-from ha_report.troubles.model import TimeRange
 from tests.support.timed_logs import at, failed, line, logs, started
 
 CHATTER = [line(95, f"proxy[3]: request {number}") for number in range(500)]

@@ -4,10 +4,10 @@ from datetime import datetime, timezone
 
 import pytest
 
+from ha_report.cluster.time_order import TimeRange
+from ha_report.common.times import SECOND, microseconds
 from ha_report.logs.reader.jobs import may_report_run, unit_runs
 from ha_report.logs.reader.node_messages import system_messages
-from ha_report.times import SECOND, microseconds
-from ha_report.troubles.model import TimeRange
 from tests.support.cluster_data import data_of
 
 BEGIN_US = microseconds(datetime(2026, 5, 4, 10, tzinfo=timezone.utc))

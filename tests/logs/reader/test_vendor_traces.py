@@ -2,9 +2,9 @@
 
 import pytest
 
+from ha_report.common.times import instant
 from ha_report.files.vendor_traces import is_trace_of, is_vendor_trace
 from ha_report.logs.reader.merged_logs import log_reader
-from ha_report.times import instant
 from tests.diagnosis.checks.healthy import add, cib, data_with, primitive
 from tests.support.cluster_data import data_of
 

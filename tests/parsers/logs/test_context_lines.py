@@ -8,9 +8,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report.cluster.build import build
+from ha_report.cluster.quotes import NEARBY_LINES
 from ha_report.files.kept_lines import KeptLines
-from ha_report.logs.lines.quotes import NEARBY_LINES
+from ha_report.reading.build import build
 from parsers.logs.context_lines import CONTEXT_LINES, ContextRecorder
 from parsers.read import read
 from tests.parsers.logs.generated_logs import make

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.times import utc
+from ha_report.common.times import utc
 from tests.support.cluster_data import data_of, set_date
 
 

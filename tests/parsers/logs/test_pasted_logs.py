@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from ha_report.times import microseconds
+from ha_report.common.times import microseconds
 from tests.support.cluster_data import data_of, diagnosed
 
 RESULT = "notice: Result of start operation for shop on {}: error"

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report import literal_search
+from ha_report.common import literal_search
 from parsers.logs import anchor_search, buffers, newlines, scan
 from parsers.logs.scan import Scanner, blocks_of
 

@@ -5,7 +5,7 @@ from contextlib import ExitStack
 import pytest
 
 from ha_report.cluster.model.core import InputFile
-from ha_report.times import SECOND
+from ha_report.common.times import SECOND
 from parsers.logs.log_file import read_blocks, read_log
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_probes import Prober

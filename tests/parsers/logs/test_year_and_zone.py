@@ -6,7 +6,7 @@ from itertools import accumulate
 import pytest
 
 from ha_report.cluster.model.core import InputFile
-from ha_report.times import SECOND
+from ha_report.common.times import SECOND
 from parsers.logs.convert_to_utc import DatedLog, DatingParameters, clues_of
 from parsers.logs.guess_year import year_shift_of
 from parsers.logs.log_file import read_blocks

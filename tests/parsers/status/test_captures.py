@@ -9,7 +9,7 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.cluster.operations.return_codes import normalised_status
+from ha_report.cluster.model.return_codes import normalised_status
 from parsers.configuration import cib_snapshot
 from parsers.status import recognise, xml
 from parsers.status import text as crm_mon_text

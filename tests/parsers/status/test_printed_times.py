@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.times import instant, is_known
+from ha_report.common.times import instant, is_known
 from tests.support.cluster_data import data_of
 
 STATUS = """\

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.cluster.cluster_data import ALL_TIMES
-from ha_report.times import SECOND, instant, named_zone
+from ha_report.common.times import SECOND, instant, named_zone
 from parsers.readers_by_format import SAR, system_format
 from parsers.system.sar import metrics
 

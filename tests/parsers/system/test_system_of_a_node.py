@@ -5,7 +5,7 @@ import pytest
 from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.errors import NothingToRead
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parallel import join
 from parsers.logs.parsed_log import ParsedLog

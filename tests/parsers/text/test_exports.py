@@ -7,7 +7,7 @@ import json
 import pytest
 import yaml
 
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from tests.parsers.text.saved_texts import restored_in
 
 SECONDS = (31, 31, 32, 32, 35, 35)

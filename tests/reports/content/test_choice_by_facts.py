@@ -2,11 +2,11 @@
 
 import pytest
 
-from ha_report.content.answer.subject import Question
-from ha_report.content.build_report import build_report
+from ha_report.answer.subject import Question
+from ha_report.common.times import microseconds
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.times import microseconds
+from ha_report.views.build_report import build_report
 from reports.content.story_parts import shortened_story
 from reports.markdown.ticket import render
 from tests.support.excerpts import (

@@ -3,7 +3,7 @@ from dataclasses import replace
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.cluster.model.core import Source
-from ha_report.content.configuration_table import settings_of
+from ha_report.views.configuration_table import settings_of
 from tests.reports.sample_data import cluster_data
 
 

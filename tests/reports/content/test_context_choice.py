@@ -3,7 +3,8 @@
 import pytest
 
 from ha_report.cluster.model.core import Evidence, InputFile
-from ha_report.content.context_lines import (
+from ha_report.cluster.quotes import CONTEXT_LINES
+from ha_report.views.context_lines import (
     LONGEST_NEIGHBOUR,
     ContextReader,
     TimedLine,
@@ -12,7 +13,6 @@ from ha_report.content.context_lines import (
     nearest_by_time,
     range_around,
 )
-from ha_report.logs.lines.quotes import CONTEXT_LINES
 from reports.content.report_data import ContextLine
 from tests.reports.sample_data import BEGIN_US, START, cluster_data, event
 

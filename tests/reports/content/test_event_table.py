@@ -1,8 +1,8 @@
 import pytest
 
+from ha_report.answer.event_importance import by_column, event_table, severity_of, weight_of
 from ha_report.cluster.model.core import Source
-from ha_report.content.event_excerpt import excerpt_of
-from ha_report.content.event_importance import by_column, event_table, severity_of, weight_of
+from ha_report.views.event_excerpt import excerpt_of
 from tests.reports.sample_data import BEGIN, BEGIN_US, FAILED_START, START, event, result
 
 

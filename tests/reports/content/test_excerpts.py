@@ -1,8 +1,8 @@
 from datetime import timedelta
 
-from ha_report.content.event_excerpt import MAX_REPEATS, MAX_SHOWN, excerpt_of
-from ha_report.content.event_importance import by_column, event_table
-from ha_report.content.story_steps import ranked_story
+from ha_report.answer.event_importance import by_column, event_table
+from ha_report.views.event_excerpt import MAX_REPEATS, MAX_SHOWN, excerpt_of
+from ha_report.views.story_steps import ranked_story
 from reports.content.report_data import StoryStep
 from reports.content.story_parts import shortened_story
 from tests.reports.sample_data import BEGIN, FAILED_START, START, crowded, event, nic_none, repeating

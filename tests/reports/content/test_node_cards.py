@@ -1,7 +1,7 @@
 from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot, Source
-from ha_report.content.build_report import build_report
-from ha_report.content.build_summary import group_failures
-from ha_report.content.node_cards import node_cards
+from ha_report.views.build_report import build_report
+from ha_report.views.build_summary import group_failures
+from ha_report.views.node_cards import node_cards
 from tests.reports.sample_data import FAILED_START, VERSION, cluster_data, log
 
 

@@ -5,9 +5,9 @@ import gzip
 import pytest
 
 from ha_report.cluster.model.core import Evidence, InputFile
-from ha_report.content import context_lines
-from ha_report.content.context_lines import LONGEST_NEIGHBOUR, MAX_QUOTED_LINES, line_contexts
-from ha_report.logs.lines.quotes import LineOffsets, Quotes
+from ha_report.cluster.quotes import LineOffsets, Quotes
+from ha_report.views import context_lines
+from ha_report.views.context_lines import LONGEST_NEIGHBOUR, MAX_QUOTED_LINES, line_contexts
 from tests.reports.sample_data import BEGIN_US, cluster_data, event
 
 LOGS = {

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from ha_report.answer.event_importance import by_column, event_table
 from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot
-from ha_report.content.event_excerpt import excerpt_of
-from ha_report.content.event_importance import by_column, event_table
-from ha_report.content.node_cards import last_status_files, node_cards
 from ha_report.errors import UserError
+from ha_report.views.event_excerpt import excerpt_of
+from ha_report.views.node_cards import last_status_files, node_cards
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.exports.events_csv import quoted
 from reports.report_folder import check_destination, write_error

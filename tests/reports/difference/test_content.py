@@ -5,7 +5,7 @@ import pytest
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredResource, Version, VersionFacts
 from ha_report.cluster.model.core import ClusterFacts, FailCount, NodeState, ResourceState, Source
-from ha_report.content.compare import compare
+from ha_report.views.compare import compare
 from reports.difference import outputs
 from reports.difference.changes import ChangedValue
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data

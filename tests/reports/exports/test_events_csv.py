@@ -4,8 +4,8 @@ import re
 
 import pytest
 
+from ha_report.answer.event_importance import by_column
 from ha_report.cluster.model.core import Event
-from ha_report.content.event_importance import by_column
 from reports.exports.events_csv import formula_safe, render
 from tests.reports.sample_data import START, event, hostile
 

@@ -11,10 +11,10 @@ from collections import defaultdict
 
 import pytest
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.masking.mask import Mask
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.paths import ROOT

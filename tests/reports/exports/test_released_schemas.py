@@ -11,8 +11,8 @@ import jsonschema
 import pytest
 
 from ha_report.audit.audit import audit_of
-from ha_report.content.build_summary import build_summary
 from ha_report.results.finding import Aspect, Part
+from ha_report.views.build_summary import build_summary
 from reports.audit.json_and_monitoring import as_json
 from reports.exports import report_json, verdict_json
 from tests.support.all_cases import FIELD, HEALTHY, LAB, OWN, each_case

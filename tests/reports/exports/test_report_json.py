@@ -3,7 +3,7 @@ import json
 import jsonschema
 import pytest
 
-from ha_report.content.build_report import build_report
+from ha_report.views.build_report import build_report
 from reports.exports.report_json import render
 from tests.reports.exports.schema import CLOSED, PUBLISHED
 from tests.reports.sample_data import HOSTILE, NO_ROUTE, START, VERSION, cluster_data, hostile, nic_none

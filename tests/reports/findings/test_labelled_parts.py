@@ -6,13 +6,13 @@ from dataclasses import replace
 import jsonschema
 import pytest
 
-from ha_report.cluster.changes.model import TICKET, Change
+from ha_report.answer.event_importance import change_rows
+from ha_report.cluster.model.changes import TICKET, Change
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.node_differences import MISSING, NodeDifference, NodeValue
-from ha_report.content.build_report import build_report
-from ha_report.content.event_importance import change_rows
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.results.finding import Aspect, Claim, Part, Topic
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from reports.html import page
 from reports.html.embedded_data import event_columns

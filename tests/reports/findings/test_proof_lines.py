@@ -4,11 +4,11 @@ import pytest
 
 from ha_report import demo
 from ha_report.cluster.model.core import Evidence
-from ha_report.content.build_report import build_report
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Aspect, Claim, Part, Topic
-from ha_report.translation import Phrase
+from ha_report.views.build_report import build_report
 from reports.findings.labelled_parts import LONGEST_TITLE, labelled_parts, short_title
 from reports.text.language import language_of
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data

@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.knowledge.base import commands
+from ha_report.views.build_report import build_report
 from reports.findings.remedy_steps import (
     PLACEHOLDERS,
     RemedyStep,

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from ha_report.content.build_report import build_report
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from reports.html.embedded_data import COMPRESSED, JSON, data_block, report_blocks
 from tests.reports.sample_data import NO_ROUTE, START, VERSION, cluster_data, crowded, hostile, nic_none

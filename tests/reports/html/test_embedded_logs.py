@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from ha_report.page_logs import nearest
+from ha_report.reporting.page_logs import nearest
 from tests.masking.outputs import data_of, run
 from tests.masking.secret_cib import CIB, NAMED
 from tests.reports.html.logged import FAILURE, WITH_UNDATED_LOG, line, write_bundle

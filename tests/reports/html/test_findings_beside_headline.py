@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
-from ha_report.content.build_report import build_report
+from ha_report.views.build_report import build_report
 from reports.html.page import MAX_FINDINGS, findings_below, render
 from tests.reports.sample_data import FAILED_START, NO_ROUTE, VERSION, cluster_data, log, nic_none, of_rule
 from tests.reports.samples import WEB

@@ -1,11 +1,11 @@
 """The bar shows what took the time in an outage, and repeats no figure of the answer."""
 
 from ha_report import demo
+from ha_report.common.times import SECOND
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import with_trigger
 from ha_report.incidents.course_model import PhaseKind
-from ha_report.times import SECOND
 from reports.html.outage_bar import outage_bar
 from reports.incident_list.entry_texts import phase_texts
 from tests.support.all_cases import Diagnosed, each_case

@@ -7,9 +7,9 @@ from datetime import timedelta, timezone
 import pytest
 
 from ha_report.cluster.model.core import Source
-from ha_report.content.build_report import build_report
-from ha_report.times import TimeWord
-from ha_report.translation import Phrase
+from ha_report.common.times import TimeWord
+from ha_report.common.translation import Phrase
+from ha_report.views.build_report import build_report
 from reports.content.report_data import ConfigurationRow
 from reports.html.embedded_data import data_block, event_columns
 from reports.html.environment import printable

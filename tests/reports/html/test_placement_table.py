@@ -6,7 +6,6 @@ import jsonschema
 import pytest
 
 from ha_report.cluster.model.core import Source
-from ha_report.content.build_report import build_report
 from ha_report.results.placement_answers import (
     AnswerReason,
     CibStatement,
@@ -14,6 +13,7 @@ from ha_report.results.placement_answers import (
     NodeAnswer,
     ResourceAnswers,
 )
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from reports.html.page import render
 from reports.html.placement_table import MAX_UNFOLDED_RESOURCES

@@ -5,7 +5,7 @@ import sys
 import jinja2
 import pytest
 
-from ha_report.translation import Phrase
+from ha_report.common.translation import Phrase
 from reports.html.compiled_templates import compile_templates
 from reports.html.environment import environment
 from reports.text.language import language_of

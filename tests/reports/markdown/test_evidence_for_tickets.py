@@ -5,10 +5,10 @@ from dataclasses import replace
 import pytest
 
 from ha_report import demo
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Claim, Depth
+from ha_report.views.build_report import build_report
 from reports.markdown.ticket import render
 from tests.reports.sample_data import NO_ROUTE, VERSION, large_cluster, nic_none
 

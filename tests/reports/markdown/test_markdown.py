@@ -6,9 +6,9 @@ import pytest
 
 from ha_report import demo
 from ha_report.cluster.model.core import Evidence
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.build_report import build_report
 from reports.markdown.escaping import code, code_in_cell, escaped, row
 from reports.markdown.ticket import MAX_BYTES, finding_lines, render
 from reports.text.language import ENGLISH

@@ -7,12 +7,12 @@ from dataclasses import replace
 import pytest
 
 from ha_report import demo
-from ha_report.content.build_report import build_report
-from ha_report.content.postmortem.blocks import MAX_ITEMS, ListItem, bullets
-from ha_report.content.postmortem.build_postmortem import postmortem_of
-from ha_report.content.postmortem.internal_details import _without_sudo_line
 from ha_report.history.time_bounds import Bounds
 from ha_report.results.finding import Aspect, Basis, Claim, Part
+from ha_report.views.build_report import build_report
+from ha_report.views.postmortem.blocks import MAX_ITEMS, ListItem, bullets
+from ha_report.views.postmortem.build_postmortem import postmortem_of
+from ha_report.views.postmortem.internal_details import _without_sudo_line
 from ha_report.wording.times import for_how_long
 from reports.incident_list.account_rows import MAX_LINKS
 from reports.incident_list.entry_texts import downtime_text, phase_texts

@@ -1,8 +1,8 @@
 """The configuration and log lines of two nodes with one resource."""
 
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.build_report import build_report
 from tests.reports.sample_data import VERSION
 
 CONFIGURATION = """\

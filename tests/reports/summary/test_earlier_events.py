@@ -2,11 +2,11 @@
 
 import pytest
 
-from ha_report.content.answer.subject import Question
-from ha_report.content.build_summary import build_summary
-from ha_report.content.incident_list.entries import incident_entries
+from ha_report.answer.subject import Question
 from ha_report.diagnosis.engine import findings_of
 from ha_report.results.finding import Aspect
+from ha_report.views.build_summary import build_summary
+from ha_report.views.incident_list.entries import incident_entries
 from tests.support.excerpts import at, fenced, line, rejoined, row, scheduler, split, start, status, stop
 from tests.support.timed_logs import logs
 

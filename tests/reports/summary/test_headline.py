@@ -5,8 +5,8 @@ import pytest
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
 from ha_report.cluster.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
-from ha_report.content.build_report import build_report
 from ha_report.results.finding import Claim, Depth, Topic
+from ha_report.views.build_report import build_report
 from reports.terminal import full_view
 from tests.reports.sample_data import (
     NO_ROUTE,

@@ -5,8 +5,8 @@ import re
 
 import pytest
 
-from ha_report.content.postmortem.internal_details import without_user_names
 from ha_report.history.last_state import is_down_now
+from ha_report.views.postmortem.internal_details import without_user_names
 from reports.exports import verdict_json
 from reports.findings.labelled_parts import short_title
 from reports.findings.planned_steps import planned_steps

@@ -1,6 +1,6 @@
 """One plan for an incident: the steps of its findings, merged."""
 
-from ha_report.content.answer.plan import AccountSteps, plan_of
+from ha_report.answer.plan import AccountSteps, plan_of
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.checks.fence_winner import delay_advice
 from ha_report.results.finding import Basis, Claim, Finding, Topic

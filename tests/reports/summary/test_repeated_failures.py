@@ -1,4 +1,4 @@
-from ha_report.content.build_summary import group_failures
+from ha_report.views.build_summary import group_failures
 from tests.reports.sample_data import FAILED_START, repeating
 
 

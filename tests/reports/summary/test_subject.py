@@ -2,9 +2,9 @@
 
 import pytest
 
-from ha_report.content.answer.subject import Question
-from ha_report.content.build_summary import build_summary
+from ha_report.answer.subject import Question
 from ha_report.diagnosis.engine import findings_of
+from ha_report.views.build_summary import build_summary
 from tests.support.timed_logs import CONTROLLER, MIDNIGHT, at, line, logs
 
 END = 9000  # seconds

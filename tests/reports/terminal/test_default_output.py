@@ -3,9 +3,9 @@
 import pytest
 
 from ha_report.cluster.model.core import Evidence, InputFile
-from ha_report.content.build_report import build_without_timeline
 from ha_report.diagnosis.advice import Command
 from ha_report.results.finding import Aspect, Claim, Part, Topic
+from ha_report.views.build_report import build_without_timeline
 from reports.terminal import default_view
 from reports.terminal.style import Terminal
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none

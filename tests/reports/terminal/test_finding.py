@@ -6,9 +6,9 @@ import subprocess
 import pytest
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.advice import Command
 from ha_report.results.finding import Aspect, Part
+from ha_report.views.build_report import build_report
 from reports.terminal import brief_view, full_view
 from reports.terminal.style import Terminal, display_width
 from reports.text.language import language_of

@@ -2,7 +2,7 @@ import re
 import unicodedata
 
 from ha_report.cluster.model.core import FailCount, NodeState
-from ha_report.content.build_report import build_for_terminal, build_report
+from ha_report.views.build_report import build_for_terminal, build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, repeating

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report.times import utc
-from ha_report.wording.phrases import interval_text
+from ha_report.common.phrases import interval_text
+from ha_report.common.times import utc
 from reports.text.formatting import (
     clock_text,
     common_day,

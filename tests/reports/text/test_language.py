@@ -9,9 +9,9 @@ from babel.messages.mofile import read_mo
 from babel.messages.pofile import read_po
 
 from ha_report import demo
-from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_cluster_data
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from reports.html import page as html
 from reports.markdown import ticket

@@ -8,10 +8,10 @@ from datetime import timedelta, timezone
 import pytest
 
 from ha_report import demo
-from ha_report.content.build_report import build_report
+from ha_report.common.phrases import format_date_time, format_time
+from ha_report.common.translation import Phrase, with_words
 from ha_report.diagnosis.engine import findings_of
-from ha_report.translation import Phrase, with_words
-from ha_report.wording.phrases import format_date_time, format_time
+from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from reports.html.markup import phrase
 from reports.html.page import render

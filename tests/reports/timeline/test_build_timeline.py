@@ -3,9 +3,9 @@ from datetime import datetime, timedelta, timezone
 import pytest
 
 from ha_report.cluster.model.core import NodeState, Snapshot
-from ha_report.content.timeline.affected_lanes import is_quiet
-from ha_report.content.timeline.build_timeline import MAX_BARS, MAX_MARKS, merge_bars
-from ha_report.content.timeline.marks import merge_marks
+from ha_report.views.timeline.affected_lanes import is_quiet
+from ha_report.views.timeline.build_timeline import MAX_BARS, MAX_MARKS, merge_bars
+from ha_report.views.timeline.marks import merge_marks
 from reports.content.report_data import Lane, Mark
 from reports.timeline.lane_members import number_of_resources, with_members
 from tests.reports.sample_data import (

@@ -6,9 +6,9 @@ from datetime import timedelta
 import pytest
 
 from ha_report.cluster.model.core import InputFile
-from ha_report.content.build_report import build_report
-from ha_report.content.timeline import density as density_module
-from ha_report.content.timeline.density import BINS, MAX_FINELY_COUNTED_LOGS, density_of
+from ha_report.views.build_report import build_report
+from ha_report.views.timeline import density as density_module
+from ha_report.views.timeline.density import BINS, MAX_FINELY_COUNTED_LOGS, density_of
 from reports.html.page import render
 from reports.timeline.layout import ERRORS_HEIGHT, GAP, TimelineLayout
 from tests.reports.sample_data import BEGIN, BEGIN_US, VERSION, cluster_data, event, nic_none

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.content.timeline.affected_lanes import is_quiet, split_off_quiet_lanes
+from ha_report.views.timeline.affected_lanes import is_quiet, split_off_quiet_lanes
 from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.markdown import mermaid_gantt
 from reports.text.language import ENGLISH

@@ -4,7 +4,7 @@ from dataclasses import replace
 import pytest
 
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
-from ha_report.content.build_report import build_report
+from ha_report.views.build_report import build_report
 from reports.content.report_data import Bar, Lane, Mark
 from reports.html.page import render
 from reports.timeline.layout import MARK_PRIORITY, TimelineLayout, bar_length_text, ticks

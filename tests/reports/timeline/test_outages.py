@@ -6,7 +6,7 @@ import pytest
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot, Source
-from ha_report.content.build_report import build_report
+from ha_report.views.build_report import build_report
 from reports.html.page import render
 from tests.reports.sample_data import BEGIN_US, FAILED_START, VERSION, cluster_data, event, result
 from tests.reports.timeline.timelines import node, second, start, stop, timeline_of

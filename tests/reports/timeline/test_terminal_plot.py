@@ -3,7 +3,7 @@ from datetime import timedelta
 import pytest
 
 from ha_report.cluster.model.core import NodeState
-from ha_report.content.build_report import build_report
+from ha_report.views.build_report import build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH
 from reports.timeline import terminal_plot

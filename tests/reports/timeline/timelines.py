@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from ha_report.content.build_report import build_report
+from ha_report.views.build_report import build_report
 from reports.content.report_data import Bar
 from tests.reports.sample_data import BEGIN, VERSION, event, result
 

@@ -16,7 +16,7 @@ class RecordingLoader(SourceFileLoader):
 class Finder:
     @staticmethod
     def find_spec(name, path, _target=None):
-        spec = PathFinder.find_spec(name, path) if name == "ha_report.translation" else None
+        spec = PathFinder.find_spec(name, path) if name == "ha_report.common.translation" else None
         if spec and isinstance(spec.loader, SourceFileLoader):
             spec.loader = RecordingLoader(name, spec.origin)
         return spec

@@ -9,13 +9,13 @@ from ha_report.cluster.nodes.node_lookups import mount_of
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, is_log_path, is_volatile
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.unit_setup import Unit, unit_on
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.probes.access import probe_access
 from ha_report.diagnosis.probes.file_systems import probe_file_system
 from ha_report.diagnosis.probes.inquiry import Fault
 from ha_report.diagnosis.probes.paths import probe_content
 from ha_report.diagnosis.probes.spares.comparison import SpareComparison
-from ha_report.translation import Phrase
 
 
 def unusable_path_fault(service: SpareComparison, need: Need) -> Fault | None:

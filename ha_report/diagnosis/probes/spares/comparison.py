@@ -8,10 +8,10 @@ from ha_report.cluster.nodes.access_results import need_tests_on
 from ha_report.cluster.nodes.node_paths import is_below
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import Unit
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.files.needed_paths import PATH_KINDS, with_parents
 from ha_report.knowledge.confidence import POSSIBLE
-from ha_report.translation import Phrase
 
 OBSERVED = "process"  # the origin of a need that a running process shows
 DECLARED = "-"  # the origin of one in the parameters or the unit

@@ -6,6 +6,8 @@ from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.feature_release import feature_release
 from ha_report.cluster.nodes.node_lookups import packages_of
 from ha_report.cluster.nodes.service_needs import certificates_of
+from ha_report.common.phrases import format_date_time
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.inquiry import Fault
 from ha_report.diagnosis.probes.spares.comparison import (
     NAMES_CHECKSUM,
@@ -14,8 +16,6 @@ from ha_report.diagnosis.probes.spares.comparison import (
     SpareComparison,
 )
 from ha_report.history.time_bounds import is_later
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import format_date_time
 
 _SYNTAX_RULES = {
     "bracket": Phrase("unbalanced brackets"),

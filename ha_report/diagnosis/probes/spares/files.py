@@ -7,6 +7,7 @@ from ha_report.cluster.model.node_system import Need
 from ha_report.cluster.nodes.access_results import DIRECTORY, EXISTS, SOCKET
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, is_log_path, is_volatile
 from ha_report.cluster.time_tolerances import AGENT_PREPARES_S
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.inquiry import Fault
 from ha_report.diagnosis.probes.paths import probe_path, step_to_create_at_boot
 from ha_report.diagnosis.probes.software import probe_library
@@ -18,7 +19,6 @@ from ha_report.diagnosis.probes.spares.access import (
 )
 from ha_report.diagnosis.probes.spares.comparison import OBSERVED, SECRETS_CHECKSUM, SpareComparison
 from ha_report.files.needed_paths import PATH_KINDS, is_system_library, path_for_node
-from ha_report.translation import Phrase
 
 _INPUT_KINDS = ("program", "required", "code", "module")
 _OPTIONAL_KINDS = ("mentions", "command", "usual")

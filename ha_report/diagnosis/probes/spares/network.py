@@ -15,14 +15,14 @@ from ha_report.cluster.nodes.node_lookups import listeners_on, sysctl_of
 from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, network_at, network_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import ports_of, possible_hosts
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking, repairs
 from ha_report.diagnosis.probes.addresses import address_faults, probe_address, probe_name
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.diagnosis.probes.ports import holder_of, probe_port
 from ha_report.diagnosis.probes.spares.comparison import SpareComparison
 from ha_report.logs.lines.named_things import Message
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _NONLOCAL_BIND = "net.ipv4.ip_nonlocal_bind"
 _FIRST_UNPRIVILEGED_PORT = "net.ipv4.ip_unprivileged_port_start"

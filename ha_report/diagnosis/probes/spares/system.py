@@ -3,6 +3,7 @@
 import math
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import linked_resources
 from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.config.lookups import agent_of, agent_type
@@ -12,15 +13,17 @@ from ha_report.cluster.model.node_system import Account, Setting
 from ha_report.cluster.nodes.access_results import Ownership, are_needs_tested, need_tests_on
 from ha_report.cluster.nodes.node_lookups import account_of
 from ha_report.cluster.nodes.node_system import system_of
-from ha_report.cluster.nodes.service_needs import account_names, needs_of
+from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_on
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.diagnosis.probes.parameters import defaults_of
 from ha_report.diagnosis.probes.software import probe_account, steps_to_create_group
 from ha_report.diagnosis.probes.spares.comparison import SpareComparison
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.files.needed_paths import PATH_KINDS
-from ha_report.translation import Phrase
 
 _STORAGE_AGENTS = {"Filesystem", "drbd", "ZFS", "LVM", "LVM-activate"}
 _AGENTS_WITHOUT_PROGRAM = {
@@ -34,6 +37,7 @@ _AGENTS_WITHOUT_PROGRAM = {
     "attribute",
     "Delay",
 }
+_ACCOUNT_PARAMETER = lazy_compile(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
 
 
 def system_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
@@ -81,7 +85,7 @@ def _account_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
         for need in needs_of(data, inquiry.node, inquiry.resource, "user")
         or needs_of(data, active_node, inquiry.resource, "account")
     }
-    for name in account_names(data, inquiry.trouble, active_node, defaults_of(data, inquiry.trouble)):
+    for name in _account_names(data, inquiry.trouble, active_node, defaults_of(data, inquiry.trouble)):
         on_spare, on_active = account_of(data, inquiry.node, name), account_of(data, active_node, name)
         if (fault := probe_account(inquiry, name).fault) and fault.is_new:
             if name in in_use:
@@ -202,3 +206,13 @@ def _security_mode_faults(inquiry: Inquiry) -> Iterator[Fault]:
                 step = Phrase("Look for denials on {peer}, and repair their cause on all nodes:", **words)
                 fix = step, system.DENIED_ACCESS.on(inquiry.peers[0])
             yield inquiry.risk("other-setting", on_spare.name, differs, *fix)
+
+
+def _account_names(data: ClusterData, trouble: Trouble, node: str, defaults: dict[str, str]) -> list[str]:
+    """Return the accounts of a resource, by its parameters, its agent's defaults, its unit and its processes."""
+    facts, settings = system_of(data, node), {**defaults, **trouble.named}
+    names = [value for name, value in settings.items() if _ACCOUNT_PARAMETER.fullmatch(name)]
+    unit = f"{trouble.agent_type.removesuffix('.service')}.service User"
+    names += [row.value for row in facts.unit_settings if row.name == unit]
+    names += [need.thing for need in needs_of(data, node, trouble.resource, "user", "account")]
+    return [name for name in dict.fromkeys(names) if name not in ("", "-", "root")]

@@ -6,7 +6,11 @@ Sources: src/core/job.c and unit.c of systemd 219 to 256; systemd.unit(5); lib/s
 import re
 
 from ha_report.cluster.model.node_system import UnitSetting
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import UNIT_AFTERMATH, UNITS_STOP_TOGETHER
+from ha_report.common.phrases import abbreviated_list, format_time
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.symptom_match import classify_message
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, Fault, best_faults
 from ha_report.diagnosis.probes.path_faults import path_faults
@@ -20,10 +24,6 @@ from ha_report.diagnosis.probes.units.unit_inquiry import (
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.message_form import clause_of, is_complaint
 from ha_report.results.finding import Part
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange
-from ha_report.wording.phrases import abbreviated_list, format_time
 
 _DEPENDENCY_SETTINGS = ("Requires", "Requisite", "BindsTo", "PartOf", "RequiresMountsFor")
 _UNIT = r"[\w@.:\\-]+\.(?:service|mount|socket|device|swap|path|target)"

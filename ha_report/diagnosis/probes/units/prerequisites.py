@@ -12,6 +12,8 @@ from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.model.node_system import UnitSetting
 from ha_report.cluster.nodes.node_paths import cluster_links, is_below, is_volatile, status_of
 from ha_report.cluster.nodes.unit_setup import MANAGED_DIRECTORIES, paths_in
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs, system, units
 from ha_report.diagnosis.causes.symptom_match import classify_message
 from ha_report.diagnosis.probes.access import probe_access
@@ -37,8 +39,6 @@ from ha_report.diagnosis.probes.units.unit_inquiry import (
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.named_things import Error
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
 
 _REQUIREMENTS = ("Requires", "Requisite", "BindsTo")
 _OUTPUT_SETTINGS = ("ReadWritePaths", "StandardOutput", "StandardError")

@@ -6,6 +6,7 @@ Sources: src/core/service.c, unit.c and job.c of systemd 219 to 256; mm/oom_kill
 import re
 
 from ha_report.cluster.time_tolerances import UNIT_EXITS_AT_ONCE
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import set_timeout, system, units
 from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
 from ha_report.diagnosis.causes.deciding_line import has_given_up
@@ -18,7 +19,6 @@ from ha_report.diagnosis.probes.units.unit_inquiry import (
 )
 from ha_report.evidence.gather import evidence_on
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.translation import Phrase
 
 _NONZERO_EXIT = r"process exited, code=\w+,? status=(?!0\b)(\d+)"
 _CRASH_SIGNALS = ("SEGV", "ABRT", "BUS", "ILL", "FPE")

@@ -11,6 +11,7 @@ from ha_report.cluster.model.node_system import UnitSetting
 from ha_report.cluster.nodes.node_lookups import first_missing_ancestor, mount_of
 from ha_report.cluster.nodes.node_paths import is_below, path_ancestors, status_of
 from ha_report.cluster.nodes.unit_setup import paths_in
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import units
 from ha_report.diagnosis.causes.symptom_match import error_class_regex
 from ha_report.diagnosis.probes.inquiry import Fault
@@ -18,7 +19,6 @@ from ha_report.diagnosis.probes.units.unit_inquiry import UnitInquiry, is_restri
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Aspect, Part
-from ha_report.translation import Phrase
 
 _SYSTEM_DIRECTORIES, _HOMES, _KERNEL_DIRECTORIES = (
     ("/usr", "/boot", "/efi"),

@@ -4,14 +4,14 @@ import re
 from collections.abc import Iterator
 
 from ha_report.cluster.nodes.unit_setup import PACEMAKER_DROP_IN
+from ha_report.cluster.time_order import TimeRange
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, Fault, Inquiry
 from ha_report.diagnosis.probes.units import outside_influences, prerequisites, results
 from ha_report.diagnosis.probes.units.sandbox import sandbox_faults
 from ha_report.diagnosis.probes.units.unit_inquiry import EXEC_SETTINGS, UnitInquiry, journal_of
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import LIKELY
-from ha_report.times import SECOND
-from ha_report.troubles.model import TimeRange
 
 # These look at the node as it is now, so they say nothing of a trouble that is over.
 _NODE_STATE_CHECKS = (

@@ -12,7 +12,10 @@ from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import UnitSetting
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.cluster.nodes.unit_setup import Unit, unit_on, with_unit_name
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import MIN_UNIT_UPTIME
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.causes.cause import MessageOrigin
@@ -20,6 +23,7 @@ from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.symptom_match import classify_message
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, UNIT_SETTING_FAULT, Fault, Inquiry
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import Confidence
@@ -28,9 +32,6 @@ from ha_report.logs.lines.named_things import Message
 from ha_report.logs.reader.log_text import few_repeats
 from ha_report.logs.reader.message import is_outside_cluster
 from ha_report.results.finding import Part
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange, Trouble
 
 _UNRESTRICTED_VALUES = (
     (r"Limit[A-Z]+|TasksMax|RuntimeMaxSec", "infinity"),

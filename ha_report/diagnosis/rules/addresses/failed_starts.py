@@ -8,19 +8,12 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import (
-    address_resources,
-    interfaces_in_segment,
-    monitor_found_stopped,
-    needs_route,
-    segment_of,
-)
+from ha_report.cluster.config.ip_addresses import address_resources, interfaces_in_segment, needs_route, segment_of
 from ha_report.cluster.config.lookups import known_nodes, resource_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import OcfRc, Source
-from ha_report.cluster.operations.failure_wording import failure_nodes_phrase
-from ha_report.cluster.operations.folded_failures import failures as all_failures
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import agent_log, journal, networking, set_parameter, show_configuration
 from ha_report.diagnosis.causes.address_attempts import (
     FINDIF_FAILED,
@@ -45,12 +38,14 @@ from ha_report.diagnosis.probes.interfaces import (
     step_to_add_interface,
 )
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.facts.of_failures import failed_facts
+from ha_report.history.operations.address_failures import monitor_found_stopped
+from ha_report.history.operations.failure_wording import failure_nodes_phrase
+from ha_report.history.operations.folded_failures import failures as all_failures
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.results.finding import Aspect, Basis, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.wording.phrases import listed
 
 
 def _evidence(

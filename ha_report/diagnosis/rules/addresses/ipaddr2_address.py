@@ -23,19 +23,19 @@ from ha_report.cluster.nodes.node_network import (
     networks_of,
 )
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking, reprobe_command, set_parameter, watch
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import lasting_outages
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.history.run_intervals import next_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Finding
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.wording.phrases import listed
 
 _NOT_ANNOUNCED = lazy_compile(
     r"Could not send (?P<what>gratuitous arps|ICMPv6 Unsolicited Neighbor Advertisements): rc=(?P<rc>\d+)"

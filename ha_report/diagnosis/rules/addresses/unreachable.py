@@ -9,15 +9,15 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import Address, NetworkFacts, Ping
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, last_networks, network_of
+from ha_report.common.phrases import duration_text, listed, plural
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking, set_parameter
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY, POSSIBLE
 from ha_report.results.finding import Finding
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.wording.phrases import duration_text, listed, plural
 
 _HOST_PREFIX_LENGTH = {4: 32, 6: 128}  # the prefix of an address that is routed to the node
 _USUAL_INTERVAL_S = 1.0  # of ping, if it is not known

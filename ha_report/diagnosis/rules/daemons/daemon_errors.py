@@ -9,11 +9,11 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence, base_name
-from ha_report.cluster.nodes.partitions import partitions
-from ha_report.cluster.operations.folded_failures import failures
-from ha_report.cluster.operations.found_running import found_running
 from ha_report.cluster.time_order import is_after, known_times
 from ha_report.cluster.time_tolerances import EDGE_OF_TROUBLE, ONE_GATHERING
+from ha_report.common.phrases import duration_text
+from ha_report.common.times import SECOND, utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.causes.deciding_line import concurrent_error
@@ -33,21 +33,21 @@ from ha_report.diagnosis.findings.trouble_context import (
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended_outages
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.adjacent import dumped_watchdog_timeout
+from ha_report.evidence.troubles.from_failures import trouble_of_reports
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.facts.of_nodes import absent_facts
-from ha_report.history.absences import absence_at
 from ha_report.history.last_state import is_node_up
 from ha_report.history.later_recovery import end_of_set_up, is_during_set_up
+from ha_report.history.nodes.absences import absence_at
+from ha_report.history.nodes.partitions import partitions
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.found_running import found_running
 from ha_report.history.remaining_effects import membership_after, rejoined_after_boot
 from ha_report.history.run_gaps import is_superseded
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Topic
-from ha_report.times import SECOND, utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_reports
-from ha_report.troubles.model import Trouble, TroubleKind
-from ha_report.wording.phrases import duration_text
 
 _MAX_QUOTED = 4  # lines of each problem
 _FEWEST_REPORTS = 3  # of a problem that counts as repeated

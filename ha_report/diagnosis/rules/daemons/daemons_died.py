@@ -14,15 +14,10 @@ from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import distinct_events, events_of, has_time, logged_during, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, base_name
-from ha_report.cluster.nodes.daemon_deaths import (
-    COROSYNC,
-    daemon_deaths,
-    departures_caused_by,
-    fatal_signal_report,
-    outage_of_daemon,
-)
-from ha_report.cluster.operations.folded_failures import result_lines
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND, utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
@@ -34,22 +29,27 @@ from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import fault_of_node, lasting_outages
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_failures import trouble_of_reports
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import episodes
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.of_daemons import death_facts
 from ha_report.facts.of_failures import failed_facts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.nodes.daemon_deaths import (
+    COROSYNC,
+    daemon_deaths,
+    departures_caused_by,
+    fatal_signal_report,
+    outage_of_daemon,
+)
+from ha_report.history.operations.folded_failures import result_lines
+from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import rejoined_after_boot
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER_DAEMONS
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part
-from ha_report.times import SECOND, utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_reports
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 _EXECUTORS = ("pacemaker-execd", "lrmd")
 _NO_EXECUTOR_STATUSES = (

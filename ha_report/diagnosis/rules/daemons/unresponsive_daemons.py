@@ -9,19 +9,19 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import collected_nodes, machine_facts
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import CollectedNode, RunningProcess
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, system, watch
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import fault_of_node
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.last_state import has_stopped_cluster, is_node_up
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.results.finding import Aspect, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 # For each daemon, the name prefixes of the collected items whose commands need it to respond.
 _ITEMS_BY_DAEMON = {

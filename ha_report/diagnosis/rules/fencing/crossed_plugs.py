@@ -6,22 +6,22 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of, resource_of
 from ha_report.cluster.event_lookups import events_of, has_time_and_node, logged_during, quotes
 from ha_report.cluster.model.timed_event import NodeEvent
-from ha_report.cluster.nodes.departures import Departure
 from ha_report.cluster.nodes.fence_devices import fence_devices, host_map
-from ha_report.cluster.nodes.fencing import fencing_succeeded
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import facts_made_from
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import episodes, reset_span
 from ha_report.facts.model import ids_of
+from ha_report.history.nodes.departures import Departure
+from ha_report.history.nodes.fencing import fencing_succeeded
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
 
 _HOST_MAP = "pcmk_host_map"
 _RESULT_KINDS = ("fencing-device-result", "fencing-result")

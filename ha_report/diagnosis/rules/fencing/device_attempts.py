@@ -11,22 +11,18 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.event_lookups import END_OF_TIME, logged_during, time_or_end
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.fence_devices import (
-    agent_or_device_of,
-    device_for,
-    device_has_worked,
-    fence_agent_messages_of,
-)
-from ha_report.cluster.nodes.fencing import Fencing
-from ha_report.cluster.operations.folded_failures import failures
-from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.nodes.fence_devices import device_for, device_has_worked
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.rules.fencing.fence_device_failures import device_error, has_device_error, test_only_agent_type
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.episodes import failure_of_fencing
 from ha_report.facts.model import Fact, ids_of
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
-from ha_report.troubles.model import Trouble
+from ha_report.history.nodes.fence_agent_messages import agent_or_device_of, fence_agent_messages_of
+from ha_report.history.nodes.fencing import Fencing
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.model import Failure
 
 _TIMED_OUT = lazy_compile(r"(?i)timed? ?out|timer expired")
 # Messages of the fencer that say no more than that the fencing failed.

@@ -6,25 +6,15 @@ Also extracts a device's error message, and provides the steps to repair it.
 from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import partial
 
-from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
 from ha_report.cluster.model.core import Event, OcfRc
-from ha_report.cluster.nodes.boots import has_booted_since
-from ha_report.cluster.nodes.fence_devices import (
-    TEST_ONLY_AGENTS,
-    agent_or_device_of,
-    fence_agent_messages,
-    fence_agent_messages_before,
-    fence_agent_text,
-    fence_devices,
-    results_after,
-)
-from ha_report.cluster.nodes.fencing import fencing_succeeded, fencings
-from ha_report.cluster.operations.failure_wording import return_code_text
-from ha_report.cluster.operations.folded_failures import failures
-from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.nodes.fence_devices import TEST_ONLY_AGENTS, fence_devices
+from ha_report.common.message_clarity import clearest_message
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import microseconds, utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
 from ha_report.diagnosis.advice import fence_devices as of_devices
 from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
@@ -37,18 +27,27 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, open_fencing
 from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, cman_relay_steps
 from ha_report.evidence.adjacent import fence_agent_of_output
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.all_facts import facts_during, facts_of_node
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_daemons import corosync_stop_before
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.last_state import resource_location
+from ha_report.history.nodes.boots import has_booted_since
+from ha_report.history.nodes.fence_agent_messages import (
+    agent_or_device_of,
+    fence_agent_messages,
+    fence_agent_messages_before,
+    fence_agent_text,
+    results_after,
+)
+from ha_report.history.nodes.fencing import fencing_succeeded, fencings
+from ha_report.history.operations.failure_wording import return_code_text
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
-from ha_report.logs.lines.message_clarity import clearest_message
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part
-from ha_report.times import microseconds, utc
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
-from ha_report.troubles.model import Trouble
 
 _MESSAGE_PREFIX = lazy_compile(
     r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+"

@@ -11,9 +11,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.boots import Boot
 from ha_report.cluster.nodes.fence_devices import STORAGE_AGENTS, device_for
-from ha_report.cluster.nodes.fencing import Fencing, fencing_succeeded
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     cluster_daemons,
     fencing_history,
@@ -28,15 +27,16 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import fact_of_boot
 from ha_report.facts.model import Fact, ids_of
 from ha_report.facts.of_daemons import FencingNotice, notice_facts
 from ha_report.history.last_state import is_node_up
+from ha_report.history.nodes.boots import Boot
+from ha_report.history.nodes.fencing import Fencing, fencing_succeeded
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.results.finding import Aspect, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
 
 _MARGIN_S, _START_TIMEOUT_S = 10, 90  # the second is systemd's default
 _STAYS_STOPPED = Part(Aspect.MEANING, Phrase("Pacemaker then stops itself and does not restart."))

@@ -10,18 +10,18 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.fencing import Fencing
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import fence_devices_now, fencing_history, storage
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import fact_of_fencing
 from ha_report.facts.model import ids_of
+from ha_report.history.nodes.fencing import Fencing
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Aspect, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 CMAN_RELAY_AGENT = "fence_pcmk"  # the agent with which cman asks Pacemaker to fence
 _EXIT_NOT_FOUND = "127"

@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, fencing_option
 from ha_report.cluster.event_lookups import START_OF_TIME, events_of, quotes
-from ha_report.cluster.nodes.fence_devices import agent_or_device_of, device_has_worked
-from ha_report.cluster.nodes.fencing import Fencing, fencings
-from ha_report.cluster.operations.folded_failures import failures, result_lines
-from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.nodes.fence_devices import device_has_worked
+from ha_report.common.phrases import listed
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     allow_more_time,
@@ -53,6 +53,8 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     targets_unknown_node,
     unknown_node_finding,
 )
+from ha_report.evidence.troubles.from_states import as_state, trouble_of_state
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import (
     episodes,
@@ -63,14 +65,13 @@ from ha_report.facts.episodes import (
 )
 from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.of_failures import failed_facts, failure_ids
-from ha_report.history.absences import Onset, absence_at
+from ha_report.history.nodes.absences import Onset, absence_at
+from ha_report.history.nodes.fence_agent_messages import agent_or_device_of
+from ha_report.history.nodes.fencing import Fencing, fencings
+from ha_report.history.operations.folded_failures import failures, result_lines
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, finding_rank
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part, Topic
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import as_state, trouble_of_state
-from ha_report.troubles.model import Trouble, TroubleKind
-from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
 # Agents for a first fencing level that is expected to fail, unless a crash dump is being saved or a heuristic passes.

@@ -8,7 +8,6 @@ result "No such device" (1.1 to 2.1) or "No fence device" (2.1.3 and later); `re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.changes.earlier_settings import was_fencing_off
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
     configurations,
@@ -19,7 +18,6 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, base_name
-from ha_report.cluster.nodes.departures import Departure, departures
 from ha_report.cluster.nodes.fence_devices import (
     fence_devices,
     fences_by_watchdog,
@@ -27,8 +25,9 @@ from ha_report.cluster.nodes.fence_devices import (
     listed_hosts,
     resources_awaiting_fencing,
 )
-from ha_report.cluster.nodes.fencing import Fencing, fencings
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.common.phrases import listed
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     CHECK_CONFIGURATION,
     add_fence_devices,
@@ -50,11 +49,18 @@ from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.lock_manager import lock_manager_findings
 from ha_report.evidence.adjacent import setting_of_resource
+from ha_report.evidence.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.evidence.troubles.from_states import as_state, trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import episodes, fact_of_fencing, fencing_wait_end_us, lasting_absence
 from ha_report.facts.model import ids_of
-from ha_report.history.absences import Onset
+from ha_report.history.changes.earlier_settings import was_fencing_off
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.last_state import is_disabled_or_unmanaged, stopped_everywhere
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.departures import Departure, departures
+from ha_report.history.nodes.fencing import Fencing, fencings
+from ha_report.history.operations.folded_failures import failures
 from ha_report.history.periods import history_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import (
@@ -64,12 +70,6 @@ from ha_report.logs.lines.status_lines import (
     unclean_nodes,
 )
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Claim, Finding, Part
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import trouble_of_episode
-from ha_report.troubles.from_states import as_state, trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
 _MAX_DEVICES = 3  # devices named in one finding

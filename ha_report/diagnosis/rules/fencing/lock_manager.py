@@ -18,9 +18,9 @@ from ha_report.cluster.model.core import Evidence, OcfRc
 from ha_report.cluster.nodes.fence_devices import (
     fencing_is_off,
 )
-from ha_report.cluster.operations.failure_wording import failure_title, on_nodes_phrase
-from ha_report.cluster.operations.folded_failures import failures, result_lines
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.phrases import listed
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     storage,
     turn_on_fencing,
@@ -33,14 +33,14 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.facts.model import ids_of
 from ha_report.facts.of_failures import failed_facts
+from ha_report.history.operations.failure_wording import failure_title, on_nodes_phrase
+from ha_report.history.operations.folded_failures import failures, result_lines
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Basis, Claim, Finding
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_failure
-from ha_report.wording.phrases import listed
 
 _LOCK_MANAGERS = ("controld",)
 _DLM_CLIENTS = ("clvmd", "o2cb", "lvmlockd")

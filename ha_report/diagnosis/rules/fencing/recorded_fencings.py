@@ -9,23 +9,23 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import sbd_settings
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import SbdSlot
-from ha_report.cluster.nodes.fencing import Fencing, fencings
-from ha_report.cluster.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, lost_node_steps
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import fact_of_fencing, lasting_absence
 from ha_report.facts.model import ids_of
 from ha_report.history.last_state import is_node_up
+from ha_report.history.nodes.fencing import Fencing, fencings
+from ha_report.history.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.incidents.before_the_logs import is_bygone
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
 
 
 @rule("sbd-slot-not-clear", until_node_returns=True)

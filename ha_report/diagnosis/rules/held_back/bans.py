@@ -24,7 +24,9 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import Source, base_name
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
     cleanup,
@@ -49,10 +51,12 @@ from ha_report.diagnosis.reason_chain.obstacles import (
 )
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.lasting_facts import facts_at_end
 from ha_report.facts.model import FactKind, ids_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.operations.folded_failures import failures
 from ha_report.history.statuses import statuses
 from ha_report.history.waiting_resources import blocking_roots
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
@@ -60,10 +64,6 @@ from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import links_of
 from ha_report.placement.reasons.without_cib import node_state_sentence
 from ha_report.results.finding import Claim, Finding
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 _LONGEST_REASONS = 100  # characters in a headline
 _PROMOTED_ONLY = lazy_compile(r"\b(?:Master|Promoted)\b")

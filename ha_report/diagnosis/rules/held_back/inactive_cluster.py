@@ -18,10 +18,9 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.event_lookups import events_of, quotes, written_by
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, Source
-from ha_report.cluster.nodes.node_views import last_views
-from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known
-from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.time_order import untimed_first
+from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.findings.fact_sentences import with_reason
@@ -31,6 +30,8 @@ from ha_report.diagnosis.findings.state_clauses import no_quorum_clause, offline
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, holding, latest_of, trouble_of_refusal
 from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding, stop_all_evidence
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import (
@@ -41,15 +42,14 @@ from ha_report.history.last_state import (
     stopped_everywhere,
 )
 from ha_report.history.model import Membership, NodePeriod
+from ha_report.history.nodes.node_views import last_views
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known
+from ha_report.history.operations.folded_failures import failures
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.results.finding import Claim, Finding
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import abbreviated_list, listed
 
 _MAX_VOTERS = 3  # missing voters named in a title
 _NO_QUORUM_VALUES = ("lost", "non-primary")

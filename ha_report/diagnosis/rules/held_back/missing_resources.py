@@ -9,7 +9,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import states_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import PROMOTED, base_name
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.causes.cause import Cause
 from ha_report.diagnosis.findings.from_cause import decided_finding
@@ -17,16 +18,15 @@ from ha_report.diagnosis.findings.from_records import inferred_cause, state_caus
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.disabled_periods import resources_lost_by_rollback
 from ha_report.history.hidden_resources import hidden_resources
+from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.reasons.without_cib import bans_on
 from ha_report.results.finding import Basis, Finding
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 
 def hidden_resource_findings(data: ClusterData) -> Iterator[Finding]:

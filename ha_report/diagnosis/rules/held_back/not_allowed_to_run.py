@@ -11,11 +11,8 @@ from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence, base_name
-from ha_report.cluster.nodes.conflicting_memberships import lacks_quorum_by_split
-from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
-from ha_report.cluster.nodes.ping_attributes import nodes_without_ping
-from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice import (
     constraints_of,
@@ -59,7 +56,14 @@ from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
 )
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import ticket_and_promotion_findings
 from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_node_findings, unpromotable_replica_findings
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.last_state import is_down_now, is_node_up, stopped_everywhere
+from ha_report.history.nodes.conflicting_memberships import lacks_quorum_by_split
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
+from ha_report.history.nodes.ping_attributes import nodes_without_ping
+from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
+from ha_report.history.operations.folded_failures import failures
 from ha_report.history.waiting_resources import blocking_roots
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.status_lines import pcs_no_device_warning, status_line_of, unclean_nodes
@@ -69,10 +73,6 @@ from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import without_dependencies
 from ha_report.placement.reasons.without_cib import hidden_banned_resources
 from ha_report.results.finding import Basis, Claim, Depth, Finding, Topic
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 _KINDS_NOT_ABOUT_SCORES = ("starts", "node-lost", "node-lost-for-good")
 

@@ -10,8 +10,8 @@ from ha_report.cluster.config.lookups import FALSE, TRUE, properties_of, propert
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import Evidence
-from ha_report.cluster.nodes.unmonitored_services import DeadService, dead_services
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
@@ -21,16 +21,16 @@ from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.evidence.adjacent import setting_in_file
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.lasting_facts import facts_at_end
 from ha_report.facts.model import FactKind, ids_of
+from ha_report.history.nodes.unmonitored_services import DeadService, dead_services
+from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Claim, Finding
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_state
 
 

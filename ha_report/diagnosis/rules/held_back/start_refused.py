@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import TRUE, multi_node_resources, properties_of, property_source
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.diagnosis.advice import watch
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import with_reason
@@ -18,7 +19,6 @@ from ha_report.incidents.resource_downtime import outage_periods
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import WHAT_LED_TO_IT, Basis, Claim, Finding
-from ha_report.wording.phrases import abbreviated_list, listed
 
 
 def down_since_us(data: ClusterData, names: Sequence[str]) -> int | None:

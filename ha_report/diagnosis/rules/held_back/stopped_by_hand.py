@@ -14,6 +14,9 @@ from ha_report.cluster.config.lookups import FALSE, parents_of, resource_of, sta
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import RUNNING, Evidence, ResourceState, base_name
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import manage, start, watch
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
@@ -21,13 +24,10 @@ from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.evidence.adjacent import setting_of_resource
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.pasted_text import pasted_text
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Finding
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _DISABLED = lazy_compile(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")
 _STOPPING = lazy_compile(

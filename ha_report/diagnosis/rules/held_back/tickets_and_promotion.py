@@ -20,8 +20,9 @@ from ha_report.cluster.config.lookups import configurations, is_promotable, pare
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, ResourceState, base_name
-from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
-from ha_report.cluster.operations.folded_failures import failures, failures_at
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import only_current_copy, refused_copies
@@ -38,8 +39,9 @@ from ha_report.diagnosis.findings.state_clauses import (
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_down_now
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
+from ha_report.history.operations.folded_failures import failures, failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.status_lines import unclean_nodes
@@ -47,8 +49,6 @@ from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.without_cib import hidden_banned_resources, is_banned_everywhere
 from ha_report.results.finding import Claim, Finding
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 

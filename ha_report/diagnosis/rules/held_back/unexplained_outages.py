@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import show_scores
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains, unintended_outages
 from ha_report.diagnosis.rule_definition import rule
@@ -14,7 +15,6 @@ from ha_report.history.waiting_resources import blocking_roots
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.results.finding import Depth, Finding, Topic
-from ha_report.translation import Phrase
 
 
 @rule("service-down", topic=Topic.HELD_BACK, after_others=True)

@@ -5,6 +5,8 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import properties_of
 from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.copies.states import copies_at
 from ha_report.copies.takeover import competes_after_loss
 from ha_report.diagnosis.advice import watch_attributes
@@ -21,8 +23,6 @@ from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import Reason
 from ha_report.results.finding import Claim, Finding
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 
 def unhealthy_node_findings(data: ClusterData) -> Iterator[Finding]:

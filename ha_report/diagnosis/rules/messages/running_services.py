@@ -5,6 +5,8 @@ from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
@@ -20,6 +22,8 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.clues import clue_of
 from ha_report.evidence.lasting_pauses import lasting_pause
 from ha_report.evidence.repeated_errors import repeated_error
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.knowledge.confidence import LIKELY
@@ -28,10 +32,6 @@ from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
 from ha_report.results.finding import Basis, Claim, Finding
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import Trouble, TroubleKind
 
 _CANNOT_WRITE = ("agent-no-space", "agent-read-only")
 

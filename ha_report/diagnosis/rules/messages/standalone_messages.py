@@ -10,9 +10,10 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import collected_nodes, configurations
 from ha_report.cluster.event_lookups import cluster_events, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source
-from ha_report.cluster.nodes.ended_units import is_about_other_unit
-from ha_report.cluster.nodes.fencing import fencing_succeeded
-from ha_report.cluster.nodes.outside_views import is_of_outdated_view
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import clear_bans
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.pasted_lines import is_at_the_end
@@ -21,7 +22,8 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, open_fencing, outage_of_drbd
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.later_recovery import (
     cluster_recovered_after,
     end_of_set_up,
@@ -30,17 +32,15 @@ from ha_report.history.later_recovery import (
     is_during_set_up,
     is_node_accounted_for,
 )
+from ha_report.history.nodes.ended_units import is_about_other_unit
+from ha_report.history.nodes.fencing import fencing_succeeded
+from ha_report.history.nodes.outside_views import is_of_outdated_view
 from ha_report.incidents.claim_subjects import has_only_notices
 from ha_report.knowledge.base import event_symptoms
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.pasted_text import pasted_text
 from ha_report.results.finding import Basis, Finding
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 _MAX_QUOTED = 4
 _PLACEHOLDER_FIELDS = (

@@ -7,11 +7,11 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source, base_name
-from ha_report.cluster.nodes.daemon_deaths import COROSYNC
-from ha_report.cluster.nodes.links_after_leave import follows_clean_leave
-from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent
-from ha_report.cluster.operations.reported_failures import controller_operation_events
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING
+from ha_report.common.message_clarity import clarity, crashed_script, without_traceback
+from ha_report.common.phrases import join_escaped_lines, listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import explains, symptom_of
 from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
@@ -24,9 +24,10 @@ from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.findings.trouble_context import facts_made_from
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.later_recovery import (
     cluster_has_worked,
     cluster_recovered_after,
@@ -34,18 +35,17 @@ from ha_report.history.later_recovery import (
     is_cured_by_change,
     is_during_set_up,
 )
+from ha_report.history.nodes.daemon_deaths import COROSYNC
+from ha_report.history.nodes.links_after_leave import follows_clean_leave
+from ha_report.history.operations.folded_failures import agent_message, failures, lines_of_agent
+from ha_report.history.operations.reported_failures import controller_operation_events
 from ha_report.incidents.claim_subjects import has_only_notices
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
-from ha_report.logs.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.logs.lines.message_form import bare_message, is_complaint
 from ha_report.logs.lines.pasted_text import pasted_text
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import NO_RESOURCE, Trouble, TroubleKind
-from ha_report.wording.phrases import join_escaped_lines, listed
 
 # Prefixes of the event kinds that other rules handle.
 _HANDLED_KIND_PREFIXES = ("operation-", "action-", "agent-output", "fail-count", "fence", "fencing-result")

@@ -20,11 +20,12 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.link_status import link_statuses
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, name_if_known, node_names
-from ha_report.cluster.nodes.node_views import last_views
 from ha_report.cluster.time_tolerances import LONGEST_TOKEN
+from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps
 from ha_report.diagnosis.causes.cause import Cause
@@ -35,6 +36,8 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, wi
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, fault_of_network
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.episodes import episodes_during
 from ha_report.facts.model import Fact, FactKind, ids_of
@@ -46,17 +49,14 @@ from ha_report.facts.network_episodes import (
     outages_after_network_loss,
     planned_moves_off,
 )
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import current_away_periods
 from ha_report.history.later_recovery import cluster_recovered_after
 from ha_report.history.model import AWAY_STATES
+from ha_report.history.nodes.departures import departures
+from ha_report.history.nodes.node_views import last_views
 from ha_report.history.periods import history_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import Trouble, TroubleKind
-from ha_report.wording.phrases import abbreviated_list, listed
 
 _CANNOT_FORM = "corosync-cannot-form"
 _MONITORING_FAILED = lazy_compile(r"Monitoring of \S+ failed")

@@ -10,22 +10,22 @@ from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.nodes.conflicting_memberships import separated_nodes
 from ha_report.cluster.nodes.firewall import Packet, probe_firewall
 from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
-from ha_report.cluster.nodes.own_views import has_unjoined_view
+from ha_report.common.numerals import whole_number
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import fault_of_network
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
+from ha_report.history.nodes.conflicting_memberships import separated_nodes
+from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.knowledge.confidence import LIKELY
-from ha_report.numerals import whole_number
 from ha_report.results.finding import Aspect, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 _DEFAULT_PORT = 5405
 _DEFAULTS = {"mcastport": str(_DEFAULT_PORT), "knet_transport": "udp"}  # the others depend on the version

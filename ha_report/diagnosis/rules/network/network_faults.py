@@ -11,9 +11,9 @@ from ha_report.cluster.config.lookups import is_user_service, property_source, s
 from ha_report.cluster.event_lookups import START_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Source
-from ha_report.cluster.nodes.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
-from ha_report.cluster.nodes.partitions import Partition, links_lost, partitions
-from ha_report.cluster.nodes.ping_attributes import nodes_without_ping
+from ha_report.common.phrases import listed
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, networking, watch_attributes
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
@@ -26,6 +26,9 @@ from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.reason_chain.origins import why_no_device_vote
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.network.cluster_links import ethmonitor_findings, link_findings, planned_move_parts
+from ha_report.evidence.troubles.from_lost_nodes import trouble_of_episode, trouble_of_split
+from ha_report.evidence.troubles.from_states import as_state, trouble_of_state
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.episodes import episodes
 from ha_report.facts.model import Fact, FactKind, ids_of
@@ -38,17 +41,14 @@ from ha_report.facts.network_episodes import (
 )
 from ha_report.facts.of_cluster import split_facts
 from ha_report.facts.of_stalls import stall_seconds, stalls_of_split
-from ha_report.history.absences import Onset
 from ha_report.history.last_state import stopped_everywhere
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
+from ha_report.history.nodes.partitions import Partition, links_lost, partitions
+from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import trouble_of_episode, trouble_of_split
-from ha_report.troubles.from_states import as_state, trouble_of_state
-from ha_report.troubles.model import Trouble, TroubleKind
-from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
 

@@ -5,7 +5,6 @@ Sources: exec/totemsrp.c and totemknet.c of corosync, heartbeat.c, `crmd_ha_msg_
 
 from collections.abc import Iterator
 
-from ha_report.cluster.changes.earlier_settings import was_fencing_off, was_quorum_ignored
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.config.lookups import (
@@ -18,18 +17,11 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.event_lookups import distinct_events, quotes
 from ha_report.cluster.model.core import Event, Source, base_name
-from ha_report.cluster.nodes.conflicting_memberships import (
-    SeparatedNodes,
-    address_in,
-    both_run_resources,
-    is_split_brain,
-    lacks_quorum_by_split,
-    separated_nodes,
-)
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.nodes.node_paths import status_of
-from ha_report.cluster.nodes.node_views import last_views
-from ha_report.cluster.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
+from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     COROSYNC_FILES,
     LINKS,
@@ -52,21 +44,29 @@ from ha_report.diagnosis.findings.from_records import inferred_cause, state_caus
 from ha_report.diagnosis.findings.state_clauses import split_clause
 from ha_report.diagnosis.findings.trouble_context import fault_of_network
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_lost_nodes import trouble_of_split
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.network_episodes import fact_of_partition, links_of_split
 from ha_report.facts.of_cluster import reunion_us
 from ha_report.facts.of_stalls import stalls_of_split
+from ha_report.history.changes.earlier_settings import was_fencing_off, was_quorum_ignored
 from ha_report.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
+from ha_report.history.nodes.conflicting_memberships import (
+    SeparatedNodes,
+    address_in,
+    both_run_resources,
+    is_split_brain,
+    lacks_quorum_by_split,
+    separated_nodes,
+)
+from ha_report.history.nodes.node_views import last_views
+from ha_report.history.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
 from ha_report.history.run_intervals import concurrent_runs_during
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import trouble_of_split
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import abbreviated_list, listed
 from ha_report.wording.statements import describe_start
 
 _MAX_NAMED = 3  # resources in a title

@@ -11,16 +11,16 @@ from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import WriterEvent
 from ha_report.cluster.nodes.membership_changes import joined_between
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
+from ha_report.common.phrases import duration_text, plural
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Finding, Part
-from ha_report.times import SECOND
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.wording.phrases import duration_text, plural
 
 _TWO_NODES = 2
 _MIN_SAMPLES = 2  # pairs of lines that must agree

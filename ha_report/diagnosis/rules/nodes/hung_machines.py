@@ -10,9 +10,10 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import START_OF_TIME, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence
-from ha_report.cluster.nodes.boots import has_booted_since
-from ha_report.cluster.operations.folded_failures import result_lines
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline
@@ -22,20 +23,19 @@ from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import fault_of_node
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.adjacent import kernel_trace
+from ha_report.evidence.troubles.from_failures import trouble_of_failure
+from ha_report.evidence.troubles.from_states import as_state, trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_failures import failure_ids
 from ha_report.facts.of_stalls import Hang, hangs
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_node_up, is_only_usable_node
+from ha_report.history.nodes.boots import has_booted_since
+from ha_report.history.operations.folded_failures import result_lines
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Aspect, Claim, Finding, Part
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_failure
-from ha_report.troubles.from_states import as_state, trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 _CLUSTER_MODULES = ("ocfs2", "gfs", "dlm", "drbd")
 _MAX_NAMED = 5

@@ -7,23 +7,24 @@ from datetime import datetime
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import logged_during, quotes
 from ha_report.cluster.nodes.membership_changes import name_if_known
-from ha_report.cluster.nodes.partitions import is_reported_only_by_cut_off_nodes
+from ha_report.cluster.time_order import TimeRange
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
+from ha_report.evidence.troubles.from_failures import trouble_of_reports
+from ha_report.evidence.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.evidence.troubles.from_states import as_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import Episode, episodes, quorum_lost_in
 from ha_report.facts.model import Fact, ids_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Claim, Finding
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_reports
-from ha_report.troubles.from_lost_nodes import trouble_of_episode
-from ha_report.troubles.from_states import as_state
-from ha_report.troubles.model import TimeRange, TroubleKind
-from ha_report.wording.phrases import listed
 
 _MEMBERS = lazy_compile(r"\bmembers=(\d+)|Members\[(\d+)\]")
 

@@ -9,16 +9,16 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
-from ha_report.cluster.nodes.leftover_nodes import LeftoverNode, leftover_nodes
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, remove_node_entry, watch
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.history.nodes.leftover_nodes import LeftoverNode, leftover_nodes
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
 
 
 @rule("node-listed-twice")

@@ -8,7 +8,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
-from ha_report.cluster.changes.earlier_settings import was_fencing_off
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     logged_during,
@@ -16,13 +15,10 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.conflicting_memberships import separated_nodes
-from ha_report.cluster.nodes.departures import leave_message
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.nodes.membership_changes import name_if_known
-from ha_report.cluster.nodes.partitions import is_reported_only_by_cut_off_nodes
-from ha_report.cluster.operations.folded_failures import failures, result_lines
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import journal, lost_node_steps, watch
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
 from ha_report.diagnosis.advice.logs_and_checks import recorder_steps
@@ -39,6 +35,8 @@ from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_node_finding
 from ha_report.diagnosis.rules.nodes.lost_together import is_lost_with
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_node_findings
 from ha_report.diagnosis.rules.nodes.shutdown_sentences import abrupt_log_end_part, loss_headline, no_rejoin_parts
+from ha_report.evidence.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.evidence.troubles.from_states import as_state
 from ha_report.facts.episodes import (
     Episode,
     episodes,
@@ -50,16 +48,18 @@ from ha_report.facts.episodes import (
 from ha_report.facts.model import Fact, ids_of
 from ha_report.facts.of_failures import failure_ids
 from ha_report.facts.of_fencing import request_facts
-from ha_report.history.absences import Onset
+from ha_report.history.changes.earlier_settings import was_fencing_off
 from ha_report.history.last_state import is_node_up
-from ha_report.history.reboot_causes import ShutdownKind
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.conflicting_memberships import separated_nodes
+from ha_report.history.nodes.departures import leave_message
+from ha_report.history.nodes.partitions import is_reported_only_by_cut_off_nodes
+from ha_report.history.nodes.reboot_causes import ShutdownKind
+from ha_report.history.operations.folded_failures import failures, result_lines
+from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, Topic
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import trouble_of_episode
-from ha_report.troubles.from_states import as_state
 from ha_report.wording.fencing_reasons import REQUESTED, reason_for_fencing
 from ha_report.wording.statements import describe_start
 

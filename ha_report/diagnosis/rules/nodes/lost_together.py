@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.nodes.departures import leave_message
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.facts.episodes import Episode
-from ha_report.history.absences import Onset
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.departures import leave_message
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.results.finding import Basis, Finding
 

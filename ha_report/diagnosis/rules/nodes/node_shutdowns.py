@@ -5,8 +5,9 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import logged_during, quotes
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import journal, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.findings.fact_sentences import headline
@@ -14,18 +15,17 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.shutdown_sentences import with_requester_named
+from ha_report.evidence.troubles.from_failures import trouble_of_reports
+from ha_report.evidence.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.evidence.troubles.from_states import as_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import Episode, episodes
 from ha_report.facts.model import ids_of
 from ha_report.facts.of_daemons import death_facts
-from ha_report.history.absences import Onset
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Finding
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_reports
-from ha_report.troubles.from_lost_nodes import trouble_of_episode
-from ha_report.troubles.from_states import as_state
-from ha_report.troubles.model import TroubleKind
 
 
 @rule("node-shutdown", until_node_returns=True, repeats=True)

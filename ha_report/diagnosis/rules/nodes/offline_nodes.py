@@ -5,22 +5,26 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import Evidence, NodeState, Snapshot
-from ha_report.cluster.nodes.daemon_deaths import COROSYNC, daemon_deaths
-from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.fence_devices import failed_devices
-from ha_report.cluster.nodes.fencing import fencings
 from ha_report.cluster.nodes.membership_changes import other_names
-from ha_report.cluster.nodes.own_views import has_unjoined_view
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.state_clauses import offline_clause
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import lasting_absence
 from ha_report.facts.model import Fact, FactKind, ids_of
-from ha_report.history.absences import Onset
 from ha_report.history.last_state import is_node_up
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.daemon_deaths import COROSYNC, daemon_deaths
+from ha_report.history.nodes.departures import departures
+from ha_report.history.nodes.fencing import fencings
+from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.history.time_bounds import Bounds
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
@@ -31,10 +35,6 @@ from ha_report.logs.lines.status_lines import (
     unclean_nodes,
 )
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 _LOST_STATES = ("lost", "dead")
 

@@ -5,8 +5,9 @@ from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import START_OF_TIME, quotes
-from ha_report.cluster.nodes.boots import Boot
-from ha_report.cluster.nodes.daemon_deaths import causing_death
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin, unexplained_reset_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
@@ -25,22 +26,21 @@ from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
     with_requester_named,
 )
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.troubles.from_lost_nodes import absence_or_boot_fact, trouble_of_boot
+from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import fact_of_boot, lasting_absence
 from ha_report.facts.model import Fact, FactKind, ids_of
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.down_resources import down_resources
 from ha_report.history.last_state import cluster_nodes, state_before
 from ha_report.history.model import AWAY_STATES, Membership
-from ha_report.history.reboot_causes import BootEnd, ShutdownKind, ShutdownRequest, boot_ends
+from ha_report.history.nodes.boots import Boot
+from ha_report.history.nodes.daemon_deaths import causing_death
+from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind, ShutdownRequest, boot_ends
 from ha_report.history.remaining_effects import NodeOutsideCluster, outside_cluster, rejoined_after_boot
-from ha_report.history.service_state import down_resources
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.message_form import without_header
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, Topic
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import absence_or_boot_fact, trouble_of_boot
-from ha_report.troubles.from_states import trouble_of_state
 
 _UNIT_DISABLED = lazy_compile(r"(?:Created symlink|Removed) .*/(?:pacemaker|corosync)\.service\W*(?:/dev/null\W*)?$")
 

@@ -7,20 +7,20 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.remote_nodes import failed_machine_of
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.history.nodes.departures import departures
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.logs.lines.citations import cite
 from ha_report.logs.lines.message_form import bare_message
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
 
 
 @rule("remote-connection-failed")

@@ -5,20 +5,20 @@ from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
+from ha_report.evidence.troubles.from_states import as_state
 from ha_report.facts.model import Fact
-from ha_report.history.absences import Onset
-from ha_report.history.reboot_causes import BootEnd, ShutdownKind
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind
 from ha_report.history.remaining_effects import NodeOutsideCluster, outside_cluster
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Basis, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import NodeTrouble
-from ha_report.troubles.from_states import as_state
-from ha_report.wording.phrases import listed
 
 
 def with_requester_named(data: ClusterData, draft: Finding, trouble: NodeTrouble, fact: Fact) -> Finding:

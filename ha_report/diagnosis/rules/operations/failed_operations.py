@@ -7,17 +7,9 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import is_link_down
 from ha_report.cluster.model.core import OcfRc
-from ha_report.cluster.operations.failure_wording import (
-    on_nodes_phrase,
-    reported_reason,
-    return_code_text,
-)
-from ha_report.cluster.operations.folded_failures import agent_answered, failures
-from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.stale_failures import stale_failures
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, STOP_AFTER_DEMOTE
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, reprobe_command, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
@@ -37,12 +29,20 @@ from ha_report.diagnosis.rules.operations.silent_agents import (
     silent_result_steps,
     simultaneous_failure_parts,
 )
+from ha_report.evidence.troubles import from_failures
+from ha_report.history.operations.address_failures import is_link_down
+from ha_report.history.operations.failure_wording import (
+    on_nodes_phrase,
+    reported_reason,
+    return_code_text,
+)
+from ha_report.history.operations.folded_failures import agent_answered, failures
+from ha_report.history.operations.model import Failure
+from ha_report.history.operations.stale_failures import stale_failures
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.results.finding import Basis, Claim, Depth, Finding
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
 
 _CONFIGURATION_ERRORS = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)
 _WRONG_ROLE_RCS = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)

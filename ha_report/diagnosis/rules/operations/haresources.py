@@ -4,21 +4,21 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.operations.haresources import FailedScript, failed_scripts, is_started_again
+from ha_report.common.message_clarity import clearest_message
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decision_on, worded
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.adjacent import script_output
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.model import TroubleKind
+from ha_report.history.operations.haresources import FailedScript, failed_scripts, is_started_again
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
-from ha_report.logs.lines.message_clarity import clearest_message
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
-from ha_report.troubles.model import TroubleKind
 
 _MAX_QUOTED = 4
 # Messages of `check_binary()` in ocf-shellfuncs, and of shells.

@@ -8,17 +8,16 @@ from functools import partial
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.ip_addresses import is_address
 from ha_report.cluster.config.lookups import failure_timeout_of
 from ha_report.cluster.event_lookups import has_time, quotes, results_of
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.nodes.unnoticed_failed_starts import UnnoticedFailedStart, unnoticed_failed_starts
-from ha_report.cluster.operations.failure_wording import failure_title, reported_reason
-from ha_report.cluster.operations.folded_failures import failures, result_lines
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import START_SETTLED
+from ha_report.common.phrases import duration_text, listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND, microseconds, utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.advice.fixed_commands import system
 from ha_report.diagnosis.advice.resources import restart
@@ -32,17 +31,18 @@ from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import lasting_outages
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.facts.model import ids_of
 from ha_report.facts.of_failures import failed_facts
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.nodes.unnoticed_failed_starts import UnnoticedFailedStart, unnoticed_failed_starts
+from ha_report.history.operations.address_failures import is_address
+from ha_report.history.operations.failure_wording import failure_title, reported_reason
+from ha_report.history.operations.folded_failures import failures, result_lines
+from ha_report.history.operations.model import Failure
 from ha_report.incidents.all_incidents import are_of_one_incident
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
-from ha_report.times import SECOND, microseconds, utc
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.wording.phrases import duration_text, listed
 
 _MIN_SHORT_RUNS = 2  # short runs on one node
 _MAX_QUOTED = 4  # starts or lines

@@ -11,33 +11,33 @@ from collections.abc import Hashable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.ip_addresses import is_address
 from ha_report.cluster.event_lookups import file_rank, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, OcfRc
-from ha_report.cluster.operations.failure_wording import (
-    on_nodes_phrase,
-    reported_reason,
-    return_code_text,
-)
-from ha_report.cluster.operations.folded_failures import agent_answered, failures
-from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.run_events import logged_for_run, logged_with_result
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import FAILURES_TOGETHER
+from ha_report.common.numerals import whole_number
+from ha_report.common.phrases import abbreviated_list_of
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import Command, diagnostic_steps, kernel_log, services, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.history.changes.earlier_settings import parameters_at
+from ha_report.history.operations.address_failures import is_address
+from ha_report.history.operations.failure_wording import (
+    on_nodes_phrase,
+    reported_reason,
+    return_code_text,
+)
+from ha_report.history.operations.folded_failures import agent_answered, failures
+from ha_report.history.operations.model import Failure
+from ha_report.history.operations.run_events import logged_for_run, logged_with_result
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
-from ha_report.numerals import whole_number
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.wording.phrases import abbreviated_list_of
 
 _OPERATIONS = ("start", "monitor", "reload", "reload-agent")  # other rules are for a stop or a promote
 _LRM_OP_ERROR = "Error"  # status of a run that returned no result

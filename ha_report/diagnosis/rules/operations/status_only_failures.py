@@ -11,12 +11,11 @@ from ha_report.cluster.config.lookups import failure_timeout_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.remote_nodes import failed_machine_of
-from ha_report.cluster.operations.agent_log import agent_line_message
-from ha_report.cluster.operations.folded_failures import failures
-from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
+from ha_report.common.phrases import duration_text, listed
+from ha_report.common.times import SECOND, utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, diagnostic_steps, set_failure_timeout, watch
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.findings.from_cause import decided_finding
@@ -24,18 +23,19 @@ from ha_report.diagnosis.findings.from_records import inferred_cause, state_caus
 from ha_report.diagnosis.findings.trouble_context import lasting_outages, latest_of, outage_of_service
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.adjacent import agent_lines_since
+from ha_report.evidence.troubles.from_failures import trouble_of_failure
+from ha_report.evidence.troubles.from_states import as_state, trouble_of_state
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
+from ha_report.history.operations.agent_log import agent_line_message
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.model import Failure
+from ha_report.history.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.times import SECOND, utc
-from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_failure
-from ha_report.troubles.from_states import as_state, trouble_of_state
-from ha_report.wording.phrases import duration_text, listed
 
 
 @rule("start-pending", depth=Depth.STATE)

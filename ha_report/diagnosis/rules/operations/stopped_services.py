@@ -7,21 +7,15 @@ import re
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.changes.model import Change
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.ip_addresses import (
-    duplicate_addresses,
-    is_address,
-    monitor_found_stopped,
-    preceding_address_stop,
-)
+from ha_report.cluster.config.ip_addresses import duplicate_addresses
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.core import Event, Evidence, OcfRc
 from ha_report.cluster.nodes.node_network import canonical_form
-from ha_report.cluster.operations.folded_failures import failures_at
-from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.run_events import results_before
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, journal, networking
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
@@ -33,14 +27,16 @@ from ha_report.diagnosis.findings.from_cause import quotation_part
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.gather import evidence_on, evidence_on_failure
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.model import Trouble
+from ha_report.history.changes.earlier_settings import parameters_at
+from ha_report.history.operations.address_failures import is_address, monitor_found_stopped, preceding_address_stop
+from ha_report.history.operations.folded_failures import failures_at
+from ha_report.history.operations.model import Failure
+from ha_report.history.operations.run_events import results_before
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.message_form import without_header
 from ha_report.results.finding import Basis, Finding
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
-from ha_report.troubles.model import Trouble
-from ha_report.wording.phrases import listed
 
 _KILLED = lazy_compile(
     r"Out of memory: Kill|oom-kill|Killed process \d+|Main process exited|segfault at|systemd\[1\]: Stopp(?:ed|ing) (?!.*(?:[Ss]ession|[Ss]lice|User))"

@@ -7,19 +7,12 @@ import re
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.cluster.changes.earlier_settings import resource_at
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes, results_of
 from ha_report.cluster.model.core import Event, Evidence, Source
-from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
-from ha_report.cluster.operations.failed_and_healthy_periods import shorter_timeout_ms, timeout_ms_in
-from ha_report.cluster.operations.failure_wording import (
-    reported_reason,
-)
-from ha_report.cluster.operations.folded_failures import sources_of
-from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.run_events import logged_for_run, timeout_events_of
-from ha_report.cluster.operations.stale_failures import stale_failures
+from ha_report.common.phrases import shortened
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, set_timeout, watch_operations
 from ha_report.diagnosis.advice.logs_and_checks import has_log, recorder_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
@@ -35,13 +28,20 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
 from ha_report.evidence.adjacent import execution_times_ms
 from ha_report.evidence.gather import evidence_on_failure
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.model import Trouble
+from ha_report.history.changes.earlier_settings import resource_at
+from ha_report.history.operations.agent_log import agent_line_message, agent_lines_before_result
+from ha_report.history.operations.failed_and_healthy_periods import shorter_timeout_ms, timeout_ms_in
+from ha_report.history.operations.failure_wording import (
+    reported_reason,
+)
+from ha_report.history.operations.folded_failures import sources_of
+from ha_report.history.operations.model import Failure
+from ha_report.history.operations.run_events import logged_for_run, timeout_events_of
+from ha_report.history.operations.stale_failures import stale_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
-from ha_report.troubles.model import Trouble
-from ha_report.wording.phrases import shortened
 
 _LOAD = lazy_compile(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
 _SHORTEST_ADVISED_S = 60

@@ -16,7 +16,8 @@ from ha_report.cluster.nodes.drbd_status import (
     is_connected,
 )
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
-from ha_report.cluster.operations.folded_failures import failures, sources_of
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.copies.drbd_recovery import copy_to_discard, state_of_copy
 from ha_report.copies.model import CopyState
 from ha_report.diagnosis.advice import turn_on_fencing, watch
@@ -27,15 +28,14 @@ from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evid
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.trouble_context import lasting_outages, outage_of_drbd
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.of_failures import failure_ids
+from ha_report.history.operations.folded_failures import failures, sources_of
 from ha_report.history.remaining_effects import end_of_failures
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 _CHECK_AGAIN = Phrase(
     "DRBD has started again since it failed, so this status may be out of date. Check it on both nodes. Only if a node"

@@ -16,6 +16,8 @@ from ha_report.cluster.nodes.drbd_status import (
     is_connected,
     unhealthy_state,
 )
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.copies.drbd_health import (
     DrbdCopy,
     is_numbered,
@@ -33,12 +35,10 @@ from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.results.finding import Aspect, Depth, Finding, Part
-from ha_report.translation import Phrase
-from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
 
 _SUSPENSIONS = {
     "fencing": Phrase("It has lost a peer, and waits until that peer is fenced or connected again."),

@@ -8,10 +8,12 @@ from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import VersionFacts
 from ha_report.cluster.model.core import Evidence, OcfRc
 from ha_report.cluster.nodes.node_network import canonical_form
-from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent, result_lines
-from ha_report.cluster.operations.model import Failure
+from ha_report.common.numerals import whole_number
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.operations.folded_failures import agent_message, failures, lines_of_agent, result_lines
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge import base
 from ha_report.knowledge.affected_versions import (
     affected_range,
@@ -23,9 +25,7 @@ from ha_report.knowledge.affected_versions import (
 )
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.knowledge.model import KnownIssue
-from ha_report.numerals import whole_number
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.translation import Phrase
 
 BugDetector = Callable[[ClusterData], tuple[Evidence, ...]]
 

@@ -7,18 +7,18 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event, InputFile, Source
 from ha_report.cluster.nodes.membership_changes import other_names
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import LOG_LAG
+from ha_report.common.numerals import whole_number
+from ha_report.common.phrases import format_time, listed, plural
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.bundle_format import uncollected_caveat
+from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.numerals import whole_number
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.times import utc
-from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange
-from ha_report.wording.phrases import format_time, listed, plural
 
 
 def _logs_by_node(data: ClusterData) -> dict[str, list[TimeRange]]:

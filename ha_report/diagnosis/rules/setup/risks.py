@@ -5,20 +5,20 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, primitives_in
 from ha_report.cluster.model.core import TIMED_OUT, base_name
-from ha_report.cluster.nodes.departures import departures
-from ha_report.cluster.nodes.fencing import fencings
-from ha_report.cluster.nodes.partitions import partitions
-from ha_report.cluster.operations.folded_failures import failures, lines_of_agent
-from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import CHECK_CONFIGURATION
 from ha_report.diagnosis.causes.deciding_line import has_given_up
 from ha_report.diagnosis.checks.run import violation_result, violations_of
 from ha_report.diagnosis.checks.verdicts import Violation
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles import from_failures
+from ha_report.history.nodes.departures import departures
+from ha_report.history.nodes.fencing import fencings
+from ha_report.history.nodes.partitions import partitions
+from ha_report.history.operations.folded_failures import failures, lines_of_agent
+from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.check_result import CheckLevel, CheckResult
 from ha_report.results.finding import Claim, Depth, Finding, Topic
-from ha_report.troubles import from_failures
 
 # Checks by subject and id. Checks whose faults other rules already diagnose run only in `audit`.
 _GENERAL_CHECKS = (

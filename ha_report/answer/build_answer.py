@@ -1,0 +1,176 @@
+"""Builds the answer on a subject."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.answer.headline import finding_on_fault, headline_of, sequels_of
+from ha_report.answer.healthy_headline import has_logs, no_failure_headline
+from ha_report.answer.plan import AccountSteps, plan_of, restores_service
+from ha_report.answer.remaining_risks import remaining_risk_lines
+from ha_report.answer.state_lines import state_lines_of
+from ha_report.answer.subject import Choice, Subject
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import Evidence
+from ha_report.common.translation import Phrase
+from ha_report.copies.replicated import replicated_resources
+from ha_report.history.last_state import resource_location
+from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.fault import explanatory_findings
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.course import course_of
+from ha_report.incidents.their_findings import findings_by_number
+from ha_report.results.finding import Finding, Topic
+from ha_report.wording.times import time_formatter
+from reports.summary.answer_data import Answer, Headline, Sequel, StateLine
+
+
+def short_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Answer:
+    """Return the state and the causes, which is all that a monitoring plugin prints."""
+    incident = choice.subject.incident
+    headline = headline_of(data, choice.subject) or no_failure_headline(data, choice.considered, findings, state)
+    sequels = tuple(sequels_of(data, choice.subject, headline.finding))
+    answer = Answer(
+        incident=incident.number if incident else None,
+        state_lines=_state_lines(data, state, headline, choice),
+        risk_lines=remaining_risk_lines(data, state, incident),
+        headline=headline,
+        sequels=sequels,
+        other_troubles=_other_troubles(data, choice, headline, sequels),
+    )
+    return _with_ways_back(answer, choice)
+
+
+def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Answer:
+    """Return the answer with its events and its plan.  `findings` are those of all incidents."""
+    from ha_report.answer import events, steps_from_account  # noqa: PLC0415 - a plugin needs neither
+
+    answer, subject = short_answer(data, choice, findings, state), choice.subject
+    answer = answer._replace(
+        other_incidents=_other_incidents_sentence(data, findings, answer),
+        gaps=tuple(_gaps(findings, answer)),
+    )
+    own, extra, has_lost_writes = _findings_with_steps(answer, subject), AccountSteps(), False
+    if replicated_resources(data):
+        from ha_report.answer import data_at_risk  # noqa: PLC0415 - only with replication
+
+        warnings = data_at_risk.warnings_for(data, subject.incident)
+        texts = (data_at_risk.text_beside(answer.headline.sentence, warning) for warning in warnings)
+        answer = answer._replace(data_warnings=tuple(texts))
+        extra = AccountSteps(saving=data_at_risk.saving_steps(data))
+        has_lost_writes = data_at_risk.tells_of_lost_writes(warnings)
+    if subject.incident:
+        account = account_of(data, subject.incident, subject.findings, course_of(data, subject.incident))
+        tells_of_replicas = has_lost_writes or any(each.claim.is_about_replicas for each in answer.findings)
+        course = account.course._replace(replication=()) if tells_of_replicas else account.course
+        links = events.events_of(account, answer.state_lines, answer.findings)
+        answer = answer._replace(events=links, notes=tuple(events.notes_on_recovery(subject.incident, course, links)))
+        extra = extra._replace(
+            undoing=steps_from_account.undoing_steps(data, account, own),
+            preventing=steps_from_account.fence_race_steps(data, account),
+        )
+    elif answer.headline.severity != "error":
+        answer = answer._replace(events=events.planned_events(data))
+    return answer._replace(plan=plan_of(own, answer.other_troubles, extra))
+
+
+def _state_lines(data: ClusterData, state: ServiceState, headline: Headline, choice: Choice) -> tuple[StateLine, ...]:
+    incident = choice.subject.incident
+    lines = state_lines_of(
+        data,
+        state,
+        has_failures=bool(data.failed_operations or headline.finding or incident or headline.is_healthy),
+        is_healthy=headline.is_healthy,
+        is_sure=not _may_not_serve(data, headline.finding),
+        has_logs=has_logs(data),
+        told=incident,
+        is_about_present=choice.is_about_present,
+    )
+    return *lines, *(StateLine("caveat", None, caveat) for caveat in data.caveats)
+
+
+def _may_not_serve(data: ClusterData, finding: Finding | None) -> bool:
+    """Say whether a service runs although it complains, or on the node where it has an error that is not over."""
+    if finding and finding.claim.is_live_warning:
+        return True
+    if finding is None or finding.severity != "error" or finding.resource is None or finding.claim.over_us:
+        return False
+    return finding.node in resource_location(data, finding.resource).running
+
+
+def _other_troubles(
+    data: ClusterData, choice: Choice, headline: Headline, sequels: Sequence[Sequel]
+) -> tuple[Finding, ...]:
+    """Return the causes of the other troubles that go on.  If nothing is the headline, any finding may be the clue."""
+    if choice.subject == Subject() and not headline.is_healthy:
+        return tuple(each for each in choice.considered if not each.claim.is_about_future)
+    own = set(map(id, choice.subject.findings))
+    causes = (finding for subject in choice.others for finding in _main_causes(data, subject))
+    shown = {*headline.evidence, *(line for sequel in sequels for line in sequel.finding.evidence)}
+    new = (finding for finding in causes if id(finding) not in own and not _rests_on(finding, shown))
+    return tuple({id(finding): finding for finding in new}.values())
+
+
+def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:
+    """Say whether a warning rests on a line that already proves the headline or what followed it."""
+    is_mere_warning = finding.claim.is_live_warning or (finding.severity == "warning" and not finding.remedy)
+    return is_mere_warning and not shown.isdisjoint(finding.evidence)
+
+
+def _main_causes(data: ClusterData, subject: Subject) -> list[Finding]:
+    """Return the findings of a subject that keep a service down, or else the first that is not over."""
+    fault = finding_on_fault(data, subject)
+    findings = [*filter(None, [fault]), *(sequel.finding for sequel in sequels_of(data, subject, fault))]
+    unresolved = [finding for finding in findings if finding.claim.over_us is None]
+    return [finding for finding in unresolved if finding.claim.outages] or unresolved[:1]
+
+
+def _with_ways_back(answer: Answer, choice: Choice) -> Answer:
+    """Add the findings of earlier incidents without whose steps a service would stay down, as after a leftover ban."""
+    incident, own = choice.subject.incident, [*choice.subject.findings, *answer.other_troubles]
+    restored = {name for finding in own if restores_service(finding) for name in finding.claim.outages}
+    down = {fact.resource for outage in incident.outages for fact in outage.facts} if incident else set()
+    for finding in filter(restores_service, choice.considered):
+        if restored.issuperset(finding.claim.outages):
+            continue
+        restored.update(finding.claim.outages)
+        if down.isdisjoint(finding.claim.outages):
+            answer = answer._replace(other_troubles=(*answer.other_troubles, finding))
+        else:
+            answer = answer._replace(sequels=(*answer.sequels, Sequel(Phrase("Still in the way"), finding)))
+    return answer
+
+
+def _findings_with_steps(answer: Answer, subject: Subject) -> list[Finding]:
+    """Return the findings whose steps make the plan, the fault first."""
+    headline = answer.headline
+    sequels = (sequel.finding for sequel in answer.sequels)
+    findings = headline.finding, headline.reminder, *sequels, *explanatory_findings(subject.findings)
+    return list({id(finding): finding for finding in findings if finding}.values())
+
+
+def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], answer: Answer) -> str | None:
+    """Return how many incidents there are, or the headline of the only other one, unless the answer has that."""
+    others = [each for each in incidents_of(data) if each.number != answer.incident]
+    if all(each.lasts for each in others):  # the state lines have them
+        return None
+    if len(others) > 1:
+        count = f"{len(incidents_of(data)):,}"
+        return Phrase("The files show {count} incidents; choose one with --incident N.", count=count)
+    if (time_us := others[0].begin.time_us) is None:
+        return None
+    number = others[0].number
+    headline = headline_of(data, Subject(others[0], findings_by_number(data, findings).get(number, ())))
+    if headline is None or any(finding is headline.finding for finding in answer.findings):
+        return None
+    return Phrase(
+        "Another incident, at {time}: {title} (--incident {number}).",
+        time=time_formatter(data)(time_us),
+        title=headline.sentence,
+        number=str(number),
+    )
+
+
+def _gaps(findings: Sequence[Finding], answer: Answer) -> Iterator[str]:
+    shown = set(map(id, answer.findings))
+    gaps = (each for each in findings if each.claim.topic is Topic.MISSING_DATA and id(each) not in shown)
+    return (gap.title for gap in gaps if not gap.claim.repeats_caveat and not answer.headline.is_healthy)

@@ -1,0 +1,170 @@
+"""Chooses the clues that stand under a finding's title, once for all outputs.
+
+The parts of the evidence take turns, so that none pushes out another.
+"""
+
+from collections.abc import Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.incidents.decided_troubles import trouble_of_finding
+from ha_report.logs.lines.message_form import LogLevel, clause_of, level_of, without_varying_numbers
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
+from ha_report.results.finding import Aspect, Basis, Finding, Part, Topic
+from ha_report.results.trouble_evidence import Clue, TroubleEvidence
+
+_CLUES_FOR_SETTLED_CAUSE = 3
+_MINOR_CLUES = 2  # of a part
+_THING = lazy_compile(r"/[\w./@+-]*\w|\b\d+(?:\.\d+){3}\b")  # a path or an address
+_TURNS = ("waited", "said", "differs", "unusual", "done")
+_UNIT_END = lazy_compile(r"process exited, code=(?:exited, status=(?P<status>\d+)|\w+, status=\d+/(?P<signal>\w+))")
+_GIST_LENGTH = 100  # characters
+_PREFIX_LENGTH = 24  # characters of a message, such as its level, that a quotation may lack and still tell it
+
+
+def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Finding]:
+    """Add the evidence on its trouble to each finding."""
+    completed = list(findings)
+    for index, finding in enumerate(findings):
+        if finding.observed:
+            continue
+        trouble = shown_trouble(data, finding)
+        if trouble and (evidence := evidence_on(data, trouble).clues):
+            completed[index] = finding._replace(observed=_with_places(finding, evidence))
+    return completed
+
+
+def shown_trouble(data: ClusterData, finding: Finding) -> Trouble | None:
+    """Return the trouble of a finding, unless its own lines say it all: a lone message, a warning, a Heartbeat script."""
+    trouble = trouble_of_finding(data, finding)
+    if trouble is None or trouble.kind is TroubleKind.MESSAGE:
+        return None
+    is_warning = finding.claim.topic is Topic.MESSAGE and finding.severity != "error"
+    is_script = trouble.kind is TroubleKind.OPERATION and trouble.failure is None
+    return None if is_warning or is_script else trouble
+
+
+def _with_places(finding: Finding, evidence: TroubleEvidence) -> TroubleEvidence:
+    places = {clue: place for place, clue in enumerate(_chosen_clues(finding, evidence))}
+    parts = {
+        name: tuple(clue._replace(place=places.get(clue)) for clue in clues) for name, clues in evidence.parts.items()
+    }
+    return TroubleEvidence(evidence.time, evidence.has_logs, **parts)
+
+
+def _chosen_clues(finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
+    """Return the clues that are worth their room, the most telling first."""
+    places = {}
+    for turn, name in enumerate(_TURNS):
+        new = [clue for clue in _worthwhile(name, finding, evidence) if not _is_told(name, clue, finding.parts)]
+        new = _without_repeats(new, finding)
+        for number, clue in enumerate(new):
+            position = number // 2 if name == "said" else number
+            # The service's own words get two turns for each of the others, and minor clues miss one.
+            places[clue] = position + clue.is_minor, clue.is_minor, number, turn
+    best = sorted(places, key=places.__getitem__)
+    if finding.is_cause_settled:
+        return best[:_CLUES_FOR_SETTLED_CAUSE]
+    return best
+
+
+def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
+    """Return the clues of a part by rank.  The surer the cause of a failure, the closer to it they must be."""
+    clues = sorted(evidence.parts[name], key=lambda clue: clue.rank)
+    telling = [clue for clue in clues if not clue.is_minor]
+    minor = [clue for clue in clues if clue.is_minor][:_MINOR_CLUES]
+    if finding.resource is None:  # why a machine went down is often in a line that does not sound like an error
+        is_open = name == "said" and not finding.is_cause_settled
+        return [*telling, *minor] if name == "unusual" or is_open else telling
+    if finding.basis.names_cause and name == "said":
+        return [clue for clue in telling if _adds_to_quotation(clue, finding)]
+    if name in ("unusual", "waited") and finding.basis is Basis.STATED and _rests_on_own_log(finding):
+        return []
+    if not finding.is_cause_settled:
+        return [*telling, *_minor_clues(name, finding, evidence)]
+    if name == "waited":
+        return telling
+    culprit = finding.claim.faulty or ""
+    is_traceable = culprit.isdecimal() or _THING.search(culprit)  # a port, a path or an address
+    if name in ("done", "differs") and not is_traceable:
+        return telling[:1]
+    things = set(_THING.findall(" ".join((culprit, *(clue.text for clue in evidence.said)))))
+    return [clue for clue in telling if not things.isdisjoint(_THING.findall(clue.text))]
+
+
+def _adds_to_quotation(clue: Clue, finding: Finding) -> bool:
+    """Say whether a message matters beside the one that proves a cause: another program wrote it, or it is an error."""
+    if clue.program == "systemd" and clue.text.startswith("Stopping ") and _rests_on_own_log(finding):
+        return False
+    is_of_same_writer = any(part.words and part.speaker == clue.program for part in finding.parts)
+    return not is_of_same_writer or level_of(clue.proof[0].text) >= LogLevel.ERROR
+
+
+def _rests_on_own_log(finding: Finding) -> bool:
+    """Say whether the cause rests on a line of the service's own log, rather than on what its agent saw of it."""
+    lines = (line for part in finding.parts if part.words for line in part.proof)
+    return any(line.file.endswith(SERVICE_LOGS_FILE) for line in lines)
+
+
+def _minor_clues(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
+    """Return the best minor clues of a part, if the cause is open: what people did, and remarks where nothing complains."""
+    if finding.basis.names_cause or name == "differs":
+        return []
+    minor = sorted((clue for clue in evidence.parts[name] if clue.is_minor), key=lambda clue: clue.rank)
+    if name == "done":
+        return [clue for clue in minor if clue.is_by_person][:_MINOR_CLUES]
+    has_complaint = any(not clue.is_minor and clue.program != "systemd" for clue in evidence.said)
+    is_unexplained = finding.basis is Basis.NONE and not finding.open_question
+    return minor[:_MINOR_CLUES] if not has_complaint or (name == "said" and is_unexplained) else []
+
+
+def _without_repeats(clues: Sequence[Clue], finding: Finding) -> list[Clue]:
+    """Drop the messages that say no more than the headline, a quotation of the finding, or a better clue."""
+    told = {_gist(part.words) for part in finding.parts if part.words}
+    kept = []
+    for clue in clues:
+        if clue.program is None:
+            kept.append(clue)
+        elif not (_is_in_headline(clue, finding) or any(map(_gist(clue.text).startswith, filter(None, told)))):
+            kept.append(clue)
+            told.add(_gist(clue.text))
+    return kept
+
+
+def _gist(message: str) -> str:
+    """Return the beginning of a message without its tags and numbers; empty if that is too little to compare."""
+    gist = " ".join(without_varying_numbers(clause_of(message)).split())[:_GIST_LENGTH]
+    return gist if len(gist) >= _PREFIX_LENGTH else ""
+
+
+def _is_in_headline(clue: Clue, finding: Finding) -> bool:
+    """Say whether the chosen cause, or how the process ended, already has a message."""
+    said = " ".join(tested.clause for tested in finding.claim.tested if tested.is_chosen or tested.kind == "ending")
+    if clue.program == "systemd" and (end := _UNIT_END.search(clue.text)):
+        return f"SIG{end['signal']}" in said if end["signal"] else f"status {end['status']}" in said
+    words = " ".join(clause_of(clue.text).split())
+    has_quoted_line = any(part.words and not set(part.proof).isdisjoint(clue.proof) for part in finding.parts)
+    return words in said or (has_quoted_line and words[-_PREFIX_LENGTH:] in said)
+
+
+def _is_told(name: str, clue: Clue, told: Sequence[Part]) -> bool:
+    if clue.program is None:
+        return any(_tells(part, name, clue) for part in told)
+    words = " ".join(clue.text.split()).rstrip(".! ")
+    ending = words[min(_PREFIX_LENGTH, len(words) // 3) :]
+    passage = " ".join(part.words for part in told if part.words)  # a message may be quoted line by line
+    texts = (passage, *(part.words or part.sentence for part in told))
+    is_quoted = any(part.words and clue.proof[-1] in part.proof and "…" not in part.words for part in told)
+    return is_quoted or any(ending in " ".join(text.split()) for text in texts)
+
+
+def _tells(part: Part, name: str, clue: Clue) -> bool:
+    """Say whether a part rests on the same lines as a clue.  That a file changed or differs does not tell how."""
+    if set(part.proof).isdisjoint(clue.proof):
+        return False
+    if (setting := clue.proof[0].text.strip()) in clue.text:
+        return setting in part.sentence
+    is_comparison = name == "differs" and len(clue.proof) > 1
+    return not (is_comparison and part.aspect is Aspect.CHANGED)

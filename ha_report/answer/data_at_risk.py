@@ -1,0 +1,43 @@
+"""The part of an answer on replicated data: what may be lost, and the steps that save what is left."""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.copies.data_warnings import DataRisk, DataWarning, data_warnings
+from ha_report.diagnosis.advice.save_copies import protecting_steps
+from ha_report.incidents.model import Incident
+from reports.findings.planned_steps import PlannedStep, steps_in
+
+
+def warnings_for(data: ClusterData, incident: Incident | None) -> list[DataWarning]:
+    """Return the warnings that bear on what people do next, and those on the losses of an incident."""
+    return [warning for warning in data_warnings(data) if warning.lasts or _is_part_of(incident, warning)]
+
+
+def text_beside(headline: str, warning: DataWarning) -> str:
+    """Return the text of a warning, or only who has the data if the headline tells how it was lost."""
+    if warning.kind is not DataRisk.LOST_WRITES or not warning.nodes or not warning.text.startswith(headline):
+        return warning.text
+    return Phrase(
+        "Only {nodes} may still have changes to {resource} that the primary lacks.",
+        nodes=listed(warning.nodes),
+        resource=warning.resource,
+    )
+
+
+def tells_of_lost_writes(warnings: list[DataWarning]) -> bool:
+    """Say whether a warning already says how a takeover went."""
+    return any(warning.kind is DataRisk.LOST_WRITES for warning in warnings)
+
+
+def saving_steps(data: ClusterData) -> list[PlannedStep]:
+    """Return the steps with which every plan begins while a copy has writes that the primary lacks."""
+    return [step._replace(kind="protect") for step in steps_in(protecting_steps(data))]
+
+
+def _is_part_of(incident: Incident | None, warning: DataWarning) -> bool:
+    """Without an incident, the loss came with planned work, and no other output would tell of it."""
+    if incident is None or warning.time_us is None:
+        return True
+    return incident.span[0] <= warning.time_us <= incident.span[1] + SETTLED

@@ -1,0 +1,103 @@
+"""Shortens an account to the few events of an answer, and says what took the time."""
+
+from collections.abc import Collection, Iterator, Sequence
+from itertools import islice
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import NOTABLE_PHASE
+from ha_report.common.translation import Phrase
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.interventions import trigger_links
+from ha_report.incidents.account.model import (
+    AccountLink,
+    ExplainedLink,
+    IncidentAccount,
+    LinkRole,
+    end_link,
+    link_of,
+    main_links,
+    position_of,
+)
+from ha_report.incidents.all_incidents import planned_work_of
+from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
+from ha_report.incidents.model import Incident
+from ha_report.results.finding import Basis, Finding
+from ha_report.wording.statements import describe_start
+from ha_report.wording.times import is_vague
+from reports.incident_list.entry_texts import phase_text
+from reports.summary.answer_data import StateLine
+
+MAX_EVENTS = 6  # one for each role, if the outcome is the cluster's only response
+
+
+def events_of(
+    account: IncidentAccount, state_lines: Sequence[StateLine], shown: Sequence[Finding]
+) -> tuple[AccountLink, ...]:
+    """Return the main links, without what the state lines and the findings `shown` above them say."""
+    stated = {fact for line in state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
+    shown_ids = set(map(id, shown))
+    links = [
+        link if finding and id(finding) not in shown_ids and _adds_cause(link, finding) else link._replace(title=None)
+        for link, finding in account.explained_links
+        if not _is_said_above(ExplainedLink(link, finding), stated, shown_ids)
+    ]
+    if len(links) == 1 and links[0].role is LinkRole.FAULT and is_vague(links[0].time):
+        return ()  # it would repeat the headline, and not even date it
+    return tuple(main_links(links, MAX_EVENTS))
+
+
+def _is_said_above(explained: ExplainedLink, stated: set[str], shown_ids: Collection[int]) -> bool:
+    link, finding = explained
+    is_dated = link.time.time_us is not None
+    if link.role is LinkRole.FAULT and is_dated:
+        return False
+    if id(finding) in shown_ids:
+        return not is_dated or _is_worded_as_finding(link)
+    if is_dated:
+        return False
+    return link.role is LinkRole.FAULT or link.is_restated or stated.issuperset(link.statement.facts)
+
+
+def _is_worded_as_finding(link: AccountLink) -> bool:
+    return link.kind in (None, FactKind.FENCING_NOTIFIED)
+
+
+def _adds_cause(link: AccountLink, finding: Finding) -> bool:
+    """Say whether the title of a finding says more than its link."""
+    has_reason = finding.basis is not Basis.NONE or finding.open_question is not None
+    return has_reason and not _is_worded_as_finding(link)
+
+
+def planned_events(data: ClusterData) -> tuple[AccountLink, ...]:
+    """Return the latest requests for planned work, and the end of each standby, maintenance or shutdown."""
+    links: list[AccountLink | None] = []
+    for work in planned_work_of(data)[-MAX_EVENTS:]:
+        links += islice(trigger_links(data, work, None), 1)
+        if work.request is None and work.main_outage:
+            stops = work.main_outage.facts[:1]
+            links.append(link_of(LinkRole.TRIGGER, stops[0].begin, describe_start(stops, None), stops))
+        if work.request and work.request.end != work.request.begin:
+            links.append(end_link(LinkRole.TRIGGER, [work.request]))
+    dated = {link.statement: link for link in links if link and link.time.time_us}
+    return tuple(sorted(dated.values(), key=position_of)[-MAX_EVENTS:])
+
+
+def notes_on_recovery(
+    incident: Incident, course: RecoveryCourse, events: Sequence[AccountLink]
+) -> Iterator[tuple[str, str]]:
+    """Yield labels and texts: the longest phase of an outage that is over, a fence race, and the replicas."""
+    main = incident.main_outage
+    if main and main.end and (text := _longest_phase(course, events)):
+        yield Phrase("Why so long"), text
+    for label, statements in ((Phrase("Fence race"), course.race), (Phrase("Replication"), course.replication)):
+        if statements:
+            yield label, Phrase.joined(statement.sentence for statement in statements)
+
+
+def _longest_phase(course: RecoveryCourse, events: Sequence[AccountLink]) -> str | None:
+    """Return the longest phase, if it is long and the files show what it was, with those reasons that are no events."""
+    if course.longest is None or course.longest is PhaseKind.UNKNOWN or max(course.weights_us) < NOTABLE_PHASE:
+        return None
+    phase = Phrase("{sentence}.", sentence=phase_text(course.longest, dict(course.phases)[course.longest]))
+    statements = {event.statement for event in events}
+    return Phrase.joined([phase, *(each.sentence for each in course.longest_reasons if each not in statements)])

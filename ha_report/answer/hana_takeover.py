@@ -1,0 +1,48 @@
+"""Builds the state line that says whether a HANA secondary could take over now."""
+
+from collections.abc import Collection
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import parameters_of, states_of
+from ha_report.common.translation import Phrase
+from ha_report.copies.hana_replication import PRIMARY, HanaSite, active_primary, hana_databases, sites_at
+from ha_report.copies.model import CopyState
+from ha_report.copies.states import copy_at
+from ha_report.history.last_state import resource_location
+from reports.summary.answer_data import StateLine
+
+
+def takeover_lines(data: ClusterData, without_replica: Collection[str]) -> dict[str, StateLine]:
+    """Return a line for the resource of each database with a primary, if the state of its other site is known."""
+    lines = {}
+    for database in hana_databases(data):
+        primary, resource = active_primary(data, database), str(database.resource)
+        others = [site for site in sites_at(data, database) if site != primary]
+        if primary is None or len(others) != 1:
+            continue
+        site, sid = others[0], database.sid.upper()
+        if obstacle := _obstacle(data, resource, site):
+            lines[resource] = StateLine("doubtful", Phrase("HANA {sid} cannot fail over", sid=sid), obstacle)
+        elif (
+            copy_at(data, resource, site.node).state is CopyState.IN_SYNC
+            and site.runs
+            and resource not in without_replica
+        ):
+            text = Phrase("running on {node}, in sync (SOK)", node=site.node)
+            lines[resource] = StateLine("good", Phrase("Secondary of HANA {sid}", sid=sid), text)
+    return lines
+
+
+def _obstacle(data: ClusterData, resource: str, site: HanaSite) -> str | None:
+    if site.role == PRIMARY and site.runs is False:
+        return Phrase("{node} is not registered as a secondary", node=site.node)
+    if site.runs is False or site.node not in resource_location(data, resource).running:
+        return Phrase("no secondary is running on {node}", node=site.node)
+    if copy_at(data, resource, site.node).state is CopyState.STALE:
+        return Phrase("{node} is out of sync (SFAIL)", node=site.node)
+    preference = (parameters_of(data, resource) or {}).get("PREFER_SITE_TAKEOVER", "")
+    if preference.lower() == "never":
+        return Phrase("PREFER_SITE_TAKEOVER={value} forbids a takeover", value=preference)
+    if any(row.managed is False for row in states_of(data, resource)):
+        return Phrase("the cluster is not managing it")
+    return None

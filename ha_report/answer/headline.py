@@ -1,0 +1,87 @@
+"""Words the headline on the chosen subject: the fault of its account, and the later troubles that are not over."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.answer.subject import Subject
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import quotes
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.facts.effects import OUTAGES
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.fault import explanatory_findings, fault_finding, is_about_fault, root_of
+from ha_report.incidents.account.model import IncidentAccount, LinkRole
+from ha_report.incidents.course import course_of
+from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.wording.statements import Statement
+from reports.summary.answer_data import Headline, Sequel
+
+
+def finding_on_fault(data: ClusterData, subject: Subject) -> Finding | None:
+    """Return the finding that is the headline of a subject."""
+    if subject.incident:
+        return fault_finding(data, subject.incident, subject.findings)
+    return next(iter(subject.findings), None)
+
+
+def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
+    """Return the headline of a subject; None if there is no subject."""
+    if finding := finding_on_fault(data, subject):
+        return headline_on(finding)
+    if subject.incident is None:
+        return None
+    account = account_of(data, subject.incident, (), course_of(data, subject.incident))
+    opening = opening_statement(account)
+    is_bare_outage = account.fault.link.is_outage and not account.course.obstacles  # its source is a whole status
+    return Headline(opening.text, "error", None, None, None, () if is_bare_outage else quotes(data, opening.sources))
+
+
+def headline_on(finding: Finding) -> Headline:
+    """Return a finding as a headline."""
+    confidence = None if finding.claim.lacks_cause else finding.confidence
+    return Headline(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
+
+
+def opening_statement(account: IncidentAccount) -> Statement:
+    """Return the fault; if nothing failed, with what cost the quorum or left the service with nowhere to run."""
+    fault, course = account.fault.link, account.course
+    if fault.kind in OUTAGES and course.obstacles:
+        last = course.obstacles[-1]
+        return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
+    if fault.kind in OUTAGES and course.ended_by is None and not account.has_trigger:
+        return fault.statement._replace(text=Phrase("{what}; the files do not show why", what=fault.statement.text))
+    stopped = [link.node for link in account.links if link.role is LinkRole.TRIGGER and link.node]
+    if fault.kind is FactKind.NO_QUORUM and stopped:
+        text = Phrase(
+            "{what} after the cluster was stopped on {nodes}", what=fault.statement.text, nodes=listed(stopped)
+        )
+        return fault.statement._replace(text=text)
+    return fault.statement
+
+
+def sequels_of(data: ClusterData, subject: Subject, fault: Finding | None) -> Iterator[Sequel]:
+    """Yield the other troubles of an incident that are not over, first those that keep a service down."""
+    if subject.incident is None:
+        return
+    explained = set(fault.claim.outages) if fault else set()
+    for finding in _unresolved(subject.findings, fault):
+        explains_more = not explained.issuperset(finding.claim.outages)
+        explained.update(finding.claim.outages)
+        if not is_about_fault(data, subject.incident, finding):
+            yield Sequel(Phrase("Still in the way") if finding.claim.outages else Phrase("Then"), finding)
+        elif explains_more and root_of(finding, subject.findings) is not fault:  # else it retells the headline
+            is_obstacle = finding.claim.topic is Topic.HELD_BACK
+            yield Sequel(Phrase("Still in the way") if is_obstacle else Phrase("Also"), finding)
+
+
+def _unresolved(findings: Sequence[Finding], fault: Finding | None) -> list[Finding]:
+    lasting = (each for each in explanatory_findings(findings) if each.claim.over_us is None and each is not fault)
+    return sorted(filter(_needs_attention, lasting), key=lambda finding: not finding.claim.outages)
+
+
+def _needs_attention(finding: Finding) -> bool:
+    claim = finding.claim
+    if claim.outages or claim.lacks_redundancy or claim.is_live_warning:
+        return True
+    return finding.severity == "error" and claim.depth < Depth.QUOTATION

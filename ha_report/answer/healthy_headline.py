@@ -1,0 +1,226 @@
+"""Builds the headline for a report without failures: the cluster is healthy, or the files show no failure."""
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from itertools import chain
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import configurations
+from ha_report.cluster.model.core import InputFile
+from ha_report.cluster.model.file_formats import is_log_format
+from ha_report.cluster.nodes.drbd_status import devices_in_sync
+from ha_report.common.times import local
+from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import stopped_everywhere
+from ha_report.history.periods import history_of
+from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.unseen_time import covered_period
+from ha_report.placement.intended_stops import stopped_as_configured
+from ha_report.results.finding import Aspect, Finding, Topic
+from reports.findings.labelled_parts import labelled_parts
+from reports.summary.answer_data import Headline
+from reports.text.formatting import list_text, window_text
+
+COVERAGE_CAVEAT = Phrase("There may be failures that these files do not cover.")
+SEVERITY_COUNT_TEXTS = {
+    "error": ("{count} error", "{count} errors"),
+    "warning": ("{count} warning", "{count} warnings"),
+}
+NO_FAILURE = ("No failed operation found in {count} file", "No failed operation found in {count} files")
+NO_CLUSTER = ("No cluster data found in {count} file", "No cluster data found in {count} files")
+_NO_MESSAGES = Phrase("The files contain no cluster messages.")
+
+
+def no_failure_headline(
+    data: ClusterData, findings: Sequence[Finding], all_findings: Sequence[Finding], state: ServiceState
+) -> Headline:
+    """Return the headline if there is no subject.  `findings` are those of `all_findings` that were considered."""
+    files_read = [entry for entry in data.inputs if not entry.skipped]
+    problems = signs_of_trouble(data, all_findings)
+    if not problems and is_healthy(state, findings):
+        return _healthy_headline(data, findings, files_read, state)
+    has_cluster_data = data.event_rows or any(snapshot.nodes or snapshot.resources for snapshot in data.snapshots)
+    templates = NO_FAILURE if has_cluster_data else NO_CLUSTER
+    sentence = Phrase.counted(*templates, len(files_read))
+    if not has_cluster_data and any(
+        configuration.resources or configuration.nodes for configuration in configurations(data)
+    ):
+        sentence = Phrase("The files show the configuration, but not what runs; `ha-report audit` checks it")
+    if not has_cluster_data and not findings and (devices := devices_in_sync(data)):
+        sentence = Phrase(
+            "DRBD is connected and up to date ({devices}); the files do not show the state of the cluster",
+            devices=list_text(devices),
+        )
+    if not files_read:
+        sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
+    severities = _severity_counts(data)
+    has_warning = any(finding.severity == "warning" for finding in findings)
+    is_doubtful = not has_cluster_data or problems or severities["error"] or has_warning
+    cause = Phrase.joined(
+        [
+            *problems,
+            *disabled_sentences(data),
+            *coverage_sentences(data, files_read),
+            *log_problem_sentences(severities),
+            *finding_count_sentences(findings),
+            COVERAGE_CAVEAT,
+        ]
+    )
+    severity = "warning" if is_doubtful else "notice"
+    return Headline(sentence, severity, None, cause, None)
+
+
+def signs_of_trouble(data: ClusterData, findings: Sequence[Finding]) -> list[str]:
+    """Return sentences on what a status shows to be wrong, although no finding is about it."""
+    explained = {(finding.resource, finding.node) for finding in findings}
+    return [*snapshot_problem_sentences(data), *fail_count_sentences(data, explained)]
+
+
+def _severity_counts(data: ClusterData) -> Counter[str]:
+    from ha_report.answer.event_importance import event_table_of  # noqa: PLC0415 - the short outputs need no events for other headlines
+
+    return Counter(event_table_of(data).severity)
+
+
+def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
+    """Return whether a status output shows that all is well, and nothing but advice is found besides."""
+    return (
+        state.has_status
+        and state.members.online > 0
+        and not (state.has_trouble or state.fence_devices_down or state.hidden or state.is_cut_off)
+        and not state.failing_daemons
+        and all(finding.severity == "notice" or finding.claim.is_about_future for finding in findings)
+    )
+
+
+def _healthy_headline(
+    data: ClusterData, findings: Sequence[Finding], files_read: Sequence[InputFile], state: ServiceState
+) -> Headline:
+    """Return that nothing failed, and what an administrator changed, such as a node in standby."""
+    changes = [
+        finding for finding in findings if not finding.claim.is_about_future and finding.claim.topic != Topic.OLD_RECORD
+    ]
+    coverage = [text for text in coverage_sentences(data, files_read) if text is not _NO_MESSAGES or has_logs(data)]
+    sentence = _nothing_failed_sentence(data, findings)
+    held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
+    standby_findings = (finding for finding in held if finding.node in state.members.standby)
+    service_findings = (
+        finding for finding in held if finding.resource and not history_of(data).disabled_or_removed(finding.resource)
+    )
+    reminder = next(chain(standby_findings, service_findings), None)
+    settings = [
+        text for each in held[:1] for text in (Phrase("{sentence}.", sentence=each.title), _short_explanation(each))
+    ]
+    cause = Phrase.joined([*settings, *coverage])
+    return Headline(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
+
+
+def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> str:
+    was_repaired = any(finding.claim.topic == Topic.OLD_RECORD and finding.claim.over_us for finding in findings)
+    troubles = (fact for incident in incidents_of(data) for fact in incident.troubles)
+    if was_repaired or any(troubles) or facts_of(data, FactKind.FENCING_FAILED):
+        return Phrase("The cluster reports no problem now")
+    if has_logs(data):
+        return Phrase("Nothing failed in this period")
+    formats = (name for entry in data.inputs for name in (entry.format or "").split(", "))
+    if all(name and not is_log_format(name) for name in formats):
+        return Phrase("No failure is listed, but no cluster log was read")
+    return Phrase("No failure is listed, but the files have no cluster messages from this period")
+
+
+def _short_explanation(finding: Finding) -> str:
+    """Return the cause of a finding and the last sentence on its impact."""
+    parts = [part for group in labelled_parts(finding) for part in group.parts]
+    causes = [part.sentence for part in parts if part.aspect is Aspect.CAUSE]
+    stated = {*finding.claim.facts[:1], *finding.claim.stated}
+    untold = (part for part in parts if not (part.facts and stated.issuperset(part.facts)))
+    effects = [part.sentence for part in untold if part.aspect in (Aspect.IMPACT, Aspect.MEANING)]
+    return Phrase.joined([*causes, *effects[-1:]])
+
+
+def has_logs(data: ClusterData) -> bool:
+    """Return whether a cluster log covers any of the period; a status alone omits failures that were cleaned up."""
+    return any(entry.logs(*data.window_us) for entry in data.inputs)
+
+
+def coverage_sentences(data: ClusterData, files_read: Sequence[InputFile]) -> Iterator[str]:
+    """Yield which nodes and times the files cover, which shows how far "no failure" can be trusted."""
+    begin, end = covered_period(data, data.asked) or data.window_us
+    names = {entry.node for entry in files_read if entry.node}
+    nodes = sorted(names & {node.name for node in data.nodes} or names)  # not the name of an archive
+    if not data.event_rows and any(entry.is_log and entry.first_time_us for entry in files_read):
+        yield Phrase("The logs contain no message that ha-report knows.")
+    elif not data.event_rows:
+        yield _NO_MESSAGES
+    elif end is not None:
+        window = window_text((local(begin, data.zone), local(end, data.zone)))
+        if nodes:
+            yield Phrase("The files of {nodes} cover {window}.", nodes=list_text(nodes), window=window)
+        else:
+            yield Phrase("The files cover {window}.", window=window)
+
+
+def snapshot_problem_sentences(data: ClusterData) -> Iterator[str]:
+    """Yield the nodes and resources that a snapshot shows in trouble, though it lists no failed operation."""
+    down = [Phrase("{node} was {state}", node=node.name, state=node.state) for node in data.nodes if node.is_offline]
+    stuck = []
+    for resource in data.resources:
+        if resource.blocked:
+            stuck.append(Phrase("{resource} was blocked", resource=resource.id))
+        elif resource.failed:
+            stuck.append(Phrase("{resource} was marked as failed", resource=resource.id))
+    missing, _ = down_and_disabled_resources(data)
+    nowhere = [Phrase("{resource} was not running", resource=name) for name in missing]
+    if down or stuck or nowhere:
+        yield Phrase("In the snapshot, {states}.", states=list_text([*down, *stuck, *nowhere]))
+
+
+def fail_count_sentences(data: ClusterData, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:
+    """Yield a sentence on the fail counts, except those of the (resource, node) pairs in `explained`."""
+    counts = [
+        Phrase("{resource} {count} on {node}", resource=count.resource, count=count.value, node=count.node)
+        for count in data.fail_counts
+        if count.value != "0" and (count.resource, count.node) not in explained
+    ]
+    if counts:
+        yield Phrase("Fail counts show failures that are not in these files: {counts}.", counts=list_text(counts))
+
+
+def disabled_sentences(data: ClusterData) -> Iterator[str]:
+    """Yield the resources that are stopped on purpose."""
+    _, disabled = down_and_disabled_resources(data)
+    if disabled:
+        yield Phrase("Disabled by target-role, which is not a failure: {resources}.", resources=list_text(disabled))
+
+
+def log_problem_sentences(severities: Counter[str]) -> Iterator[str]:
+    """Yield the number of errors and warnings in the logs."""
+    lines = [
+        Phrase.counted(*SEVERITY_COUNT_TEXTS[severity], severities[severity])
+        for severity in SEVERITY_COUNT_TEXTS
+        if severities[severity]
+    ]
+    if lines:
+        yield Phrase("The logs contain {lines}.", lines=list_text(lines))
+
+
+def finding_count_sentences(findings: Sequence[Finding]) -> Iterator[str]:
+    """Yield a sentence with the number of findings that are listed below the headline."""
+    if findings_below := [
+        finding for finding in findings if finding.claim.topic is not Topic.KNOWN_BUG or finding.severity != "notice"
+    ]:
+        yield Phrase.counted(
+            "{count} finding is listed below.",
+            "{count} findings are listed below.",
+            len(findings_below),
+        )
+
+
+def down_and_disabled_resources(data: ClusterData) -> tuple[list[str], list[str]]:
+    """Return the resources that run nowhere: first those that should run, then those that are disabled."""
+    stopped = [name for name in stopped_everywhere(data) if name not in stopped_as_configured(data)]
+    disabled = [name for name in stopped if history_of(data).disabled_or_removed(name)]
+    return [name for name in stopped if name not in disabled], disabled

@@ -1,0 +1,79 @@
+"""Says how to pursue a cause that is still open: which files to attach, and where to read the logs."""
+
+from datetime import datetime
+
+from ha_report.cluster.time_tolerances import LOG_REACHES_FAILURE
+from ha_report.common.times import microseconds
+from ha_report.common.translation import Phrase
+from ha_report.results.finding import Aspect, Finding, Topic
+from reports.content.report_data import Report
+
+
+def attachment_request(report: Report) -> str | None:
+    """Return a sentence on which files would reveal the cause of an error; None if the cause is known."""
+    headline, finding = report.headline, report.headline.finding
+    if finding is None or headline.severity != "error":
+        return None
+    has_open_question = any(part.aspect is Aspect.OPEN for part in finding.parts) and headline.confidence != "certain"
+    if headline.confidence not in (None, "possible") and not has_open_question:
+        return None
+    node = finding.node or Phrase("each node")
+    if finding.claim.topic is Topic.LOST_NODE and finding.node:
+        if _has_end_of_journal(report, finding):
+            return Phrase("To determine the cause, attach the event log of the BMC or hypervisor of {node}.", node=node)
+        return Phrase(
+            "To determine the cause, attach the end of the journal of {node} from before the loss (`journalctl -b -1 -e`),"
+            " and the event log of its BMC or hypervisor.",
+            node=node,
+        )
+    if not _has_log(report, finding):
+        return Phrase(
+            "To determine the cause, attach pacemaker.log and the system log of {node} from that time."
+            " `ha-report collect` gathers them.",
+            node=node,
+        )
+    if finding.resource is None:
+        return Phrase("To determine the cause, attach the journal of {node} with the kernel's messages.", node=node)
+    if not report.settings:
+        return Phrase("To determine the cause, attach the cluster's configuration (`cibadmin --query`).")
+    return Phrase(
+        "To determine the cause, attach the log and the configuration files of the program behind {resource}, from {node}.",
+        resource=finding.resource,
+        node=node,
+    )
+
+
+def _has_end_of_journal(report: Report, finding: Finding) -> bool:
+    """Return whether a finding on a lost node quotes where the node's own log breaks off."""
+    own_files = {entry.path for entry in report.inputs if entry.node == finding.node}
+    return any(line.file in own_files for part in finding.parts if part.aspect is Aspect.OPEN for line in part.proof)
+
+
+def _has_log(report: Report, finding: Finding) -> bool:
+    """Return whether a log of a finding's node covers its time."""
+    time_us = microseconds(finding.time) if finding.time else None
+    return any(
+        time_us is None or entry.first_time_us <= time_us <= entry.last_time_us + LOG_REACHES_FAILURE
+        for entry in report.inputs
+        if entry.first_time_us and entry.last_time_us and entry.first_time_us < entry.last_time_us
+        if finding.node is None or entry.node in (finding.node, None)
+    )
+
+
+def time_to_look_at(report: Report) -> datetime | None:
+    """Return the time of the leading finding, if its cause is open to doubt and a log covers it."""
+    finding = report.headline.finding
+    if finding is None or finding.is_cause_settled:
+        return None
+    if finding.observed:
+        return finding.observed.time if finding.observed.has_logs else None
+    if finding.time is None or (finding.basis.names_cause and finding.confidence == "certain"):
+        return None
+    for log in (entry for entry in report.inputs if entry.is_log):
+        if (
+            log.first_time_us
+            and log.last_time_us
+            and log.first_time_us <= microseconds(finding.time) <= log.last_time_us
+        ):
+            return finding.time
+    return None

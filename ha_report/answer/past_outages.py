@@ -1,0 +1,89 @@
+"""The state lines on services that were down and run again."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
+from ha_report.common.translation import Phrase
+from ha_report.facts.model import FactKind, ids_of, order_of
+from ha_report.incidents.all_incidents import incidents_of, planned_work_of
+from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, total_length
+from ha_report.incidents.service_downtime import with_planned_stop
+from ha_report.wording.resource_sentences import how_often
+from ha_report.wording.times import for_how_long, time_formatter
+from reports.summary.answer_data import StateLine
+from reports.text.formatting import list_text
+
+
+def recovered_lines(data: ClusterData, told: Incident | None, *, is_healthy: bool) -> Iterator[StateLine]:
+    """Yield the past outages of the incident that the report tells; without one, those in which nothing failed."""
+    if told:
+        yield from _lines(data, Phrase("Was down"), [told])
+        return
+    label = Phrase("Interrupted") if is_healthy else Phrase("Was down")
+    yield from _lines(data, label, [incident for incident in incidents_of(data) if not incident.troubles])
+    yield from _lines(data, Phrase("Interrupted on request"), planned_work_of(data))
+
+
+def _lines(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iterator[StateLine]:
+    outages = [with_planned_stop(data, outage) for incident in incidents for outage in incident.outages]
+    still_down = {outage.service for outage in outages if outage.end is None}
+    if past := _outermost([outage for outage in outages if outage.service not in still_down and _is_proven(outage)]):
+        yield StateLine(
+            "plain", label, _text(data, past, incidents[0]), ids_of(*(fact for each in past for fact in each.facts))
+        )
+
+
+def _outermost(outages: Sequence[ServiceOutage]) -> list[ServiceOutage]:
+    """Drop the outages that lie within another of their service, as that of a disabled part does."""
+
+    def span_of(outage: ServiceOutage) -> tuple[int, int]:
+        return order_of(outage.facts[0]), max(fact.span[1] for fact in outage.facts)
+
+    down_until: dict[str, int] = {}
+    inner = set()
+    for outage in sorted(outages, key=lambda outage: (span_of(outage)[0], -span_of(outage)[1])):
+        end_us = span_of(outage)[1]
+        if end_us <= down_until.get(outage.service, -1):
+            inner.add(id(outage))
+        else:
+            down_until[outage.service] = end_us
+    return [outage for outage in outages if id(outage) not in inner]
+
+
+def _is_proven(outage: ServiceOutage) -> bool:
+    """Say whether the files show that the service had been running, and then was not."""
+    return any(fact.kind is not FactKind.UNSEEN and (fact.node or not fact.follows) for fact in outage.facts)
+
+
+def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) -> str:
+    """Return the service that was hit hardest with its downtime, as the list has it, and then the others."""
+    longest = max(outages, key=lambda outage: likely_length_us(outage.length))
+    names = list(dict.fromkeys(outage.service for outage in (longest, *outages)))
+    down_us = longest.begin.latest_us or order_of(longest.facts[0])  # it was surely down then
+    own = [outage for outage in outages if outage.service == longest.service]
+    words = {
+        "names": longest.service,
+        "length": _including_planned_stop(for_how_long(total_length(outage.length for outage in own)), own),
+        "time": time_formatter(data)(down_us),
+    }
+    # The list dates an incident by its first trouble.  Another time for its beginning would seem to contradict that.
+    began_later = longest in first.outages and down_us - (first.begin.time_us or END_OF_TIME) > APPROXIMATE_TIME
+    if len(own) == 1 and began_later and longest.end and longest.end.latest_us and words["length"]:
+        what = Phrase.joined([longest.service, words["length"]], ", ")
+        text = Phrase("{what}, until {time}", what=what, time=time_formatter(data)(longest.end.latest_us))
+    elif len(own) == 1:
+        text = Phrase("{names}, {length|} around {time}", **words)
+    elif words["length"]:
+        text = Phrase("{names}, {often}, {length} in all, longest around {time}", often=how_often(len(own)), **words)
+    else:
+        text = Phrase.joined([longest.service, how_often(len(own))], ", ")
+    return Phrase("{what}; also {names}", what=text, names=list_text(names[1:])) if names[1:] else text
+
+
+def _including_planned_stop(length: str, outages: Sequence[ServiceOutage]) -> str:
+    """Return the words for the length of outages, with a remark if a part of it was planned."""
+    if length and any(outage.includes_planned_stop for outage in outages):
+        return Phrase("{time} (including a planned stop)", time=length)
+    return length

@@ -1,0 +1,133 @@
+"""Builds the extra lines of the first screen: what still runs, and which redundancy is lost."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import (
+    group_of,
+    is_user_service,
+    multi_node_resources,
+    stack_facts,
+    states_of,
+)
+from ha_report.cluster.config.service_names import has_hana
+from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.common.translation import Phrase
+from ha_report.copies.copy_sentences import gap_clause
+from ha_report.copies.gaps import lasting_gaps
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
+from ha_report.history.down_resources import impaired_resources
+from ha_report.history.last_state import resource_location
+from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.model import Incident
+from reports.summary.answer_data import StateLine
+from reports.text.formatting import list_text
+
+
+def remaining_risk_lines(data: ClusterData, state: ServiceState, told: Incident | None) -> tuple[StateLine, ...]:
+    """Return which services still run in a cluster with trouble, and which further failure it would not survive."""
+    if not state.has_status or state.members.is_split:
+        return ()
+    return (
+        *_still_running_lines(data, state, told),
+        *_fencing_risk_lines(data, state),
+        *(tuple(_replica_risk_lines(data)) or _drbd_risk_lines(state)),
+        *_quorum_risk_lines(data),
+    )
+
+
+def resources_without_replica(data: ClusterData) -> list[str]:
+    """Return the promoted resources that have no instance to take over."""
+    return [name for name in _promoted_resources(data) if _lacks_replica(data, name)]
+
+
+def _promoted_resources(data: ClusterData) -> list[str]:
+    return sorted({base_name(row.id) for row in data.resources if row.role in PROMOTED and not row.failed})
+
+
+def _still_running_lines(data: ClusterData, state: ServiceState, told: Incident | None) -> Iterator[StateLine]:
+    """Yield the services that are fully running; plain clones are left out, as they mostly support the others."""
+    if (
+        not state.has_trouble
+        or state.drbd_blocked
+        or any(outage.trouble == "not monitored" for outage in state.outages)
+    ):
+        return
+    if told and told.downtimes and not state.outages:  # all run again, so a list of some would mislead
+        return
+    affected = {name for outage in state.outages for name in (outage.name, outage.group)}
+    affected.update(told.downtimes if told else ())
+    left_out = impaired_resources(data) | (multi_node_resources(data) - {*_promoted_resources(data)})
+    left_out |= {service.name for service in state.flapping}
+    names = dict.fromkeys(base_name(row.id) for row in data.resources)
+    running = (name for name in names if name not in left_out and resource_location(data, name).running)
+    services = (
+        group.id if (group := group_of(data, name)) else name for name in running if is_user_service(data, name)
+    )
+    if unaffected := [name for name in dict.fromkeys(services) if name not in affected]:
+        yield StateLine("good", Phrase("Still running"), list_text(unaffected))
+
+
+def _fencing_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    down = {node.name for node in state.members.down}
+    failed = []
+    if down:
+        failed = [fact for fact in facts_of(data, FactKind.FENCING_FAILED) if fact.lasts and fact.node in down]
+    if failed:
+        nodes = list_text(sorted(down & {fact.node for fact in failed}))
+        yield StateLine("doubtful", Phrase("Cannot fence"), nodes, tuple(fact.id for fact in failed))
+    elif state.is_fencing_down:
+        yield StateLine("doubtful", Phrase("Fencing may not work"), Phrase("no fence device is running"))
+
+
+def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
+    names = resources_without_replica(data)
+    gaps = lasting_gaps(data)
+    if has_hana(data):
+        from ha_report.answer.hana_takeover import takeover_lines  # noqa: PLC0415 - only for HANA
+
+        lines = takeover_lines(data, names)
+        yield from lines.values()
+        names = [name for name in names if name not in lines]
+        gaps = [gap for gap in gaps if gap.resource not in lines]
+    for gap in gaps:
+        label = Phrase("Replication") if gap.spares or not gap.copy.counts_as_broken else Phrase("Without a spare")
+        if gap.resource not in names:
+            yield StateLine("doubtful", label, gap_clause(data, gap))
+    if names:
+        yield StateLine("doubtful", Phrase("No replica to take over"), list_text(names))
+
+
+def _drbd_risk_lines(state: ServiceState) -> Iterator[StateLine]:
+    if state.drbd_degraded:
+        yield StateLine("doubtful", Phrase("DRBD is degraded"), list_text(state.drbd_degraded))
+
+
+def _lacks_replica(data: ClusterData, name: str) -> bool:
+    """Return whether only the promoted instance is fit to serve."""
+    instances = states_of(data, name)
+    running = (row for row in instances if row.runs and not row.failed)
+    return (
+        len(instances) > 1 and sum(row.role in PROMOTED or _can_take_over(data, name, row.node) for row in running) == 1
+    )
+
+
+def _can_take_over(data: ClusterData, name: str, node: str | None) -> bool:
+    """Say whether an instance has the data, and a promotion score now or once the primary is gone."""
+    from ha_report.copies.drbd_health import diskless_nodes  # noqa: PLC0415 - only with replication
+    from ha_report.copies.takeover import competes_after_loss  # noqa: PLC0415 - only with replication
+
+    if node is None:
+        return True
+    is_barred = data.attributes.get(node, {}).get(f"master-{name}", "").startswith("-")
+    return node not in diskless_nodes(data, name) and (not is_barred or competes_after_loss(data, name, node))
+
+
+def _quorum_risk_lines(data: ClusterData) -> Iterator[StateLine]:
+    """Yield a warning if votes are missing and the loss of one more would cost quorum."""
+    for facts in [stack for stack in stack_facts(data) if stack.quorate and stack.total_votes][-1:]:
+        votes, expected = facts.total_votes, facts.expected_votes
+        if votes and expected and votes < expected and votes == expected // 2 + 1:
+            text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))
+            yield StateLine("doubtful", Phrase("Quorum at risk"), text)

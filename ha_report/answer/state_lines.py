@@ -1,0 +1,323 @@
+"""Builds the state lines above the headline: what is down and since when, what recovered, and node counts."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from operator import attrgetter
+
+from ha_report.answer.past_outages import recovered_lines
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.time_order import known_times
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_GATHERING
+from ha_report.common.phrases import duration_text
+from ha_report.common.times import SECOND, TimeWord
+from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import facts_of, facts_of_node
+from ha_report.facts.lasting_facts import (
+    facts_at_end,
+    facts_of_services,
+    ongoing_facts_of_nodes,
+    ongoing_facts_of_services,
+)
+from ha_report.facts.model import Fact, FactKind, ids_of, order_of
+from ha_report.facts.planned_stops import planned_stop_before
+from ha_report.history.final_status import Members, NodeOutage, last_status
+from ha_report.history.recent_failures import InDoubt
+from ha_report.history.service_state_model import Outage, ServiceState
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.model import Incident
+from ha_report.wording.times import common_since_phrase, since_phrase, time_formatter
+from reports.summary.answer_data import StateLine
+from reports.summary.summary_data import CERTAIN_TROUBLES, is_state_unknown
+from reports.text.formatting import list_text
+
+LABELS = {
+    "down": Phrase("Down now"),
+    "runs twice": Phrase("Running on two nodes at once"),
+    "not promoted": Phrase("Not promoted anywhere"),
+    "not monitored": Phrase("May be down, not monitored"),
+    "unsure": Phrase("May be down"),
+}
+MAX_NAMES_WITH_TIMES = 3
+_FACT_KINDS_BY_TROUBLE = {
+    "down": (FactKind.DOWN,),
+    "runs twice": (FactKind.RAN_TWICE,),
+    "not promoted": (FactKind.NOT_PROMOTED,),
+    "unsure": (FactKind.UNSEEN,),
+}
+
+IN_DOUBT = Phrase("In doubt")
+UNKNOWN_STATE = Phrase("Current state not known")
+NOTHING_FAILED = Phrase("nothing failed in this period")
+NO_FAILURE_LISTED = Phrase("no failure is listed, but the files have no cluster messages from this period")
+
+
+def state_lines_of(
+    data: ClusterData,
+    state: ServiceState,
+    *,
+    has_failures: bool,
+    is_healthy: bool = False,
+    is_sure: bool = True,
+    told: Incident | None = None,
+    has_logs: bool = True,
+    is_about_present: bool = False,
+) -> tuple[StateLine, ...]:
+    """Return the state lines, the most severe first.
+
+    `is_sure` is false if the headline reports an error of a service that the cluster considers healthy.
+    """
+    lines = [
+        *outage_lines(data, state.outages),
+        *node_lines(data, state.members.down),
+        *degraded_lines(data, state),
+        *overall_lines(data, state, is_sure=is_sure),
+        *count_lines(data, state),
+    ]
+    if told or not is_about_present:
+        lines += recovered_lines(data, told, is_healthy=is_healthy)
+    may_have_failed = has_failures or state.has_trouble or _unread_resources_text(data)
+    if not (may_have_failed or facts_of(data, FactKind.FENCING_FAILED)):
+        lines += nothing_failed_lines(state, has_logs=has_logs)
+    return (*lines, *as_of_lines(data, state))
+
+
+def outage_lines(data: ClusterData, outages: Sequence[Outage]) -> Iterator[StateLine]:
+    """Yield the services in trouble, a line for each kind of trouble."""
+    for trouble, label in LABELS.items():
+        if facts := {outage.name: _outage_facts(data, outage) for outage in outages if outage.trouble == trouble}:
+            kind = "bad" if trouble in CERTAIN_TROUBLES else "doubtful"
+            yield _line_with_start_times(data, kind, label, facts)
+
+
+def _outage_facts(data: ClusterData, outage: Outage) -> list[Fact]:
+    if outage.trouble == "not monitored":
+        return facts_at_end(data, FactKind.MAINTENANCE)
+    ongoing_facts = ongoing_facts_of_services(data, [outage.name], *_FACT_KINDS_BY_TROUBLE[outage.trouble])
+    stops = filter(None, (planned_stop_before(data, fact) for fact in ongoing_facts))
+    return [*stops, *ongoing_facts] or facts_of_services(data, [outage.name], FactKind.FAILED)[-1:]
+
+
+def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:
+    """Yield the nodes that are known to be down, then those that the other nodes lost contact with."""
+    members = {row.name for row in data.nodes if "(online)" in row.lowercase_state}  # UNCLEAN, as after a failed stop
+    if unclean := [node.name for node in nodes if node.name in members and not node.is_confirmed_down]:
+        kinds = FactKind.MEMBER, FactKind.FAILED, FactKind.FENCING_REQUESTED
+        reasons = (fact for name in unclean for fact in facts_of_node(data, name, *kinds)[-1:])
+        yield StateLine("bad", Phrase("Node to be fenced"), list_text(unclean), ids_of(*reasons))
+    splits = facts_at_end(data, FactKind.SPLIT)
+    on_a_side = [node.name for node in nodes if any(node.name in side for split in splits for side in split.sides)]
+    if separated := [name for name in on_a_side if not ongoing_facts_of_nodes(data, [name], FactKind.ABSENT)]:
+        on_any_side = sorted({name for split in splits for side in split.sides for name in side})
+        yield StateLine("bad", Phrase("Nodes in separate partitions"), list_text(on_any_side), ids_of(*splits))
+    for label, is_confirmed_down in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
+        names = (
+            node.name
+            for node in nodes
+            if node.is_confirmed_down is is_confirmed_down and node.name not in (*unclean, *separated)
+        )
+        if facts := {name: ongoing_facts_of_nodes(data, [name], FactKind.ABSENT) for name in names}:
+            yield _line_with_start_times(data, "bad", label, facts)
+
+
+def degraded_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    """Yield the services that are flapping, and the clones that lack instances."""
+    flapping = [
+        Phrase("{name} (fails every {length})", name=service.name, length=duration_text(service.every_us // SECOND))
+        for service in state.flapping
+    ]
+    degraded = [
+        Phrase("{name} (on {count} of {all} nodes)", name=clone.name, count=str(clone.running), all=str(clone.wanted))
+        for clone in state.degraded
+    ]
+    if flapping:
+        failures = facts_of_services(data, (service.name for service in state.flapping), FactKind.FAILED)
+        yield StateLine("bad", Phrase("Flapping"), list_text(flapping), ids_of(*failures))
+    if degraded:
+        clones = [clone.name for clone in state.degraded]
+        instances = (base_name(row.id) for row in data.resources if row.parent in clones)
+        runs = facts_of_services(data, (*clones, *instances), FactKind.RAN)
+        yield StateLine("doubtful", Phrase("Degraded"), list_text(degraded), ids_of(*runs))
+
+
+def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
+    """Return a line that lists the names in `facts` with their start times; a common time is given once."""
+    begins = {name: begin for name, name_facts in facts.items() if (begin := _begin_of(data, name_facts))}
+    by_time = sorted(begins.values(), key=attrgetter("latest_us"))
+    times = [begin.latest_us for begin in by_time if begin.latest_us is not None]
+    names, clock = list_text(list(facts)), time_formatter(data)
+    if not begins:
+        text = names
+    elif len(begins) == len(facts) and times[-1] - times[0] <= APPROXIMATE_TIME:
+        text = Phrase("{names}, {since}", names=names, since=common_since_phrase([*begins.values()], clock))
+    elif len(facts) <= MAX_NAMES_WITH_TIMES:
+        names_with_times = (
+            Phrase("{name} {since|}", name=name, since=since_phrase(begins.get(name, Bounds()), clock))
+            for name in facts
+        )
+        text = Phrase.joined(names_with_times, ", ")
+    else:
+        text = Phrase("{names}, some {since}", names=names, since=since_phrase(by_time[0], clock))
+    if begins and any(planned_stop_before(data, fact) for name_facts in facts.values() for fact in name_facts):
+        text = Phrase("{time} (including a planned stop)", time=text)
+    return StateLine(kind, label, text, ids_of(*(fact for name_facts in facts.values() for fact in name_facts)))
+
+
+def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
+    """Return when the first of some facts began; None if only the last status shows it."""
+    first = min((fact for fact in facts if not _is_mere_gap(fact)), key=order_of, default=None)
+    if first is None or first.time_us is None:
+        return None
+    status_times = known_times(snapshot for snapshot in data.snapshots if snapshot.format != "cib")
+    is_time_of_status = any(abs(time_us - first.time_us) < SECOND for time_us in status_times)
+    end_us = data.window_us[1]
+    is_at_end_of_files = end_us is None or end_us - first.time_us <= ONE_GATHERING
+    if first.begin.earliest_us is None and first.follows is None and is_time_of_status and is_at_end_of_files:
+        return None
+    return Bounds(first.span[0], first.time_us)  # an open lower bound is worded as "or earlier"
+
+
+def _is_mere_gap(fact: Fact) -> bool:
+    """Say whether the files only lose sight of a resource, as when it moves to a node whose log is missing."""
+    return fact.kind is FactKind.UNSEEN and fact.follows is None and fact.how is None
+
+
+def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
+    """Yield the line on the cluster as a whole: it is split, nothing is down, or its state is unknown."""
+    if state.members.is_split:
+        sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
+        yield StateLine(
+            "bad", Phrase("The nodes cannot see each other"), sides, ids_of(*facts_at_end(data, FactKind.SPLIT))
+        )
+    if state.failing_daemons:
+        daemons = [Phrase("{program} on {node}", program=program, node=node) for program, node in state.failing_daemons]
+        yield StateLine("doubtful", Phrase("Still reporting errors"), list_text(daemons))
+    if state.has_trouble:
+        if state.hidden:
+            yield StateLine("doubtful", Phrase("Also not running"), _hidden_text(state))
+        return
+    if is_state_unknown(state):
+        yield StateLine("doubtful", UNKNOWN_STATE, _unread_resources_text(data))
+    elif state.hidden:
+        yield StateLine("doubtful", LABELS["down"], _hidden_text(state))
+    elif state.in_doubt:
+        yield _doubt_line(data, state.in_doubt)
+    elif state.fence_devices_down:
+        yield _stopped_line(data, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
+        yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
+    elif state.failing_daemons:
+        yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
+    else:
+        yield StateLine("good", nothing_down_text(state, is_sure=is_sure), None, _running_fact_ids(data))
+
+
+def _hidden_text(state: ServiceState) -> str:
+    return Phrase.counted(
+        "{count} resource that the status does not name",
+        "{count} resources that the status does not name",
+        state.hidden,
+    )
+
+
+def _doubt_line(data: ClusterData, services: Sequence[InDoubt]) -> StateLine:
+    """Return the line on services whose monitors could not have reported a second failure yet."""
+    last_failures = (fact for each in services for fact in facts_of_services(data, [each.name], FactKind.FAILED)[-1:])
+    text = Phrase(
+        "{names}, running again after a failed check at {time}",
+        names=list_text([service.name for service in services]),
+        time=time_formatter(data)(max(service.failed_us for service in services)),
+    )
+    return StateLine("doubtful", IN_DOUBT, text, ids_of(*last_failures))
+
+
+def _unread_resources_text(data: ClusterData) -> str | None:
+    status = last_status(data)
+    if status is None or not status.snapshot.unread_resources:
+        return None
+    return Phrase("part of the resource list could not be read")
+
+
+def nothing_down_text(state: ServiceState, *, is_sure: bool) -> str:
+    """Return "Nothing is down", or a weaker sentence if an outage could go unnoticed."""
+    is_monitored = not (state.in_maintenance and state.resources_unknown)
+    if is_sure and is_monitored:
+        return Phrase("Nothing is down")
+    return Phrase("Nothing is reported down")
+
+
+def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    """Yield how many nodes are online and how many resources run, where the files show any of that."""
+    members = state.members
+    if members.is_total_known and (members.online or members.down):
+        facts = facts_at_end(data, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
+        yield StateLine("plain", None, nodes_text(members, state.in_maintenance), ids_of(*facts))
+    if state.resources > state.resources_unknown or state.outages:
+        resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
+        if state.resources_unknown or any(outage.trouble not in CERTAIN_TROUBLES for outage in state.outages):
+            text = Phrase("{count} of {all} resources known to be running", **resources)
+        else:
+            text = Phrase("{count} of {all} resources running", **resources)
+        if not (members.is_split or state.hidden or _unread_resources_text(data)):
+            yield StateLine("plain", None, text, _running_fact_ids(data))
+    yield from disabled_lines(data, state)
+
+
+def disabled_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    """Yield the resources that are stopped on purpose."""
+    if state.disabled:
+        yield _stopped_line(data, "plain", Phrase("Disabled"), state.disabled)
+    if state.stopped_as_configured:
+        yield _stopped_line(data, "plain", Phrase("Stopped as configured"), state.stopped_as_configured)
+
+
+def _stopped_line(data: ClusterData, kind: str, label: str, names: Sequence[str]) -> StateLine:
+    return StateLine(
+        kind, label, list_text(names), ids_of(*ongoing_facts_of_services(data, names, FactKind.DOWN, FactKind.HELD))
+    )
+
+
+def _running_fact_ids(data: ClusterData) -> tuple[str, ...]:
+    """Return the ids of the facts that show which resources run: the last run of each on each node, and their outages."""
+    runs = {(run.resource, run.node): run for run in facts_of(data, FactKind.RAN)}
+    unended = (run for run in runs.values() if run.end is None or run.end.latest_us is None)
+    return ids_of(*unended, *facts_at_end(data, FactKind.DOWN, FactKind.UNSEEN)) or ids_of(
+        *facts_of(data, FactKind.FAILED)[-1:]
+    )
+
+
+def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
+    """Return "2 of 2 nodes online (node01 in standby)"."""
+    nodes = {"count": f"{members.online:,}", "all": f"{members.total:,}"}
+    if members.is_split:
+        text = Phrase("{count} of {all} nodes up", **nodes)
+    elif members.online + len(members.down) < members.total:
+        text = Phrase("{count} of {all} nodes known to be online", **nodes)
+    else:
+        text = Phrase("{count} of {all} nodes online", **nodes)
+    if standby := [name for name in members.standby if name not in in_maintenance]:
+        text = Phrase("{nodes} ({names} in standby)", nodes=text, names=list_text(standby))
+    if in_maintenance:
+        text = Phrase("{nodes} ({names} in maintenance)", nodes=text, names=list_text(in_maintenance))
+    return text
+
+
+def nothing_failed_lines(state: ServiceState, *, has_logs: bool) -> Iterator[StateLine]:
+    """Yield "nothing failed", provided that the state of some node or resource is known."""
+    if state.members.online or state.resources > state.resources_unknown:
+        text = NOTHING_FAILED if has_logs else NO_FAILURE_LISTED
+        yield StateLine("plain", None, text)
+
+
+def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    """Yield the time of the reported state, with a caveat if it was derived from logs alone."""
+    if state.time_us is None:
+        return
+    # With its date, as nobody knows how old a report is when it is read.
+    time = Phrase.joined([TimeWord(state.confirmed_us or state.time_us, dated=True), _zone_name(data)])
+    if state.has_status:
+        yield StateLine("source", None, Phrase("as of {time}", time=time))
+    else:
+        yield StateLine("source", None, Phrase("from logs up to {time}; no crm_mon output was read", time=time))
+
+
+def _zone_name(data: ClusterData) -> str:
+    return (data.zone.tzname(None) or "") if data.has_zone else ""

@@ -1,0 +1,69 @@
+"""The steps that come from an account rather than from a finding: undoing its trigger, and settling a fence race."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import configurations, parameters_of
+from ha_report.cluster.model.changes import ADDED, CONSTRAINT, FILE, PACKAGE, SETTING, Change
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis import advice
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import FactKind
+from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.files.masked_values import MASKED
+from ha_report.incidents.account.model import IncidentAccount, LinkRole, Tie
+from ha_report.results.finding import Finding
+from reports.findings.planned_steps import PlannedStep, steps_in
+
+
+def undoing_steps(data: ClusterData, account: IncidentAccount, findings: Sequence[Finding]) -> list[PlannedStep]:
+    """Return a step for each change that set the incident off and still stands, unless a finding has one."""
+    commands = [line for each in findings for line in each.remedy if isinstance(line, advice.Command)]
+    changing = [command for command in commands if command.effect not in ("reads", "side effects")]
+    steps = []
+    for link in account.links:
+        if (link.role, link.kind) == (LinkRole.TRIGGER, FactKind.CHANGED) and link.tie is not Tie.TIME:
+            change = change_of(data, fact_with_id(data, link.statement.facts[0]))
+            name = _parameter_of(change) or change.subject
+            if not any(name in command for command in changing):
+                lines = tuple(_undoing_lines(data, change, is_uncorrected=account.is_uncorrected))
+                steps += steps_in(advice.for_this_cluster(data, lines), change.node)
+    return steps
+
+
+def _undoing_lines(data: ClusterData, change: Change, *, is_uncorrected: bool) -> Iterator[str]:
+    if commands := _undoing_commands(data, change):
+        yield Phrase("Undo the change that set it off ({change}):", change=change.what)
+        yield from commands
+    elif change.kind in (FILE, PACKAGE) and is_uncorrected:
+        yield Phrase("Undo or correct the change that set it off: {change}.", change=change.sentence)
+
+
+def _undoing_commands(data: ClusterData, change: Change) -> tuple[advice.Command, ...]:
+    """Return the commands that reverse a change to the configuration, if it is still as that change left it."""
+    if (change.kind, change.effect) == (CONSTRAINT, ADDED):
+        configuration = next(configurations(data), None)
+        exists = configuration and any(each.id == change.subject for each in configuration.constraints)
+        return advice.remove_constraint(data, change.subject) if exists else ()
+    name, parameters = _parameter_of(change), parameters_of(data, change.subject)
+    if name is None or parameters is None or parameters.get(name) != change.after:
+        return ()
+    if change.effect == ADDED:
+        return advice.delete_parameter(data, change.subject, name)
+    if change.before is None or MASKED.search(change.before):
+        return ()
+    return advice.set_parameter(data, change.subject, name, change.before)
+
+
+def _parameter_of(change: Change) -> str | None:
+    section, _, name = change.name_text.partition(" ")
+    return name if change.kind == SETTING and section == "params" else None
+
+
+def fence_race_steps(data: ClusterData, account: IncidentAccount) -> list[PlannedStep]:
+    """Return the advice on delays after two nodes have tried to fence each other, unless it is already followed."""
+    if not account.course.race:
+        return []
+    from ha_report.diagnosis.checks.fence_winner import delay_advice  # noqa: PLC0415 - races are rare
+
+    return steps_in(advice.for_this_cluster(data, delay_advice(data)))

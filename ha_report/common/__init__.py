@@ -1,0 +1,1 @@
+"""Helpers that know nothing of clusters: times, numbers, texts, searches and processes."""

@@ -1,0 +1,31 @@
+"""Shortens a long message without losing its reason."""
+
+from ha_report.common.message_clarity import Clarity, clarity
+from ha_report.common.safe_regex import lazy_compile
+
+_EXCEPTION_PACKAGE = lazy_compile(r"^(?:[a-z_]\w{0,40}\.){1,8}(?=[A-Z]\w{0,80}: )")  # as in "urllib.error.URLError: "
+_INNER_ASIDE = lazy_compile(r"\([^()]+(?= \()")  # up to a parenthesis within another
+_SENTENCE_END = lazy_compile(r"[.;]\s")
+
+
+def elide_middle(message: str, max_length: int) -> str:
+    """Return a long message up to the sentence with its reason, or else its beginning and its end, which says why."""
+    if len(message) <= max_length:
+        return message
+    for end in _SENTENCE_END.finditer(message, 0, max_length):
+        if clarity(message[: end.start()]) >= Clarity.REASON:
+            lines = message[: end.start()].split("; ")  # of a tool's output; the one before a reason names its object
+            return f"{'; '.join(lines[-2:])} …"
+    half = max_length // 2 - 2
+    return f"{message[:half].rsplit(' ', 1)[0]} … {message[-half:].split(' ', 1)[-1]}"
+
+
+def elide_around_error(message: str, max_length: int) -> str:
+    """Shorten a message like `elide_middle()`, but keep an error in its middle: "bind failed (98: in use (while …))"."""
+    if len(message) > max_length:
+        message = _EXCEPTION_PACKAGE.sub("", message)
+    error = _INNER_ASIDE.search(message)
+    if len(message) <= max_length or error is None or clarity(error[0]) <= clarity(message[error.end() :]):
+        return elide_middle(message, max_length)
+    action, reason = elide_middle(message[: error.start()], max_length), elide_middle(error[0], max_length)
+    return f"{action}{reason} …)"

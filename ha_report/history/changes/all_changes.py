@@ -1,0 +1,157 @@
+"""Merges the changes from all sources into one list, and links each to the sudo command that made it."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
+from ha_report.cluster.model.changes import (
+    BOOT,
+    CHANGED,
+    COMMAND,
+    CONFIGURATION_KINDS,
+    CONSTRAINT,
+    FILE,
+    KERNEL,
+    PACKAGE,
+    RULE,
+    TICKET,
+    Change,
+)
+from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
+from ha_report.cluster.time_tolerances import (
+    COMMAND_CHANGES_CIB,
+    COMMAND_CHANGES_FILE,
+    LONGEST_COMMAND,
+    NAMED_COMMAND_CHANGES_CIB,
+)
+from ha_report.common.times import SECOND
+from ha_report.history.changes.machines import node_changes
+from ha_report.history.changes.tickets_and_dates import rule_date_changes, ticket_changes
+from ha_report.history.later_recovery import end_of_set_up
+from ha_report.history.mode_switches import configuration_changes
+from ha_report.history.run_intervals import all_run_intervals
+
+_CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())
+_PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split())
+_BOOT_TOOLS = frozenset({"reboot", "shutdown"})
+_ATTRIBUTE_TOOLS = frozenset(
+    "chown chgrp chmod chattr chcon setfacl restorecon".split()
+)  # they leave the content alone
+_EDITORS = frozenset("vi vim vim.basic vim.tiny nvim nano pico emacs ed joe mcedit editor sudoedit visudo".split())
+_MAX_RECENT_COMMANDS = 20  # searched for the cause of a change
+
+
+@per_cluster
+def changes_of(data: ClusterData) -> tuple[Change, ...]:
+    """Return what changed, in order of time, without the set-up of a new cluster and the cluster's own updates."""
+    cib_changes, first_resources_us = configuration_changes(data)
+    constraint_edit_times = {change.subject: change.time_us for change in cib_changes if change.kind == CONSTRAINT}
+    dates = [
+        change
+        for change in rule_date_changes(data)
+        if change.time_us > constraint_edit_times.get(change.subject, START_OF_TIME)
+    ]
+    named = (_with_node_name(data, change) for change in cib_changes)
+    changes = [*named, *ticket_changes(data), *dates, *node_changes(data)]
+    if not changes:
+        return ()
+    begin_us, set_up_us = _input_begin_us(data), _end_of_set_up_us(data, first_resources_us)
+    relevant = (
+        change
+        for change in changes
+        if change.time_us > set_up_us and (change.kind != FILE or change.time_us >= begin_us)
+    )
+    return tuple(_merge_with_commands(sorted(relevant, key=lambda change: change.time_us)))
+
+
+def _with_node_name(data: ClusterData, change: Change) -> Change:
+    """Name the node whose attribute changed: without a CIB, a change has only its id."""
+    if change.subject.isdecimal() and change.name_text.startswith("attributes "):
+        return change._replace(subject=node_names(data).get(change.subject) or label_for_node_id(change.subject))
+    return change
+
+
+def _input_begin_us(data: ClusterData) -> int:
+    """Return the earliest time that the input covers; older modification times of files are not reported."""
+    times = (data.gathered_since_us, *(interval.begin_us for interval in all_run_intervals(data)[:1]))
+    return min((time_us for time_us in times if time_us is not None), default=END_OF_TIME)
+
+
+def _end_of_set_up_us(data: ClusterData, first_resources_us: int | None) -> int:
+    """Return when the first service of a new cluster started; `START_OF_TIME` if the cluster is older than the files."""
+    if first_resources_us is None:
+        return end_of_set_up(data) or START_OF_TIME
+    first = next((interval for interval in all_run_intervals(data) if is_user_service(data, interval.resource)), None)
+    if first is None:
+        return first_resources_us
+    return first.begin_us if first.begin_us >= first_resources_us - SECOND else START_OF_TIME
+
+
+def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:
+    """Add to each change the sudo command that made it.  Commands without a known effect stay as changes."""
+    commands: dict[str | None, list[Change]] = defaultdict(list)
+    merged: list[Change] = []
+    linked_commands: set[Change] = set()
+    for change in sorted(changes, key=_commands_before_effects):
+        if change.kind == COMMAND:
+            commands[change.node].append(change)
+            merged.append(change)
+            continue
+        recent = islice(reversed(commands[change.node]), _MAX_RECENT_COMMANDS)
+        causes = [command for command in recent if _could_have_made(command, change)]
+        if not causes:
+            merged.append(change)
+            continue
+        command = next((command for command in causes if command.time_us <= _latest_time_us(change)), causes[-1])
+        linked_commands.add(command)
+        sources = (*change.sources, *command.sources)
+        since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
+        merged.append(change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources))
+    return (change for change in sorted(merged, key=lambda change: change.time_us) if change not in linked_commands)
+
+
+def _latest_time_us(change: Change) -> int:
+    """Return by when a change was made.  A file's time in whole seconds is that of the last change in that second."""
+    if change.kind == FILE and change.time_us % SECOND == 0:
+        return change.time_us + SECOND - 1
+    return change.time_us
+
+
+def _commands_before_effects(change: Change) -> int:
+    """Sort key: some logs have no fractions of a second, so that an effect can seem older than its command."""
+    if change.kind == COMMAND:
+        return change.time_us - SECOND
+    return change.time_us
+
+
+def _could_have_made(command: Change, change: Change) -> bool:
+    """Say whether an earlier command on the same node could have made the change."""
+    delay_us, words = change.time_us - command.time_us, command.command_text.split()
+    if change.since_us is not None or change.kind == RULE or delay_us > LONGEST_COMMAND:
+        return False
+    if change.kind in CONFIGURATION_KINDS or change.kind == TICKET:
+        names_subject = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
+        max_delay_us = NAMED_COMMAND_CHANGES_CIB if names_subject else COMMAND_CHANGES_CIB
+        return command.subject in _CIB_TOOLS and delay_us <= max_delay_us
+    if change.kind == PACKAGE:
+        return _affects_package(command.subject, words, change)
+    if change.kind in (BOOT, KERNEL):
+        return command.subject in _BOOT_TOOLS or words == ["systemctl", "reboot"]
+    if change.effect != CHANGED and command.subject in _ATTRIBUTE_TOOLS:
+        return False
+    return change.subject in words and (delay_us <= COMMAND_CHANGES_FILE or command.subject in _EDITORS)
+
+
+def _affects_package(program: str, words: Sequence[str], change: Change) -> bool:
+    """Say whether a command runs a package manager that names the changed package or upgrades the whole system."""
+    is_upgrade = any(word.endswith("upgrade") or word in ("up", "dup", "patch", "autoremove") for word in words)
+    is_upgrade |= "update" in words and not program.startswith("apt")
+    return program in _PACKAGE_TOOLS and (is_upgrade or any(change.subject in word for word in words))
+
+
+def _names_setting(words: Sequence[str], change: Change) -> bool:
+    name = change.name_text.rpartition(" ")[2]
+    return any(word.partition("=")[0] == name for word in words)

@@ -1,0 +1,144 @@
+"""Reconstructs the changes of the configuration from epoch to epoch, using logged diffs and saved CIBs."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import START_OF_TIME
+from ha_report.cluster.model.changes import ADDED, RESOURCE, SETTING, Change
+from ha_report.cluster.time_tolerances import INPUT_BEHIND_DIFF
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.changes.cib_diffs import DAEMONS, Patch, patches_of
+from ha_report.history.changes.limits import MAX_COMPARED_CIBS
+from ha_report.history.changes.revisions import SavedCib, saved_configurations
+from ha_report.history.changes.tree import Tree
+
+# What the cluster and the agents of SAP HANA, PostgreSQL, MySQL, Redis and Galera keep in the configuration.
+_STATE_SETTING = lazy_compile(
+    r"property (?:dc-version|cluster-infrastructure|have-watchdog|last-lrm-refresh|expected-quorum-votes|\S+_REPL_INFO|hana_\S+)"
+    r"|attributes (?:lpa_\w+_lpt|hana_\S+|\S+-data-status|master-\S+|\S+-(?:last-committed|no-grastate|safe-to-bootstrap))"
+)
+_MODE_SETTINGS = ("attributes standby", "attributes maintenance", "property maintenance-mode")
+_MAX_MANUAL_CHANGES = 20  # a property or node attribute that changes more often is set by a program
+
+
+class ConfigurationHistory(NamedTuple):
+    """The changes of the configuration."""
+
+    changes: list[Change]
+    first_resources_us: int | None = None  # when a new cluster got its first resources
+
+
+def configuration_history(data: ClusterData) -> ConfigurationHistory:
+    """Return the changes in order of their epochs, without the state that programs keep in the configuration."""
+    saved, patches = _sample_cibs(saved_configurations(data)), patches_of(data)
+    tracker = _ConfigurationTracker(data, saved[0] if saved else None)
+    patch_times = {patch.epoch: patch.time_us for patch in patches}
+    steps: list[tuple[int, bool, Patch | SavedCib]] = [(patch.time_us, False, patch) for patch in patches]
+    steps += [(patch_times.get(cib.revision.epoch, cib.seen_us), True, cib) for cib in saved]
+    changes: list[Change] = []
+    for _, _, step in sorted(steps, key=lambda step: step[:2]):
+        if isinstance(step, Patch):
+            changes += tracker.apply_patch(step)
+        else:
+            changes += tracker.apply_cib(step)
+    return ConfigurationHistory(
+        _without_state_settings(_with_users(changes, saved, patch_times)), tracker.first_resources_us
+    )
+
+
+def _sample_cibs(saved: list[SavedCib]) -> list[SavedCib]:
+    half = MAX_COMPARED_CIBS // 2
+    if len(saved) <= MAX_COMPARED_CIBS:
+        return saved
+    return saved[: -half : len(saved) // half] + saved[-half:]
+
+
+class _ConfigurationTracker:
+    """Keeps the current configuration while diffs and CIBs are applied in order."""
+
+    def __init__(self, data: ClusterData, first: SavedCib | None) -> None:
+        self._data = data
+        self._first_cib = first, self._read(first) if first else None
+        self._tree = Tree(self._first_cib[1])
+        self._epoch, self._time_us = -1, 0
+        self._missed_epochs = 0  # epochs without a diff since the last whole CIB
+        self._last_cib_us = START_OF_TIME  # when the last whole CIB was last seen
+        self._is_new_cluster = False
+        self.first_resources_us: int | None = None
+
+    def _read(self, cib: SavedCib) -> Tree | None:
+        root = self._data.cibs[cib.file]()
+        return None if root is None else Tree.of(root, cib.file)
+
+    def apply_patch(self, patch: Patch) -> list[Change]:
+        """Apply a logged diff and return its changes."""
+        self._missed_epochs += abs(patch.epoch - self._epoch - 1)
+        self._epoch, self._time_us = patch.epoch, patch.time_us
+        node, client, _ = patch.origin
+        changes = [
+            change._replace(time_us=patch.time_us, node=node, command=client)
+            for change in self._tree.apply(patch.edits)
+        ]
+        self._note_set_up(changes)
+        return [] if patch.is_made_by_daemon else changes
+
+    def apply_cib(self, cib: SavedCib) -> list[Change]:
+        """Make a saved CIB the current configuration, and return the changes that no logged diff showed."""
+        epoch = cib.revision.epoch
+        if epoch < self._epoch and not (cib.is_input and cib.seen_us > self._time_us + INPUT_BEHIND_DIFF):
+            return []
+        tree = self._first_cib[1] if cib is self._first_cib[0] else self._read(cib)
+        changes = []
+        if tree is not None:
+            changes = [*self._with_time_and_author(self._tree.changes_until(tree), cib)] if self._tree.is_whole else []
+            self._note_set_up(changes)
+            self._is_new_cluster |= not tree.has_resources
+            self._tree, self._epoch, self._missed_epochs, self._time_us = tree, epoch, 0, cib.seen_us
+        self._last_cib_us = max(self._last_cib_us, cib.last_seen_us)
+        return changes
+
+    def _with_time_and_author(self, changes: Iterator[Change], cib: SavedCib) -> Iterator[Change]:
+        """Yield the changes with the CIB's time, and with its author if they all belong to one epoch."""
+        since_us, revision = min(self._last_cib_us, cib.seen_us), cib.revision
+        has_write_time = cib.written_us is not None and since_us <= cib.written_us <= cib.seen_us
+        time_us = cib.written_us if has_write_time and cib.written_us else cib.seen_us
+        is_single_epoch = not self._missed_epochs and revision.epoch == self._epoch + 1
+        if is_single_epoch and revision.client in DAEMONS:
+            return
+        for change in changes:
+            dated = change._replace(time_us=time_us, since_us=None if is_single_epoch and has_write_time else since_us)
+            if is_single_epoch:
+                dated = dated._replace(node=revision.node, user=revision.user, command=revision.client)
+            yield dated
+
+    def _note_set_up(self, changes: Sequence[Change]) -> None:
+        """Note when resources are added to a cluster that has just elected its first DC, or had none."""
+        self._is_new_cluster |= any(
+            change.name == "property dc-version" and change.effect == ADDED for change in changes
+        )
+        added = next((change for change in changes if (change.kind, change.effect) == (RESOURCE, ADDED)), None)
+        if self._is_new_cluster and added and self.first_resources_us is None:
+            self.first_resources_us = added.time_us
+
+
+def _with_users(changes: list[Change], saved: Sequence[SavedCib], patch_times: dict[int, int]) -> list[Change]:
+    """Add the account to logged changes: only the CIB of that epoch names it."""
+    users = {patch_times[cib.revision.epoch]: cib.revision.user for cib in saved if cib.revision.epoch in patch_times}
+    return [
+        change if change.user or change.since_us else change._replace(user=users.get(change.time_us))
+        for change in changes
+    ]
+
+
+def _without_state_settings(changes: list[Change]) -> list[Change]:
+    counts = Counter((change.subject, change.name) for change in changes)
+    return [
+        change
+        for change in changes
+        if change.kind != SETTING
+        or change.resources
+        or change.name in _MODE_SETTINGS
+        or not (_STATE_SETTING.fullmatch(change.name_text) or counts[change.subject, change.name] > _MAX_MANUAL_CHANGES)
+    ]

@@ -1,0 +1,108 @@
+"""What changed on the nodes themselves: packages, files, commands by sudo, reboots and kernels."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.changes import BOOT, CHANGED, COMMAND, FILE, KERNEL, PACKAGE, Change
+from ha_report.cluster.model.node_system import PathStatus, SystemFacts
+from ha_report.cluster.nodes.node_paths import is_database_file
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.time_tolerances import FILE_INSTALL_TIME
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.files.sudo_arguments import LEFT_OUT, SHELL_CALL
+from ha_report.history.nodes.boots import boots_by_node
+
+# Paths that running programs write to.
+_RUNTIME_DATA = lazy_compile(
+    r"/(?:var/(?!www/)|run/|dev/|proc/|sys/|tmp/)|.*(?:\.(?:pid|log|lock|state|sock)$|/logs?/)"
+)
+_VOLATILE_PATH = lazy_compile(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
+# Directories of the system; with their usual owner and mode, a new ctime means nothing.
+_SYSTEM_DIRECTORY = lazy_compile(
+    r"(?:/(?:etc|usr|var|opt|srv|lib|lib64|s?bin|libexec|local|share|log|spool|cache|systemd|system))+"
+)
+# Wrappers such as nice and env, which only run the command that follows.
+_WRAPPERS = lazy_compile(
+    r"^(?:(?:\S*/)?(?:(?:timeout|nice|ionice|nohup|setsid|env)(?: -\S+| [\d.]+[smhd]?| \w+=\S*){0,8} (?=[/a-z])|(?:ba|da)?sh (?=/))){1,4}"
+)
+_WATCH_SCRIPT = "/var/lib/ha-report/gather"  # by which `watch` gathers a bundle
+# Commands that only read, and shells, as sudo does not log what is typed into them.
+_READ_ONLY_COMMAND = lazy_compile(
+    r"(?:cat|less|more|head|tail|[ez]?grep|zcat|ls|stat|df|du|ps|top|ss|netstat|lsof|id|true|test|dmesg|journalctl|diff"
+    r"|crm_mon|crm_verify|crm_simulate|crm_report|hb_report|ha-report|sos|sosreport|supportconfig|su|(?:ba|da|z)?sh)(?: |$)"
+    r"|(?:systemctl|service|crm|pcs|drbdadm|booth|nmcli|networkctl|zpool|zfs)(?: \S+){0,2}? (?:status|show|list\S*|is-\w+|cat|config$)(?: |$)"
+    r"|(?!crm_resource .*--(?:ban|move|clear|set-parameter|delete))"  # there -Q means --quiet
+    r"(?:cibadmin|crm_\w+) (?:.* )?(?:-Q\w*|--query|-G|--list|--locate|--why|--info)(?: |$)|corosync-(?:cfg|quorum)tool -s"
+    r"|sapcontrol .*-function (?:HA)?(?:Get|Check)"
+)
+
+
+def node_changes(data: ClusterData) -> Iterator[Change]:
+    """Yield the changes of all nodes."""
+    for node in dict.fromkeys(file.node for file in data.facts if file.node and isinstance(file.facts, SystemFacts)):
+        facts = system_of(data, node)
+        changes = (*_package_changes(facts), *_file_changes(facts), *_sudo_changes(facts))
+        # Several logs can have one entry, with and without fractions of a second.
+        distinct = {change._replace(time_us=change.time_us // SECOND, sources=()): change for change in changes}
+        yield from (change._replace(node=node) for change in distinct.values())
+    yield from _boot_changes(data)
+
+
+def _package_changes(facts: SystemFacts) -> Iterator[Change]:
+    for time_us, action, package, before, after, source, user in facts.package_changes:
+        if time_us is not None:
+            yield Change(time_us, PACKAGE, action, package, before=before, after=after, user=user, sources=(source,))
+
+
+def _file_changes(facts: SystemFacts) -> Iterator[Change]:
+    """Yield the last change of each path.
+
+    The modification times of directories and of runtime data are ignored, as they change all the time.
+    """
+    for status in facts.paths:
+        modified_us, changed_us = status.modified_us, status.changed_us
+        if modified_us is None or status.kind not in ("file", "directory") or _VOLATILE_PATH.match(status.path):
+            continue
+        if status.kind == "file" and not (_RUNTIME_DATA.match(status.path) or is_database_file(status.path)):
+            yield Change(modified_us, FILE, "modified", status.path, sources=(status.source,))
+        is_as_shipped = _owner_and_mode(status) == "root:root 0755" and _SYSTEM_DIRECTORY.fullmatch(status.path)
+        if changed_us is not None and changed_us > modified_us + FILE_INSTALL_TIME and not is_as_shipped:
+            yield Change(
+                changed_us, FILE, CHANGED, status.path, after=_owner_and_mode(status), sources=(status.source,)
+            )
+
+
+def _owner_and_mode(status: PathStatus) -> str:
+    mode = "" if status.mode is None else f" {status.mode:04o}"
+    return f"{status.owner or '?'}:{status.group or '?'}{mode}"
+
+
+def _sudo_changes(facts: SystemFacts) -> Iterator[Change]:
+    for entry in facts.sudo_commands:
+        path, blank, arguments = _unwrapped(entry.command).partition(" ")
+        program = path.rpartition("/")[2]
+        command = f"{program}{blank}{arguments}"
+        if entry.time_us is not None and path != _WATCH_SCRIPT and not _READ_ONLY_COMMAND.match(command):
+            yield Change(
+                entry.time_us, COMMAND, "ran", program, user=entry.user, command=command, sources=(entry.source,)
+            )
+
+
+def _unwrapped(command: str) -> str:
+    """Return the command that wrappers or a shell's -c run; Ansible's scripts begin with an echo that tells nothing."""
+    command = _WRAPPERS.sub("", command)
+    shell = SHELL_CALL.match(command)
+    if shell is None or command.startswith((LEFT_OUT, "echo "), shell.end()):
+        return command
+    return _WRAPPERS.sub("", command[shell.end() :].removesuffix("'"))
+
+
+def _boot_changes(data: ClusterData) -> Iterator[Change]:
+    for node, boots in boots_by_node(data).items():
+        for before, boot in zip([None, *boots], boots, strict=False):
+            change = Change(boot.time_us, BOOT, "booted", node, after=boot.kernel, node=node, sources=(boot.source,))
+            is_new_kernel = before and before.kernel and boot.kernel and before.kernel != boot.kernel
+            if before and is_new_kernel:
+                change = change._replace(kind=KERNEL, effect=CHANGED, before=before.kernel)
+            yield change

@@ -1,0 +1,22 @@
+"""Reduces a series of changes to their net effect."""
+
+from collections.abc import Iterable
+
+from ha_report.cluster.model.changes import ADDED, CONFIGURATION_KINDS, DELETED, TICKET, Change, values_differ
+
+
+def net_changes(changes: Iterable[Change]) -> list[Change]:
+    """Return one change for each setting or object, leaving out those that were reverted."""
+    net_by_key: dict[object, Change] = {}
+    for number, change in enumerate(changes):
+        if change.kind not in CONFIGURATION_KINDS and change.kind != TICKET:
+            net_by_key[number] = change
+            continue
+        first = net_by_key.pop(key := (change.kind, change.subject, change.name), None)
+        net = change if first is None else change._replace(before=first.before)
+        was_added_and_deleted = first is not None and first.effect == ADDED and change.effect == DELETED
+        was_reverted = first is not None and net.before is not None and not values_differ(net.before, net.after)
+        is_restarted = change.name == "meta target-role" and (change.after or "Started").lower() == "started"
+        if not (was_added_and_deleted or was_reverted or is_restarted):
+            net_by_key[key] = net
+    return list(net_by_key.values())

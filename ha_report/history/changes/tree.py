@@ -1,0 +1,341 @@
+"""Keeps a possibly incomplete XML tree of the configuration, and finds what a diff or a later CIB changes in it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+from xml.etree.ElementTree import Element
+
+from ha_report.cluster.config.cib_tree import Element as CibElement
+from ha_report.cluster.crm_shell.syntax import OBJECT_SECTIONS, SETTING_KEYWORDS, one_line_statement
+from ha_report.cluster.crm_shell.words import RESOURCES
+from ha_report.cluster.model.changes import (
+    ADDED,
+    CHANGED,
+    CONSTRAINT,
+    DELETED,
+    OBJECT,
+    RESOURCE,
+    SETTING,
+    Change,
+    quoted,
+    values_differ,
+)
+from ha_report.cluster.model.core import Source
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.changes.cib_diffs import CREATE, DELETE, Edit, Path
+
+_Key = tuple[str, str | None]  # tag and id
+_RESOURCE_TAGS = frozenset({*RESOURCES, "template"})
+_CONSTRAINT_KEYWORDS = {"rsc_location": "location", "rsc_colocation": "colocation", "rsc_order": "order", "rsc_ticket": "rsc_ticket"}  # fmt: skip
+_SET_KEYWORDS = {"instance_attributes": "params", "meta_attributes": "meta", "utilization": "utilization"}
+_OBJECT_SECTIONS = frozenset({*OBJECT_SECTIONS, "fencing-topology"})
+_IDENTIFYING_ATTRIBUTES = ("name", "uname", "role", "rsc", "with-rsc", "first", "then")  # attributes that never change
+# How crmsh, pcs and Pacemaker's tools name a setting after its set.
+_CONVENTIONAL_ID = lazy_compile(
+    r"(?P<set>cib-bootstrap-options|(?P<owner>.+?)-(?P<tag>(?:meta|instance)_attributes))-.+"
+)
+_MAX_DEPTH = 30  # elements; real ones are nested less than ten deep
+
+
+class _Value(NamedTuple):
+    text: str | None  # None: it is set, to an unknown value
+    element: Element
+
+
+class _ObjectView(NamedTuple):
+    """The values of a resource, node, constraint or property set at one moment."""
+
+    element: Element
+    kind: str
+    subject: str
+    values: dict[str, _Value]  # by name; "" is the whole statement of an object that has no settings
+
+
+class Tree:
+    """The elements of a configuration.  An element that is known only from the path in a diff is "partial"."""
+
+    def __init__(self, later: Tree | None = None) -> None:
+        """Start empty.  `later` supplies the names and paths of elements for which a diff has only the id."""
+        self.is_whole = False
+        self._later_tree = later
+        self._root = Element("configuration")
+        self._elements: dict[_Key, Element] = {}
+        self._parents: dict[Element, Element] = {}
+        self._sources: dict[Element, Source] = {}
+        self._partial: set[Element] = set()
+
+    @classmethod
+    def of(cls, cib: CibElement, file: str) -> Tree:
+        """Return the whole configuration of a CIB."""
+        tree = cls()
+        tree.is_whole = True
+        sections = (section for part in cib.children if part.tag == "configuration" for section in part.children)
+        pending = [(tree._root, section, 0) for section in sections]
+        for parent, element, depth in pending:
+            copy = Element(element.tag, dict(element.attrib))
+            tree._attach(parent, copy, Source(file, element.line))
+            pending += [(copy, child, depth + 1) for child in element.children if depth < _MAX_DEPTH]
+        return tree
+
+    @property
+    def has_resources(self) -> bool:
+        """Whether it has any resource."""
+        return self._root.find("resources/*") is not None
+
+    def changes_until(self, later: Tree) -> Iterator[Change]:
+        """Yield the changes from this configuration to `later`, without times."""
+        old, new = self._views(self._root), later._views(later._root)
+        for key in old | new:
+            for change, element in _differences(old.get(key), new.get(key)):
+                source = later._sources.get(element) or self._sources.get(element)
+                yield change._replace(sources=(source,) if source else ())
+
+    def apply(self, edits: Iterable[Edit]) -> Iterator[Change]:
+        """Make the edits of one diff, and yield what they change, without times."""
+        old: dict[_Key, _ObjectView | None] = {}
+        lines: dict[_Key, Source] = {}
+        for edit in edits:
+            for key, view in self._apply_edit(edit).items():
+                old.setdefault(key, view)
+                lines.setdefault(key, edit.source)
+        for key, view in old.items():
+            now = self._elements.get(key)
+            if view and view.element in self._partial and now not in (None, view.element):
+                continue  # it has moved into a group or clone, and what it was before is not known
+            new_view = None if now is None else self._view(now)
+            for change, element in _differences(view, new_view):
+                cites_first_line = change.effect == DELETED or change.kind != SETTING
+                source = lines[key] if cites_first_line else self._sources.get(element, lines[key])
+                yield change._replace(sources=(source,))
+
+    def _apply_edit(self, edit: Edit) -> dict[_Key, _ObjectView | None]:
+        """Make an edit, and return the objects that it touches as they were before."""
+        existing = self._elements.get(_key(edit.element))
+        path = edit.path if edit.path is not None else self._path_of(edit.element)
+        if path is None or len(path) > _MAX_DEPTH:
+            return {}
+        is_new = edit.action == CREATE and (edit.path is not None or existing is None)
+        target = self._get_or_create(path[:-1] if is_new and edit.path is None else path)
+        if is_new:
+            return self._create(target, edit)
+        if edit.action == DELETE:
+            return self._delete(target, edit)
+        target.attrib |= {name: value for name, value in edit.old.items() if value is not None}
+        if target in self._partial:
+            target.attrib |= {name: edit.element.attrib[name] for name in ("name", "uname") if edit.element.get(name)}
+        before = self._owner_view(target)
+        kept = {name: value for name, value in target.attrib.items() if name not in edit.old}
+        if edit.old.keys() <= edit.element.attrib.keys():
+            kept = target.attrib
+        target.attrib = kept | edit.element.attrib
+        self._sources[target] = edit.source
+        return before
+
+    def _create(self, parent: Element, edit: Edit) -> dict[_Key, _ObjectView | None]:
+        before = self._owner_view(parent)
+        if (existing := self._elements.get(_key(edit.element))) is not None:
+            if existing in self._ancestors(parent):  # only a damaged log puts an element into itself
+                return {}
+            before = self._views(existing) | self._owner_view(existing) | before
+            self._detach(existing)
+        self._attach(parent, edit.element, edit.source)
+        return dict.fromkeys(self._views(edit.element)) | before
+
+    def _delete(self, target: Element, edit: Edit) -> dict[_Key, _ObjectView | None]:
+        if target in self._partial and edit.element.tag:  # the log has what was deleted
+            parent = self._parents[target]
+            self._detach(target)
+            self._attach(parent, target := edit.element, edit.source)
+        before = self._owner_view(self._parents[target]) | self._views(target)
+        self._detach(target)
+        return before
+
+    def _attach(self, parent: Element, element: Element, source: Source | None) -> None:
+        parent.append(element)
+        self._parents[element] = parent
+        for inner in element.iter():
+            if _is_unique(_key(inner)):
+                self._elements[_key(inner)] = inner
+            self._parents |= dict.fromkeys(inner, inner)
+            if source:
+                self._sources[inner] = source
+
+    def _detach(self, element: Element) -> None:
+        self._parents[element][:] = (child for child in self._parents[element] if child is not element)
+        for inner in element.iter():
+            if self._elements.get(_key(inner)) is inner:
+                del self._elements[_key(inner)]
+
+    def _get_or_create(self, path: Path) -> Element:
+        """Return the element at a path; those that are not known are added as partial ones."""
+        parent = self._root
+        for tag, name in path:
+            siblings = (child for child in parent if _key(child) == (tag, name))
+            element = self._elements.get((tag, name)) if _is_unique((tag, name)) else next(siblings, None)
+            if element is None:
+                element = Element(tag, self._identifying_attributes(tag, name, parent))
+                self._attach(parent, element, None)
+                self._partial.add(element)
+            parent = element
+        return parent
+
+    def _identifying_attributes(self, tag: str, name: str | None, parent: Element) -> dict[str, str]:
+        """Return the attributes that name an element of which a diff has only the id."""
+        if name is None:
+            return {}
+        later = self._later_tree._elements.get((tag, name)) if self._later_tree else None  # noqa: SLF001 - the same class
+        if later is not None:
+            return {"id": name} | {key: value for key, value in later.attrib.items() if key in _IDENTIFYING_ATTRIBUTES}
+        if tag == "nvpair":
+            return {"id": name, "name": name.removeprefix(f"{parent.get('id')}-")}
+        return {"id": name}
+
+    def _path_of(self, element: Element) -> Path | None:
+        """Return the place of an element that was logged without its parents."""
+        for tree in (self, self._later_tree):
+            if tree is not None and (existing := tree._elements.get(_key(element))) is not None:  # noqa: SLF001 - as above
+                return tuple(map(_key, reversed([*tree._ancestors(existing)])))  # noqa: SLF001 - as above
+        return _guess_path(element)
+
+    def _ancestors(self, element: Element) -> Iterator[Element]:
+        while element in self._parents:
+            yield element
+            element = self._parents[element]
+
+    def _owner_view(self, element: Element) -> dict[_Key, _ObjectView | None]:
+        """Return the object that an element is or belongs to."""
+        owner = next(filter(self._is_object, self._ancestors(element)), None)
+        return {} if owner is None else {_key(owner): self._view(owner)}
+
+    def _views(self, top: Element) -> dict[_Key, _ObjectView | None]:
+        return {_key(element): self._view(element) for element in top.iter() if self._is_object(element)}
+
+    def _is_object(self, element: Element) -> bool:
+        section = self._parents.get(element, self._root).tag
+        return (
+            element.tag in _RESOURCE_TAGS or section in _OBJECT_SECTIONS or (section, element.tag) in SETTING_KEYWORDS
+        )
+
+    def _view(self, element: Element) -> _ObjectView:
+        name = element.get("id", "")
+        if keyword := SETTING_KEYWORDS.get((self._parents[element].tag, element.tag)):
+            return _ObjectView(element, SETTING, "", dict(_set_values(element, keyword)))
+        if element.tag in _RESOURCE_TAGS:
+            return _ObjectView(
+                element, RESOURCE, name, dict(_resource_values(element, is_partial=element in self._partial))
+            )
+        if element.tag == "node":
+            pairs = (
+                _set_values(part, "utilization" if part.tag == "utilization" else "attributes") for part in element
+            )
+            return _ObjectView(
+                element, OBJECT, element.get("uname") or name, dict(pair for part in pairs for pair in part)
+            )
+        is_complete = element not in self._partial
+        is_named_only = not is_complete and all(
+            inner.attrib.keys() <= {"id", *_IDENTIFYING_ATTRIBUTES} for inner in element.iter()
+        )
+        text = None if is_named_only else _statement(element, is_complete=is_complete)
+        kind = CONSTRAINT if element.tag in _CONSTRAINT_KEYWORDS else OBJECT
+        return _ObjectView(element, kind, name, {"": _Value(text, element)})
+
+
+def _key(element: Element) -> _Key:
+    return element.tag, element.get("id")
+
+
+def _is_unique(key: _Key) -> bool:
+    """Say whether only one element can have a key; a reference repeats the id of its target."""
+    return key[1] is not None and key[0] not in ("resource_ref", "obj_ref", "role")
+
+
+def _guess_path(element: Element) -> Path | None:
+    if element.tag in _RESOURCE_TAGS or element.tag in _CONSTRAINT_KEYWORDS:
+        section = "resources" if element.tag in _RESOURCE_TAGS else "constraints"
+        return (section, None), _key(element)
+    match = _CONVENTIONAL_ID.fullmatch(element.get("id", "")) if element.tag == "nvpair" else None
+    if match and match["owner"]:
+        return ("resources", None), ("primitive", match["owner"]), (match["tag"], match["set"]), _key(element)
+    if not match:
+        return None
+    return ("crm_config", None), ("cluster_property_set", match["set"]), _key(element)
+
+
+def _set_values(attribute_set: Element, keyword: str) -> Iterator[tuple[str, _Value]]:
+    """Yield the settings of a set; of two with one name, the first counts."""
+    for pair in reversed([*attribute_set.iter("nvpair")]):
+        yield f"{keyword} {pair.get('name') or pair.get('id-ref') or pair.get('id')}", _Value(pair.get("value"), pair)
+
+
+def _resource_values(resource: Element, *, is_partial: bool) -> Iterator[tuple[str, _Value]]:
+    if agent := ":".join(resource.attrib[name] for name in ("class", "provider", "type") if name in resource.attrib):
+        yield "agent", _Value(agent, resource)
+    if resource.tag == "group" and not is_partial:
+        yield "members", _Value(" ".join(inner.get("id", "") for inner in resource.iterfind("primitive")), resource)
+    for part in reversed(resource):
+        if part.tag in _SET_KEYWORDS:
+            yield from _set_values(part, _SET_KEYWORDS[part.tag])
+    names: set[str] = set()
+    for operation in resource.iterfind("operations/op"):
+        name = f"op {operation.get('name') or operation.get('id')}"
+        if operation.get("role"):
+            name += f" role={operation.get('role')}"
+        if name in names:
+            name += f" id={operation.get('id')}"
+        names.add(name)
+        yield name, _Value(_format_attributes(operation, "name", "role") or None, operation)
+
+
+def _format_attributes(element: Element, *excluded: str) -> str:
+    """Return the attributes of an element and of those in it, in the order of their names."""
+    values = {name: value for name, value in element.attrib.items() if name not in excluded}
+    for inner in element.iterfind(".//*"):
+        if inner.tag == "nvpair":
+            values[inner.get("name", "")] = inner.get("value", "")
+        else:
+            values |= inner.attrib
+    return " ".join(f"{name}={quoted(value)}" for name, value in sorted(values.items()) if name != "id")
+
+
+def _statement(element: Element, *, is_complete: bool = True) -> str:
+    keyword = _CONSTRAINT_KEYWORDS.get(element.tag, element.tag)
+    return (
+        is_complete and one_line_statement(element)
+    ) or f"{keyword} {element.get('id')} {_format_attributes(element)}".strip()
+
+
+def _differences(old: _ObjectView | None, new: _ObjectView | None) -> Iterator[tuple[Change, Element]]:
+    """Yield what changed in an object, each with the element that shows it."""
+    view = new or old
+    if view is None:
+        return
+    resources = _resources_in(view)
+    object_change = Change(
+        0, view.kind, CHANGED, view.subject, _CONSTRAINT_KEYWORDS.get(view.element.tag, view.element.tag)
+    )
+    if view.kind != SETTING and not (old and new):
+        text = view.values[""].text if "" in view.values else one_line_statement(view.element)
+        if new:
+            change = object_change._replace(effect=ADDED, after=text)
+        else:
+            change = object_change._replace(effect=DELETED, before=text)
+        yield change._replace(resources=resources), view.element
+        return
+    before = old.values if old else {}
+    after = new.values if new else {}
+    for name in before | after:
+        was, now = (values[name].text if name in values else None for values in (before, after))
+        if values_differ(was, now) or name not in after:
+            effect = CHANGED if name in before else ADDED
+            if name not in after:
+                effect = DELETED
+            change = object_change._replace(kind=SETTING, effect=effect, name=name) if name else object_change
+            yield change._replace(before=was, after=now, resources=resources), (after.get(name) or before[name]).element
+
+
+def _resources_in(view: _ObjectView) -> tuple[str, ...]:
+    if view.kind != CONSTRAINT:
+        return (view.subject,) if view.kind == RESOURCE else ()
+    named = [view.element.get(name) for name in ("rsc", "with-rsc", "first", "then")]
+    return tuple(filter(None, [*named, *(inner.get("id") for inner in view.element.iter("resource_ref"))]))

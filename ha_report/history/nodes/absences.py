@@ -1,0 +1,393 @@
+"""The absences of each node.  Each is one episode, from the last sign of life to the return, and they do not overlap."""
+
+from bisect import bisect_right
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_about, logged_by
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.nodes.membership_changes import join_times
+from ha_report.cluster.nodes.remote_nodes import has_lost_connection, last_good_monitor_us, remote_nodes
+from ha_report.cluster.time_order import untimed_first
+from ha_report.cluster.time_tolerances import (
+    CLOCK_SKEW,
+    FENCING_PENDING,
+    LINK_DETECTION_TIME,
+    LONGEST_STOP,
+    LONGEST_TOKEN,
+    LOSS_REPORTED,
+    MEMBERSHIP_COMPLETE,
+    NEW_MEMBERSHIP,
+    ONE_MOMENT,
+    ROUNDING,
+)
+from ha_report.history.model import Membership, NodePeriod
+from ha_report.history.nodes.away_periods import (
+    AwayPeriods,
+    absence_end_times,
+    away_periods,
+    just_before_rejoin_us,
+    split_by_absence,
+)
+from ha_report.history.nodes.boots import boots_by_node
+from ha_report.history.nodes.daemon_deaths import corosync_stops_under_pacemaker
+from ha_report.history.nodes.departures import Departure, leave_message
+from ha_report.history.nodes.fencing import FenceRequest, Fencing, fence_requests, fencings
+from ha_report.history.nodes.frozen_nodes import frozen_since
+from ha_report.history.nodes.late_fencing_notices import exited_on_late_fencing_notice
+from ha_report.history.nodes.partitions import departures_of_absent
+from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind, boot_ends, panic_of
+from ha_report.history.nodes.signs_of_life import in_ring_until, last_event_logged_by, last_sign_of_life, silent_since
+from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import Bounds, at, first_of, is_later, is_same_or_later, last_of, within
+
+
+class Onset(Enum):
+    """How an absence began."""
+
+    REQUEST = "request"  # its cluster, or the machine, was shut down
+    FENCED = "fenced"  # it ran until it was fenced
+    CUT_OFF = "cut off"  # it kept running, on the smaller side of a split
+    PANIC = "panic"
+    WATCHDOG = "watchdog"
+    ABRUPT = "abrupt"  # its own log ends without a shutdown or an error
+    LOST = "lost"  # other nodes lost it, and nothing shows whether it kept running
+    LEFT = "left"  # it sent a leave message, and no line shows a clean shutdown
+    UNKNOWN = "unknown"  # only a status, a fencing or its next start shows that it was away
+
+
+_ONSET_BY_SHUTDOWN = {
+    ShutdownKind.REQUEST: Onset.REQUEST,
+    ShutdownKind.FENCING: Onset.FENCED,
+    ShutdownKind.WATCHDOG: Onset.WATCHDOG,
+    ShutdownKind.PANIC: Onset.PANIC,
+    ShutdownKind.ABRUPT: Onset.ABRUPT,
+}
+_ONSET_BY_STATE = {
+    Membership.SHUT_DOWN: Onset.REQUEST,
+    Membership.LEFT: Onset.LEFT,
+    Membership.CUT_OFF: Onset.CUT_OFF,
+    Membership.LOST: Onset.LOST,
+}
+_CRASH_ONSETS = (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
+
+
+class Absence(NamedTuple):
+    """A period in which a node was not a member, with everything that happened to it meanwhile."""
+
+    node: str
+    onset: Onset
+    begin: Bounds  # when it went down, left, or lost contact
+    end: Bounds | None  # when it was a member again; None: it is away at the end of the files
+    halt: Bounds  # when its resources stopped; the upper bound is None if they may have kept running
+    periods: tuple[NodePeriod, ...]
+    departure: Departure | None = None  # what other nodes reported
+    last_sign: Event | None = None  # its last line before it went down
+    request: FenceRequest | None = None
+    fencings: tuple[Fencing, ...] = ()
+    boots: tuple[BootEnd, ...] = ()  # each boot, with how the one before it ended
+
+    @property
+    def noticed_us(self) -> int | None:
+        """When the cluster or a status first showed it as absent."""
+        return self.periods[0].begin_us
+
+    @property
+    def fenced(self) -> Fencing | None:
+        """The first fencing that succeeded, or was confirmed by hand."""
+        return next((fencing for fencing in self.fencings if fencing.succeeded), None)
+
+    @property
+    def observers(self) -> tuple[str, ...]:
+        """The nodes that reported its loss."""
+        reports = self.departure.reports if self.departure else ()
+        return tuple(sorted({report.writer for report in reports if report.writer} - {self.node}))
+
+
+@per_cluster
+def absences(data: ClusterData) -> tuple[Absence, ...]:
+    """Return the absences of all nodes in order of time."""
+    unsorted = (absence for node in history_of(data).nodes for absence in absences_of(data, node))
+    return tuple(sorted(unsorted, key=lambda absence: untimed_first(absence.begin)))
+
+
+@per_cluster
+def absences_of(data: ClusterData, node: str) -> list[Absence]:
+    """Return the absences of a node in order of time."""
+    runs = list(away_periods(data, node))
+    end_times = list(absence_end_times(runs))
+    departures = split_by_absence(end_times, _departures_by_node(data).get(node, []), lambda item: item.time_us)
+    requests = split_by_absence(end_times, fence_requests(data).get(node, []), lambda item: item.time_us)
+    fenced = split_by_absence(end_times, _fencings_by_node(data).get(node, []), lambda item: item.end_us)
+    boots = split_by_absence(end_times, boots_by_node(data).get(node, []), lambda item: item.time_us)
+    node_absences = []
+    for number, run in enumerate(runs):
+        ends = tuple(boot_ends(data)[boot] for boot in boots[number] if boot.time_us >= run.joined_us)
+        draft = Absence(
+            node=node, onset=Onset.UNKNOWN, begin=Bounds(), end=None, halt=Bounds(), periods=run.periods, boots=ends
+        )
+        current = (
+            departure
+            for departure in departures[number]
+            if not is_later(draft.noticed_us, departure.back_us or END_OF_TIME)
+        )
+        draft = draft._replace(departure=next(current, None))
+        node_absences.append(_with_onset_and_bounds(data, _with_fencings(draft, requests[number], fenced[number]), run))
+    return node_absences
+
+
+def absence_at(data: ClusterData, node: str | None, time_us: int | None) -> Absence | None:
+    """Return the absence to which a moment belongs: one that lasted then, or the next if it had begun unnoticed.
+
+    A moment without a time belongs to the first absence, if that has no time either.
+    """
+    if not node:
+        return None
+    node_absences = absences_of(data, node)
+    index = 0 if time_us is None else bisect_right(node_absences, time_us, key=_end_us)
+    if index == len(node_absences):
+        return None
+    absence = node_absences[index]
+    begin_us = first_of(*absence.begin, absence.noticed_us)
+    if begin_us is None or is_same_or_later(time_us, begin_us - CLOCK_SKEW):
+        return absence
+    return None
+
+
+def is_view_of_minority(data: ClusterData, absence: Absence) -> bool:
+    """Say whether most nodes were lost at once with no proof that they were down, so the reporters may be cut off."""
+    if absence.onset is not Onset.LOST or absence.fenced or absence.node in remote_nodes(data):
+        return False
+    nodes = [node for node in history_of(data).nodes if node not in remote_nodes(data)]
+    away = (absence_at(data, node, absence.noticed_us) for node in nodes)
+    return 2 * sum(
+        absence is not None and absence.onset is Onset.LOST and not absence.fenced for absence in away
+    ) > len(nodes)
+
+
+def _end_us(absence: Absence) -> int:
+    if absence.end and absence.end.latest_us:
+        return absence.end.latest_us
+    return END_OF_TIME
+
+
+def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: list[Fencing]) -> Absence:
+    """Add its fencings to an absence, ignoring those that ended before it began."""
+    related = tuple(attempts)
+    if absence.noticed_us is not None:
+        since_us = absence.noticed_us - FENCING_PENDING
+        related = tuple(
+            attempt
+            for attempt in attempts
+            if attempt.end_us >= since_us and (attempt.rejoined_us or END_OF_TIME) > absence.noticed_us
+        )
+        requests = [request for request in requests if request.last_us >= since_us]
+    answered = {attempt.request for attempt in attempts if attempt not in related}
+    open_requests = (request for request in requests if request not in answered)
+    return absence._replace(
+        fencings=related,
+        request=next((attempt.request for attempt in related if attempt.request), None) or next(open_requests, None),
+    )
+
+
+def _with_onset_and_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Absence:
+    restart_us = _restart_us(absence)
+    until_us = first_of(
+        restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, just_before_rejoin_us(run)
+    )
+    absence = absence._replace(last_sign=last_sign_of_life(data, absence.node, until_us or END_OF_TIME - 1))
+    absence = absence._replace(onset=_onset(data, absence, run), end=_end_bounds(data, absence, run))
+    begin = _begin_bounds(data, absence, run)
+    return absence._replace(begin=begin, halt=frozen_since(data, absence.node, begin, _halt_bounds(absence, begin)))
+
+
+def _restart_us(absence: Absence) -> int | None:
+    """Return when the machine booted, or its cluster started, for the first time in an absence."""
+    starts = (period.begin_us for period in absence.periods if period.state == Membership.STARTING)
+    return first_of(*(end.boot.time_us for end in absence.boots), *starts)
+
+
+def _last_alive_us(absence: Absence) -> int | None:
+    """Return the time of the last line of a node before it went down."""
+    logged_us = absence.boots[0].boot.last_us if absence.boots else None
+    return last_of(absence.last_sign and absence.last_sign.time_us, logged_us)
+
+
+def _onset(data: ClusterData, absence: Absence, run: AwayPeriods) -> Onset:
+    first, departure, fenced = absence.periods[0], absence.departure, absence.fenced
+    ending = absence.boots[0].how if absence.boots else ShutdownKind.UNKNOWN
+    if exited_on_late_fencing_notice(data, run, departure, absence.request, fenced) or _has_lost_corosync(
+        data, absence
+    ):
+        return Onset.LEFT
+    if _was_disconnected_without_quorum(data, absence):
+        return Onset.UNKNOWN
+    if first.state == Membership.FENCED and absence.node in remote_nodes(data):
+        decision = absence.request and absence.request.decision
+        was_healthy = decision and decision.reason and "remote connection" not in decision.reason
+        return Onset.FENCED if was_healthy else Onset.UNKNOWN
+    if first.state == Membership.FENCED:
+        was_up = run.before is not None and (run.before.state != Membership.UNCLEAN or run.before.is_exact)
+        # A status lists a fencing without its reason: the node may have been down long before.
+        is_reset = fenced is None or not (fenced.by_hand or (fenced.is_from_status_only and absence.request is None))
+        if was_up and is_reset and run.before and run.before.state != Membership.UNKNOWN:
+            return Onset.FENCED
+        return Onset.UNKNOWN
+    if first.state in (Membership.BOOTED, Membership.STARTING):
+        return _ONSET_BY_SHUTDOWN.get(ending, Onset.UNKNOWN)
+    if first.state != Membership.LOST or departure is None:
+        return _ONSET_BY_STATE.get(first.state, Onset.UNKNOWN)
+    if ending in (ShutdownKind.PANIC, ShutdownKind.WATCHDOG, ShutdownKind.REQUEST):
+        return _ONSET_BY_SHUTDOWN[ending]
+    if panic_of(data, absence.node, departure.time_us, departure.time_us):
+        return Onset.PANIC
+    return Onset.ABRUPT if _has_fallen_silent(data, absence, departure) else Onset.LOST
+
+
+def _was_disconnected_without_quorum(data: ClusterData, absence: Absence) -> bool:
+    """Say whether a node without quorum stopped its connection to a remote node, which nobody had shut down."""
+    if absence.periods[0].state != Membership.SHUT_DOWN or absence.node not in remote_nodes(data):
+        return False
+    time_us = absence.noticed_us
+    if time_us is None:
+        return False
+    reports = (logged_by(data, node, time_us - LONGEST_STOP, time_us, "quorum") for node in absence.observers)
+    return any(quorum and quorum[-1].value in ("lost", "non-primary") for quorum in reports)
+
+
+def _has_lost_corosync(data: ClusterData, absence: Absence) -> bool:
+    """Say whether corosync was stopped while Pacemaker ran, which is not a clean shutdown."""
+    if absence.periods[0].state != Membership.SHUT_DOWN or absence.departure is None:
+        return False
+    return any(line in corosync_stops_under_pacemaker(data) for line in absence.departure.proof)
+
+
+def _has_fallen_silent(data: ClusterData, absence: Absence, departure: Departure) -> bool:
+    """Say whether the node's own log is there, and ends before the others noticed anything."""
+    if leave_message(data, departure):
+        return False
+    last = last_event_logged_by(data, absence.node, departure.time_us)
+    is_central_log = last is not None and any(report.file == last.file for report in departure.reports)
+    # A central log also loses an isolated node.
+    has_log = last is not None and not (is_central_log and _restart_us(absence) is None)
+    has_log = has_log or (bool(absence.boots) and absence.boots[0].how is ShutdownKind.ABRUPT)
+    silent_us = silent_since(data, departure)
+    since_us = in_ring_until(data, departure) or silent_us - ONE_MOMENT
+    has_exit_messages = logged_by(data, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited")
+    slack_us = -ROUNDING if absence.node in remote_nodes(data) else CLOCK_SKEW  # a closed connection shows at once
+    return has_log and not has_exit_messages and not is_later(_last_alive_us(absence), silent_us + slack_us)
+
+
+def _begin_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds:
+    first, departure = absence.periods[0], absence.departure
+    if absence.onset is Onset.FENCED:
+        done_us = absence.fenced.end_us if absence.fenced else None
+        requested_us = absence.request.time_us if absence.request else None
+        return within(
+            last_of(_last_alive_us(absence), requested_us), first_of(done_us, first.begin_us, _restart_us(absence))
+        )
+    if absence.onset is Onset.LEFT and first.is_exact:
+        return at(first.begin_us)
+    if absence.node in remote_nodes(data) and first.state in (Membership.LOST, Membership.FENCED):
+        checked_us = None
+        if first.begin_us is not None and departure and has_lost_connection(departure.reports):
+            checked_us = last_good_monitor_us(data, absence.node, first.begin_us)
+        joined_us = run.before.begin_us if run.before and run.before.state != Membership.UNCLEAN else None
+        return within(last_of(checked_us, joined_us), first.begin_us)
+    if departure is not None and first.state in (Membership.LOST, Membership.CUT_OFF):
+        silent_us = silent_since(data, departure)
+        if absence.onset in _CRASH_ONSETS:
+            alive_us = last_of(_last_alive_us(absence), in_ring_until(data, departure))
+            dead_us = None if is_later(alive_us, silent_us) else silent_us  # its network may have gone first
+            member_us = _in_contact_until(data, absence, alive_us)
+            return within(member_us, first_of(dead_us, first.begin_us, _restart_us(absence)))
+        seen = last_sign_of_life(data, absence.node, silent_us) if absence.onset is Onset.LOST else None
+        has_own_log = history_of(data).times.has_log(absence.node)  # which may go on after it was cut off
+        seen_us = None if has_own_log or seen is None else seen.time_us
+        return within(last_of(in_ring_until(data, departure), seen_us, departure.since_us or None), silent_us)
+    if first.is_exact and first.state in (Membership.SHUT_DOWN, Membership.LEFT, Membership.LOST, Membership.CUT_OFF):
+        return at(first.begin_us)
+    if run.before is None or run.before.state != Membership.ONLINE:
+        return Bounds(None, first.begin_us)
+    return within(_last_seen_online_us(data, absence, run.before) or run.before.begin_us, first.begin_us)
+
+
+def _last_seen_online_us(data: ClusterData, absence: Absence, online: NodePeriod) -> int | None:
+    """Return until when a node surely was a member, if no line shows when it left."""
+    first = absence.periods[0]
+    is_unnoticed = first.state in (Membership.BOOTED, Membership.STARTING, Membership.FENCED)
+    seen_us = _last_alive_us(absence) if is_unnoticed else online.end_us
+    if not seen_us:
+        return None
+    if not first.is_exact:  # a status shows a dead node as online until its loss is noticed
+        seen_us = last_of(seen_us - MEMBERSHIP_COMPLETE, online.begin_us)
+    quorum = logged_by(data, absence.node, online.begin_us or START_OF_TIME, seen_us, "quorum")
+    may_be_cut_off = quorum and quorum[-1].value in ("lost", "non-primary")
+    if may_be_cut_off and absence.onset in (Onset.UNKNOWN, Onset.ABRUPT):
+        seen_us = last_of(quorum[-1].time_us - LONGEST_TOKEN, online.begin_us)
+    return _in_contact_until(data, absence, seen_us)
+
+
+def _in_contact_until(data: ClusterData, absence: Absence, alive_us: int | None) -> int | None:
+    """Return until when a node surely was a member.  If its last line reports silence, its network may have gone first."""
+    last = absence.last_sign
+    if (
+        last is None
+        or alive_us is None
+        or not (last.kind == "token-lost" or (last.kind, last.value) == ("link-state", "down"))
+    ):
+        return alive_us
+    in_ring_us = absence.departure and in_ring_until(data, absence.departure)
+    return min(alive_us, in_ring_us or (last.time_us or alive_us) - LINK_DETECTION_TIME)
+
+
+def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
+    """Return when the resources of an absent node stopped running."""
+    if absence.onset in (*_CRASH_ONSETS, Onset.FENCED):
+        return within(last_of(begin.earliest_us, _last_alive_us(absence)), begin.latest_us)
+    booted_us = absence.boots[0].boot.time_us if absence.boots else None
+    fenced = absence.fenced
+    was_reset = fenced and not fenced.by_hand and absence.boots and absence.boots[0].how is ShutdownKind.FENCING
+    requested_us = None
+    if absence.onset is Onset.CUT_OFF and was_reset and absence.request:
+        requested_us = absence.request.time_us
+    return within(
+        last_of(begin.earliest_us, _last_alive_us(absence), requested_us), first_of(fenced and fenced.end_us, booted_us)
+    )
+
+
+def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds | None:
+    last, after = absence.periods[-1], run.after
+    away_us = last_of(*(period.begin_us for period in absence.periods if period.state != Membership.UNKNOWN))
+    if after is None:
+        return None if last.state != Membership.UNKNOWN else Bounds(away_us, None)
+    if after.begin_us is None or not after.is_exact or last.state == Membership.UNKNOWN:
+        return within(away_us, _prompt_return_us(data, last, after) or after.begin_us)
+    joins = join_times(data, absence.node)
+    index = 0 if absence.noticed_us is None else bisect_right(joins, absence.noticed_us + ROUNDING)
+    back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[index : index + 1]), None)
+    if back_us is None or abs(back_us - after.begin_us) > LOSS_REPORTED:
+        return at(after.begin_us)
+    return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it may elect itself first
+
+
+def _prompt_return_us(data: ClusterData, last: NodePeriod, after: NodePeriod) -> int | None:
+    """Return when a node joined right after the result of its fencing, if it then stayed until a status shows it."""
+    if last.state != Membership.FENCED or last.begin_us is None or after.begin_us is None:
+        return None
+    states = logged_about(data, last.node, last.begin_us + 1, after.begin_us, "node-state")
+    if states and states[-1].value == "member" and states[-1].time_us - last.begin_us <= NEW_MEMBERSHIP:
+        return states[-1].time_us
+    return None
+
+
+@per_cluster
+def _departures_by_node(data: ClusterData) -> dict[str, list[Departure]]:
+    return grouped(departures_of_absent(data), lambda departure: departure.node)
+
+
+@per_cluster
+def _fencings_by_node(data: ClusterData) -> dict[str, list[Fencing]]:
+    return grouped(fencings(data), lambda fencing: fencing.node)

@@ -1,0 +1,121 @@
+"""Finds the parts of a node's history in which it was not a member; each becomes one absence."""
+
+from bisect import bisect_left
+from collections.abc import Callable, Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_of
+from ha_report.cluster.grouping import Row
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.history.model import Membership, NodePeriod
+from ha_report.history.nodes.partitions import Partition, partitions
+from ha_report.history.nodes.signs_of_life import last_event_logged_by
+from ha_report.history.periods import history_of
+
+_INCONCLUSIVE_STATES = (Membership.STARTING, Membership.PENDING, Membership.UNKNOWN, Membership.UNCLEAN)
+_LAYER_START_MESSAGES = ("Corosync Cluster ", "Starting heartbeat")
+
+
+class AwayPeriods(NamedTuple):
+    """Consecutive periods in which a node was not a member, with the periods before and after them."""
+
+    before: NodePeriod | None
+    periods: tuple[NodePeriod, ...]
+    after: NodePeriod | None
+    joined_us: int  # when it had last become a member; 0 if that is not known
+
+
+def away_periods(data: ClusterData, node: str) -> Iterator[AwayPeriods]:
+    """Yield each sequence of periods in which the node was not a member, from the first that proves its absence."""
+    periods = history_of(data).nodes.get(node, ())
+    indexes = range(len(periods))
+    joined_us = START_OF_TIME
+    for is_member, group in groupby(indexes, key=lambda index: _is_member(data, periods[index])):
+        run = list(group)
+        if is_member:
+            if periods[run[0]].is_exact or _is_in_own_log(data, periods[run[0]]):
+                joined_us = periods[run[0]].begin_us or joined_us
+            continue
+        first = next((index for index in run if _begins_absence(data, periods, index)), None)
+        if first is not None:
+            after = periods[run[-1] + 1] if run[-1] + 1 < len(periods) else None
+            before = periods[first - 1] if first else None
+            yield AwayPeriods(before, tuple(periods[first : run[-1] + 1]), after, joined_us)
+
+
+def _is_in_own_log(data: ClusterData, period: NodePeriod) -> bool:
+    """Say whether the node itself logged a line as a period began.  The view of others can be out of date."""
+    if period.begin_us is None:
+        return False
+    line = last_event_logged_by(data, period.node, period.begin_us)
+    return line is not None and line.time_us == period.begin_us
+
+
+def _is_member(data: ClusterData, period: NodePeriod) -> bool:
+    """Say whether a node was a member.  In a split with equal sides, the nodes of both sides count as members."""
+    if period.state != Membership.CUT_OFF:
+        return period.state == Membership.ONLINE
+    splits = _partition_index(data).overlapping(period.begin_us or START_OF_TIME, period.end_us or END_OF_TIME)
+    return not any(period.node in _absent_nodes(partition) for partition in splits)
+
+
+def _absent_nodes(partition: Partition) -> tuple[str, ...]:
+    """Return the nodes that were cut off.  A log without host names shows no sides, only the one node that it lost."""
+    lost = {departure.node for departure in partition.departures}
+    return tuple(lost) if len(lost) == 1 and not partition.sides else partition.cut_off
+
+
+def _begins_absence(data: ClusterData, periods: Sequence[NodePeriod], index: int) -> bool:
+    period = periods[index]
+    if period.state == Membership.STARTING:  # a member that starts again had gone down unnoticed
+        return (
+            index > 0 and periods[index - 1].state == Membership.ONLINE and period.source in _cluster_layer_starts(data)
+        )
+    if period.state == Membership.UNCLEAN:  # a member is unclean, too, while it waits to be fenced
+        return index == len(periods) - 1 and not is_shown_online(data, period.node)
+    if period.state == Membership.BOOTED and index == 0:  # the logs begin with a boot
+        return all(later.state != Membership.ONLINE for later in periods)
+    return period.state not in _INCONCLUSIVE_STATES
+
+
+def is_shown_online(data: ClusterData, node: str) -> bool:
+    """Say whether the last status lists a node as "UNCLEAN (online)": a member that is to be fenced."""
+    return any(row.name == node and "(online)" in row.lowercase_state for row in data.nodes)
+
+
+@per_cluster
+def _partition_index(data: ClusterData) -> TimeIndex[Partition]:
+    return TimeIndex(partitions(data), lambda item: (item.begin_us, item.end_us or END_OF_TIME))
+
+
+@per_cluster
+def _cluster_layer_starts(data: ClusterData) -> set[Source]:
+    starts = events_of(data, "stack-started")
+    return {
+        Source(event.file, event.line)
+        for event in starts
+        if any(words in event.text for words in _LAYER_START_MESSAGES)
+    }
+
+
+def absence_end_times(runs: Sequence[AwayPeriods]) -> Iterator[int]:
+    """Yield when each absence ended; these times divide the node's events among its absences."""
+    for run in runs:
+        end_us = run.after.begin_us if run.after else None
+        yield end_us or END_OF_TIME
+
+
+def split_by_absence(ends_us: list[int], rows: Sequence[Row], time_of: Callable[[Row], int]) -> list[list[Row]]:
+    """Return the rows of each absence, split at `ends_us`.  An extra list has the rows after the last absence."""
+    buckets: list[list[Row]] = [[] for _ in range(len(ends_us) + 1)]
+    for row in rows:
+        buckets[bisect_left(ends_us, time_of(row))].append(row)
+    return buckets
+
+
+def just_before_rejoin_us(run: AwayPeriods) -> int | None:
+    """Return the last time that surely precedes the node's return; None if that is not known."""
+    return run.after.begin_us - ROUNDING if run.after and run.after.begin_us else None

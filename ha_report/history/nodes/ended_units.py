@@ -1,0 +1,157 @@
+"""Units of systemd: which of them the cluster uses, and when they ended."""
+
+import re
+from collections.abc import Iterable, Iterator
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import agent_of, configured_resources, machine_facts, resource_of
+from ha_report.cluster.event_lookups import (
+    MAX_TEXT_LENGTH,
+    START_OF_TIME,
+    events_about,
+    events_of,
+    logged_by,
+    timed_between,
+)
+from ha_report.cluster.model.core import Event, OcfRc
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_SCHEDULER_RUN, ROUNDING, UNIT_REPORTED
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import MILLISECOND
+
+_UNIT = lazy_compile(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
+_CLUSTER_UNITS = lazy_compile(
+    r"(?i)corosync|pacemaker|heartbeat|pcsd|booth|csync2|hawk|resource-agents|crm_mon|\b(?:sbd|dlm|drbd|cman|lvmlockd|clvmd)\b"
+)
+
+
+def is_about_other_unit(data: ClusterData, program: str | None, text: str) -> bool:
+    """Say whether a line from systemd names only units that the cluster does not use.
+
+    The cluster uses its own services, and those of its resources; a resource of an unknown kind may be named after its unit.
+    """
+    units = set(_UNIT.findall(text[:MAX_TEXT_LENGTH])) if program in (None, "systemd", "systemctl") else set()
+    if not units or _CLUSTER_UNITS.search(text):
+        return False
+    return units.isdisjoint(_units_of_resources(data))
+
+
+@per_cluster
+def _units_of_resources(data: ClusterData) -> set[str]:
+    agents = [resource.agent for resource in configured_resources(data)]
+    agents += [resource.agent for snapshot in data.snapshots for resource in snapshot.resources]
+    names = (
+        agent.partition(":")[2] for agent in agents if agent and agent.startswith(("systemd:", "service:", "lsb:"))
+    )
+    without_agent = {failure.resource for failure in data.failed_operations if failure.agent is None}
+    words = {word for name in without_agent for word in (name, *re.split(r"[-_:]", name))}
+    return {re.sub(r"@.*|\.(?:service|socket|mount|target)$", "", name) for name in names} | words
+
+
+def unit_exits_found_by_monitors(data: ClusterData, results: Iterable[Event]) -> Iterator[tuple[Event, Event, int]]:
+    """Yield each monitor that found a unit stopped, systemd's line about its end, and the time that it went down.
+
+    A unit can end just before its start is reported as a success; it then counts as down from that result on.
+    """
+    ends = events_of(data, "unit-failed", "unit-stopped")
+    last_results: dict[tuple[str | None, str | None], Event] = {}
+    if not ends:
+        return
+    for result in results:
+        previous = last_results.get((result.resource, result.node))
+        last_results[result.resource, result.node] = result
+        if result.time_us is None:
+            continue
+        is_found_stopped = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms != 0
+        if is_found_stopped and previous and previous.rc == OcfRc.OK and previous.operation in ("start", "monitor"):
+            unit, good_us = unit_name(agent_of(data, result.base_resource)), previous.time_us or START_OF_TIME
+            since_us = good_us
+            if previous.operation == "start":
+                since_us -= UNIT_REPORTED
+            recent_ends = timed_between(ends, since_us, result.time_us)
+            unit_ends = (
+                end
+                for end in reversed(recent_ends)
+                if (unit_name(f"systemd:{end.value}"), end.writer) == (unit, result.node)
+            )
+            if end := next((end for end in unit_ends if end.kind == "unit-failed" or end.time_us > good_us), None):
+                yield result, end, max(end.time_us, good_us + 1)
+        elif is_found_stopped and not previous:
+            monitor = result.base_resource, result.node, result.time_us
+            if end := unmonitored_exit(data, *monitor) or exit_since_last_monitor(data, *monitor):
+                yield result, end, end.time_us
+
+
+def exit_since_last_monitor(data: ClusterData, resource: str, node: str | None, failed_us: int) -> TimedEvent | None:
+    """Return the last exit of a resource's unit within one interval before a failed monitor."""
+    unit = unit_name(agent_of(data, resource))
+    configured = resource_of(data, resource) if unit else None
+    if configured is None or node is None:
+        return None
+    interval_ms = max((row.interval_ms or 0 for row in configured.operations if row.name == "monitor"), default=0)
+    since_us = failed_us - interval_ms * MILLISECOND - MONITOR_RUN
+    lines = timed_between(_operation_lines(data, resource, node), since_us, failed_us)
+    since_us = max([since_us, *(line.time_us - UNIT_REPORTED for line in lines if line.operation == "start")])
+    ends = logged_by(data, node, since_us, failed_us, "unit-failed")
+    return next((end for end in reversed(ends) if unit_name(f"systemd:{end.value}") == unit), None)
+
+
+def unmonitored_exit(data: ClusterData, resource: str, node: str | None, failed_us: int) -> TimedEvent | None:
+    """Return the exit of a unit that a monitor found as soon as it was resumed, as it is after maintenance mode."""
+    unit = unit_name(agent_of(data, resource))
+    if not (unit and node):
+        return None
+    lines, soon_us = _operation_lines(data, resource, node), failed_us - ONE_SCHEDULER_RUN
+    if {line.operation for line in timed_between(lines, soon_us, failed_us) if line.kind == "operation-requested"} != {
+        "monitor"
+    }:
+        return None
+    earlier = timed_between(lines, START_OF_TIME, soon_us)
+    ends = logged_by(data, node, earlier[-1].time_us if earlier else START_OF_TIME, failed_us, "unit-failed")
+    return next((end for end in reversed(ends) if unit_name(f"systemd:{end.value}") == unit), None)
+
+
+def has_exited_in_start(data: ClusterData, resource: str, node: str, failed_us: int) -> bool:
+    """Say whether systemd logged the end of a resource's unit during the start that failed at a time."""
+    unit = unit_name(agent_of(data, resource))
+    if unit is None:
+        return False
+    since_us = failed_us - LONGEST_OPERATION
+    if earlier := timed_between(_operation_lines(data, resource, node), since_us, failed_us - ROUNDING):
+        since_us = earlier[-1].time_us
+    ends = logged_by(data, node, since_us, failed_us, "unit-failed", "unit-not-started")
+    return any(unit_name(f"systemd:{end.value}") == unit for end in ends)
+
+
+@per_cluster
+def _operation_lines(data: ClusterData, resource: str, node: str) -> list[Event]:
+    return [
+        line for line in events_about(data, [resource], "operation-requested", "operation-result") if line.node == node
+    ]
+
+
+def kill_of_unit(data: ClusterData, resource: str, node: str, begin_us: int, end_us: int) -> TimedEvent | None:
+    """Return systemd's line that a resource's unit was killed in a period; any unit counts if the agent is unknown."""
+    agent = agent_of(data, resource)
+    ends = logged_by(data, node, begin_us, end_us, "unit-failed")
+    kills = (end for end in ends if end.reason_text.startswith("killed"))
+    return next((end for end in kills if agent is None or unit_name(f"systemd:{end.value}") == unit_name(agent)), None)
+
+
+def failed_unit_events(data: ClusterData) -> Iterator[Event]:
+    """Yield an event for each unit whose status shows that it failed, worded as systemd would have logged it."""
+    empty_event = Event._make([None] * len(Event._fields))
+    for node, facts in machine_facts(data):
+        for unit, code, status, (file, line) in facts.ended_units:
+            text = f"{unit}: Main process exited, code={code}, status={status}"
+            yield empty_event._replace(
+                writer=node,
+                node=node,
+                program="systemd",
+                kind="unit-failed",
+                value=unit,
+                text=text,
+                file=file,
+                line=line,
+            )

@@ -1,0 +1,37 @@
+"""Dates the end of the services on a node that froze, and was fenced for it."""
+
+from ha_report.cluster.cluster_data import ClusterData, Window
+from ha_report.cluster.event_lookups import logged_by
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
+from ha_report.common.times import MILLISECOND
+from ha_report.history.nodes.departures import departures
+from ha_report.history.nodes.signs_of_life import pause_ms, silent_since
+from ha_report.history.time_bounds import Bounds, first_of, within
+from ha_report.logs.reader.merged_logs import log_reader
+
+
+def frozen_since(data: ClusterData, node: str, lost: Bounds, halt: Bounds) -> Bounds:
+    """Return when a node froze, if it woke up only to be fenced; else `halt`, the time at which it went down.
+
+    If anything on the node logged during the pause, only corosync stood still, and the services ran on.
+    """
+    if lost.latest_us is None or halt.latest_us is None:
+        return halt
+    for report in logged_by(data, node, halt.latest_us - SETTLED, halt.latest_us, "process-paused"):
+        if report.time_us is None:
+            continue
+        paused_us, woke_us = report.time_us - round(pause_ms(report) * MILLISECOND), report.time_us - CLOCK_SKEW
+        missed_us = lost.latest_us if lost.latest_us < woke_us else _missed_us(data, node, paused_us, woke_us)
+        if missed_us and paused_us <= missed_us and _is_silent(data, node, Window(missed_us, woke_us)):
+            return within(first_of(paused_us, halt.earliest_us), missed_us)
+    return halt
+
+
+def _missed_us(data: ClusterData, node: str, paused_us: int, woke_us: int) -> int | None:
+    """Return since when a node was silent that was lost during a pause, but rejoined before it was fenced."""
+    losses = (loss for loss in departures(data) if loss.node == node and paused_us <= loss.time_us < woke_us)
+    return next((silent_since(data, loss) for loss in losses), None)
+
+
+def _is_silent(data: ClusterData, node: str, period: Window) -> bool:
+    return next(log_reader(data).messages(period, [node]), None) is None

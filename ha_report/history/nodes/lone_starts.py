@@ -1,0 +1,55 @@
+"""Finds when a node had started its cluster again, but was alone: without quorum, and unseen by those that had lost it."""
+
+from itertools import pairwise
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, logged_by
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.history.log_times import LogTimes
+from ha_report.history.nodes.departures import Departure
+from ha_report.history.nodes.partitions import departures_of_absent
+
+_WITHOUT_QUORUM = ("lost", "non-primary")
+
+
+class _LoneStart(NamedTuple):
+    departure: Departure
+    span: tuple[int, int]
+
+
+def is_alone(data: ClusterData, times: LogTimes, node: str, time_us: int) -> bool:
+    """Say whether a node was alone at a time, by its own log and that of a node that would have seen it join."""
+    starts = (start for start in _lone_starts(data).overlapping(time_us, time_us) if start.departure.node == node)
+    witnesses = {report.writer for start in starts for report in start.departure.reports if report.writer}
+    # The logs of one gathering end a little apart.
+    return any(times.covers(each, time_us) or times.covers(each, time_us - ONE_GATHERING) for each in witnesses)
+
+
+@per_cluster
+def _lone_starts(data: ClusterData) -> TimeIndex[_LoneStart]:
+    starts = (
+        _lone_start(data, departure, following)
+        for of_node in grouped(departures_of_absent(data), lambda departure: departure.node).values()
+        for departure, following in pairwise([*of_node, None])
+        if departure
+    )
+    return TimeIndex(filter(None, starts), lambda start: start.span)
+
+
+def _lone_start(data: ClusterData, departure: Departure, following: Departure | None) -> _LoneStart | None:
+    """Return the time from a node's next start until it was seen or had quorum, if it logged that it had none."""
+    until_us = departure.back_us or (following.time_us if following else END_OF_TIME)
+    events = logged_by(
+        data, departure.node, departure.time_us, until_us - 1, "stack-started", "quorum", "quorum-waiting"
+    )
+    begin_us = next((event.time_us for event in events if event.kind == "stack-started"), None)
+    if begin_us is None:
+        return None
+    reports = [event for event in events if event.kind != "stack-started" and event.time_us >= begin_us]
+    gains = [event.time_us for event in reports if event.kind == "quorum" and event.value not in _WITHOUT_QUORUM]
+    end_us = min([until_us, *gains]) - 1
+    if not any(event.time_us <= end_us for event in reports):
+        return None
+    return _LoneStart(departure, (begin_us, end_us))

@@ -1,0 +1,148 @@
+"""Reconstructs the membership state of each node over time.
+
+The log of a node shows when its cluster started and stopped.  That it was lost is in the logs of other nodes.
+"""
+
+from collections import defaultdict
+from operator import itemgetter
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import SCHEDULER_INPUT, Source
+from ha_report.cluster.time_tolerances import LOGGING_AFTER_STOP, ROUNDING, STATUS_AGE
+from ha_report.history.log_times import LogTimes
+from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, begin_order
+from ha_report.history.nodes.node_sightings import (
+    IN_STATUS,
+    JOINED,
+    LOGGED,
+    MEMBER,
+    MEMBER_LIST,
+    REJOINED,
+    WRITES_LOG,
+    Sighting,
+    node_sightings,
+)
+from ha_report.history.time_bounds import last_of
+
+_ENDED_BY_ANY_ACTIVITY = {Membership.OFFLINE, Membership.BOOTED}  # any sign of the cluster ends these states
+
+
+def node_periods(data: ClusterData, times: LogTimes) -> dict[str, list[NodePeriod]]:
+    """Return the states of each node in order of time."""
+    recorder = _NodeRecorder(times)
+    for sighting in sorted(node_sightings(data, times), key=itemgetter(0, 1)):
+        recorder.add(sighting)
+    return dict(recorder.periods)
+
+
+class _NodeRecorder:
+    """Begins and ends the periods of nodes."""
+
+    def __init__(self, times: LogTimes) -> None:
+        self.periods: dict[str, list[NodePeriod]] = defaultdict(list)
+        self._times = times
+        self._last_seen: dict[str, int | None] = {}
+        self._up_until: dict[str, int] = {}  # since the last boot
+
+    def add(self, sighting: Sighting) -> None:
+        """Add the next sighting."""
+        if sighting.boot and not self.periods.get(sighting.node) and sighting.boot.last_us is None:
+            return  # the logs begin with this boot
+        periods = self.periods[sighting.node]
+        state = _next_state(periods[-1], sighting) if periods else sighting.state
+        if sighting.boot:
+            self._up_until[sighting.node] = sighting.boot.until_us
+        elif periods and periods[-1].state == Membership.BOOTED and state == Membership.FENCED:
+            is_up = sighting.order_us < self._up_until[sighting.node]  # sbd reports a result only after msgwait
+            if is_up:
+                state = Membership.BOOTED
+        if not periods or state != periods[-1].state:
+            self._begin_period(sighting._replace(state=state))
+            if state == Membership.STARTING and len(periods) > 1:
+                self._mark_unobserved_unknown(sighting)
+        self._last_seen[sighting.node] = sighting.time_us
+
+    def _begin_period(self, sighting: Sighting) -> None:
+        periods = self.periods[sighting.node]
+        before = periods[-1].state if periods else Membership.UNKNOWN
+        is_exact = sighting.basis in (LOGGED, REJOINED, JOINED, MEMBER) and sighting.time_us is not None
+        if sighting.state == Membership.UNCLEAN and before == Membership.UNKNOWN:
+            is_exact = False  # the scheduler calls a node unclean that it has never seen
+        if periods:
+            periods[-1] = periods[-1]._replace(end_us=self._end_of_state(before, sighting, is_exact=is_exact))
+        source = Source(sighting.source.file, sighting.source.line) if sighting.source else None
+        periods.append(
+            NodePeriod(
+                sighting.node, sighting.state, begin_us=sighting.time_us, end_us=None, is_exact=is_exact, source=source
+            )
+        )
+
+    def _end_of_state(self, state: Membership, sighting: Sighting, *, is_exact: bool) -> int | None:
+        """Return until when a node was in the state that a sighting ends."""
+        seen_us = self._last_seen[sighting.node]
+        if sighting.boot and state not in AWAY_STATES:  # no other node reported the loss
+            if not sighting.boot.last_us:
+                return sighting.time_us
+            # The time of the last line is rounded down.
+            return min(last_of(sighting.boot.last_us, seen_us) + ROUNDING, sighting.order_us)
+        is_unseen = sighting.time_us is None or (not is_exact and state == Membership.ONLINE)
+        return seen_us if is_unseen else sighting.time_us
+
+    def _mark_unobserved_unknown(self, start: Sighting) -> None:
+        """Make the nodes without a log unknown when a node starts again, if no other log shows what they did meanwhile."""
+        non_members = {node: periods[-1] for node, periods in self.periods.items() if node != start.node}
+        logged = {node for node in non_members if self._times.covers(node, start.order_us)}
+        if start.time_us is not None and all(non_members[node].state != Membership.ONLINE for node in logged):
+            for node, last in non_members.items():
+                is_seen = last.state == Membership.BOOTED and self._up_until[node] > start.order_us
+                if last.state != Membership.UNKNOWN and not (is_seen or self._times.has_log(node)):
+                    self._begin_period(start._replace(node=node, state=Membership.UNKNOWN, source=None))
+
+
+def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
+    """Return the state after a sighting; a node that was lost is online again only if it is seen to be back."""
+    if before.state is sighting.state:
+        return sighting.state
+    old, new = before.state, sighting.state
+    age_us = sighting.order_us - begin_order(before)  # an undated state is older than any tolerance
+    if sighting.basis == IN_STATUS:
+        # The scheduler counts a node as online before crm_mon does.
+        is_joining = (
+            old == Membership.ONLINE and before.source is not None and bool(SCHEDULER_INPUT.search(before.source.file))
+        )
+        is_unchanged = (age_us <= STATUS_AGE and (before.is_exact or is_joining)) or _is_vaguer_state(old, new)
+    elif sighting.basis == WRITES_LOG:
+        has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > LOGGING_AFTER_STOP
+        is_exiting = old == Membership.OFFLINE and before.is_exact and age_us <= LOGGING_AFTER_STOP
+        is_unchanged = is_exiting or (
+            not (has_stopped and _is_same_log(before, sighting)) and old not in _ENDED_BY_ANY_ACTIVITY
+        )
+    elif sighting.basis == MEMBER_LIST:
+        is_unchanged = old not in AWAY_STATES and (old, new) != (Membership.UNKNOWN, Membership.ONLINE)
+    elif sighting.basis in (JOINED, MEMBER):
+        is_unseen = old == Membership.UNCLEAN and not before.is_exact  # it had not been seen yet
+        is_reported = sighting.basis == JOINED and old in (Membership.UNCLEAN, Membership.FENCED)
+        has_joined = (is_unseen or is_reported) and age_us > STATUS_AGE
+        is_unchanged = old in AWAY_STATES - _ENDED_BY_ANY_ACTIVITY and not has_joined
+    else:
+        is_new_loss = new == Membership.LOST and age_us > LOGGING_AFTER_STOP  # it was back, though no line shows that
+        is_unchanged = (_is_vaguer_state(old, new) and not is_new_loss) or (
+            sighting.basis == REJOINED and old == Membership.STARTING
+        )
+    return old if is_unchanged else new
+
+
+def _is_same_log(before: NodePeriod, sighting: Sighting) -> bool:
+    """Say whether both lines are in the same log: the times of two logs may be in different zones."""
+    return before.source is not None and sighting.source is not None and before.source.file == sighting.source.file
+
+
+def _is_vaguer_state(old: Membership, new: Membership) -> bool:
+    """Say whether `new` is only a vaguer word for `old`."""
+    if old == Membership.BOOTED:
+        return new in AWAY_STATES - {Membership.FENCED, Membership.CUT_OFF}
+    if new == Membership.OFFLINE:
+        return old in (Membership.SHUT_DOWN, Membership.FENCED, Membership.LEFT, Membership.CUT_OFF)
+    if new == Membership.UNCLEAN:
+        return old in (Membership.SHUT_DOWN, Membership.FENCED, Membership.CUT_OFF)
+    return old == Membership.FENCED and new in (Membership.LOST, Membership.SHUT_DOWN)

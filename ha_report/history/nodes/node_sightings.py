@@ -1,0 +1,306 @@
+"""Collects what the logs and statuses show of the state of each node, one moment at a time."""
+
+from bisect import bisect_right
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import configurations
+from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
+    START_OF_TIME,
+    between,
+    events_of,
+    logged_about,
+    logged_by,
+    time_or_end,
+    timed_events_of,
+    written_by,
+)
+from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, OcfRc, Source
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.membership_changes import LOST_STATES
+from ha_report.cluster.nodes.remote_nodes import remote_nodes
+from ha_report.cluster.time_tolerances import (
+    CLOCK_SKEW,
+    FENCING_PENDING,
+    LONGEST_TOKEN,
+    LOSS_REPORTED,
+    NEW_MEMBERSHIP,
+    ROUNDING,
+)
+from ha_report.history.log_times import CONTROLLER_EVENTS, LogTimes
+from ha_report.history.model import AWAY_STATES, Membership
+from ha_report.history.nodes.boots import Boot, boots_by_node, without_pacemaker_since
+from ha_report.history.nodes.daemon_deaths import corosync_deaths
+from ha_report.history.nodes.departure_reports import confirmed_start
+from ha_report.history.nodes.departures import Departure, departures
+from ha_report.history.nodes.fencing import Fencing, fencings, fencings_while_away
+from ha_report.history.nodes.lone_starts import is_alone
+from ha_report.history.nodes.node_views import separate_memberships
+from ha_report.history.nodes.partitions import departures_of_absent, is_reported_only_by_cut_off_nodes, partitions
+from ha_report.history.statuses import ClusterStatus, statuses
+
+# As peers and the scheduler report a member.
+_ONLINE_WORDS = (
+    "member",
+    "active",
+    "up",
+    "online",
+    "standby",
+    "maintenance",
+)
+_STATE_AFTER_DEPARTURE = {
+    "shutdown": Membership.SHUT_DOWN,
+    "cut off": Membership.CUT_OFF,
+    "fenced": Membership.FENCED,
+    "lost": Membership.LOST,
+    "left": Membership.LEFT,
+}
+_NODE_DAEMONS = ("crmd", "pacemaker-controld", "pacemakerd", "corosync", "openais", "heartbeat", "ccm")
+# The kinds of evidence for a node's state (`basis`), in the order in which simultaneous ones are applied.
+LOGGED, REJOINED, JOINED, MEMBER, WRITES_LOG, IN_STATUS, MEMBER_LIST = range(7)
+
+
+class Sighting(NamedTuple):
+    """An observation of a node's state at one moment."""
+
+    order_us: int
+    basis: int
+    time_us: int | None
+    node: str
+    state: Membership
+    source: Source | Event | None
+    boot: Boot | None = None
+
+
+def node_sightings(data: ClusterData, times: LogTimes) -> list[Sighting]:
+    """Return all observations of the cluster's nodes, except unnamed nodes and Heartbeat's ping hosts."""
+    sightings = [*_from_own_logs(data, times), *_from_peer_logs(data), *_from_statuses(data, times)]
+    sightings = [sighting for sighting in sightings if not _is_unseen_by_others(data, times, sighting)]
+    sightings += _from_corosync_deaths(data)
+    sightings += _from_any_line(data, {sighting.node for sighting in sightings})
+    sightings += _from_larger_sides(data, {sighting.node for sighting in sightings})
+    known_names = {sighting.node for sighting in sightings} | {
+        name for configuration in configurations(data) for name in configuration.nodes
+    }
+    # A fencing target need not be a cluster node.
+    sightings += (observed for observed in _from_fencing(data, times) if observed.node in known_names)
+    sightings += (
+        Sighting(boot.time_us, LOGGED, boot.time_us, node=node, state=Membership.BOOTED, source=boot.source, boot=boot)
+        for node, boots in boots_by_node(data).items()
+        for boot in boots
+        if node in known_names
+    )
+    non_members = {*data.strangers, *(event.reason for event in events_of(data, "ping-node"))}
+    # The others call a node a member as soon as its corosync has joined.
+    cutoff_us = {node: without_pacemaker_since(data, node) for node in known_names - non_members if " " not in node}
+    return [
+        observed
+        for observed in sightings
+        if observed.node in cutoff_us
+        and (observed.order_us < cutoff_us[observed.node] or observed.state in AWAY_STATES)
+    ]
+
+
+def _is_unseen_by_others(data: ClusterData, times: LogTimes, sighting: Sighting) -> bool:
+    """Say whether only a node itself takes it for a member: it has rejoined when the others see it."""
+    return sighting.state is Membership.ONLINE and is_alone(data, times, sighting.node, sighting.order_us)
+
+
+def _sighting_from(event: Event, node: str, state: Membership, basis: int, time_us: int | None) -> Sighting:
+    return Sighting(
+        order_us=time_us or START_OF_TIME, basis=basis, time_us=time_us, node=node, state=state, source=event
+    )
+
+
+def _from_own_logs(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
+    """Yield the states that each node's own log shows; lines without a time count as the oldest."""
+    states = {
+        "stack-started": (Membership.STARTING, LOGGED),
+        "stack-stopped": (Membership.SHUT_DOWN, LOGGED),
+        "fencing-of-itself": (Membership.FENCED, LOGGED),
+        "dc-takeover": (Membership.ONLINE, MEMBER),
+        "dc-set": (Membership.ONLINE, MEMBER),
+    }
+    for event in events_of(data, *states, *CONTROLLER_EVENTS):
+        if event.writer:
+            state, basis = states.get(event.kind, (Membership.ONLINE, WRITES_LOG))
+            if event.kind == "controller-state" and "-> S_IDLE" in event.text:  # only the DC gets there
+                basis = MEMBER
+            yield _sighting_from(event, event.writer, state, basis, times.time_of(event)[0])
+    latest = {event.writer: event for event in events_of(data, "membership", "stack-started")}
+    for node, event in latest.items():
+        if node and event.kind == "membership":  # where there is only corosync's log
+            yield _sighting_from(event, node, Membership.ONLINE, MEMBER, event.time_us)
+    for file in data.inputs:
+        # A remote node never runs the cluster stack.
+        if file.node and file.marks_stopped_cluster and file.node not in remote_nodes(data):
+            yield Sighting(
+                END_OF_TIME,
+                IN_STATUS,
+                time_us=None,
+                node=file.node,
+                state=Membership.OFFLINE,
+                source=Source(file.path, 1),
+            )
+    for view in separate_memberships(data) or ():
+        yield Sighting(
+            END_OF_TIME, MEMBER_LIST, time_us=None, node=view.node, state=Membership.CUT_OFF, source=view.seen.source
+        )
+
+
+def _from_corosync_deaths(data: ClusterData) -> Iterator[Sighting]:
+    """Yield a node as offline when its corosync died, if no other node reports the loss."""
+    for death in corosync_deaths(data):
+        time_us = death.time_us
+        states = logged_about(data, death.writer, time_us - LOSS_REPORTED, time_us + LONGEST_TOKEN, "node-state")
+        if death.writer and not any(event.value in LOST_STATES for event in states):
+            yield _sighting_from(death, death.writer, Membership.OFFLINE, LOGGED, time_us)
+
+
+def _from_peer_logs(data: ClusterData) -> Iterator[Sighting]:
+    all_departures = departures_of_absent(data)
+    gone_again = {
+        (departure.node, departure.time_us) for departure in all_departures if departure.since_us == departure.time_us
+    }  # within one second
+    for event in events_of(data, "node-state", "online-status"):
+        if event.node and event.value in _ONLINE_WORDS and (event.node, event.time_us) not in gone_again:
+            has_joined = event.kind == "node-state" and event.writer not in (None, event.node)
+            basis = JOINED if has_joined else MEMBER
+            yield _sighting_from(event, event.node, Membership.ONLINE, basis, event.time_us)
+        elif event.node and event.time_us is None and event.value in ("lost", "dead"):
+            yield _sighting_from(event, event.node, Membership.LOST, LOGGED, None)
+    for departure in all_departures:
+        yield _sighting_from(
+            departure.reports[0], departure.node, _STATE_AFTER_DEPARTURE[departure.kind], LOGGED, departure.time_us
+        )
+        if departure.back_us is not None and (departure.node, departure.back_us) not in gone_again:
+            yield Sighting(
+                departure.back_us, REJOINED, departure.back_us, departure.node, state=Membership.ONLINE, source=None
+            )
+        elif result := _result_after_loss(data, departure):
+            yield _sighting_from(result, departure.node, Membership.ONLINE, MEMBER_LIST, result.time_us)
+
+
+def _result_after_loss(data: ClusterData, departure: Departure) -> Event | None:
+    """Return a later success on a lost node.  One side of a split can lose a remote node while the other keeps it."""
+    if departure.back_us is None and departure.node not in remote_nodes(data):
+        return confirmed_start(data, departure.node, departure.reports, END_OF_TIME - 1)
+    if departure.kind != "lost" or departure.back_us or departure.node not in remote_nodes(data):
+        return None
+    reporters = {report.writer for report in departure.reports}
+    results = logged_about(data, departure.node, departure.time_us + CLOCK_SKEW, END_OF_TIME - 1, "operation-result")
+    return next((result for result in results if result.rc == OcfRc.OK and result.writer not in reporters), None)
+
+
+def _from_fencing(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
+    for event in timed_events_of(data, "node-unclean"):
+        if event.node and not _is_from_former_dc(data, event):
+            no_quorum = between(events_of(data, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
+            is_partial_view = any(logged.writer == event.writer for logged in no_quorum) or _has_not_seen_peer(
+                data, event
+            )
+            if is_partial_view and times.covers(event.node, event.time_us):
+                continue  # the node's own log knows better than a partition without quorum, or a node that has just started
+            yield _sighting_from(event, event.node, Membership.UNCLEAN, LOGGED, event.time_us)
+    for fencing in fencings(data):
+        since_us = fencing.end_us - FENCING_PENDING  # a status dates it by its result, which can follow the boot
+        is_back = fencing.is_from_status_only and logged_by(
+            data, fencing.node, since_us, fencing.end_us, "stack-started"
+        )
+        if fencing.succeeded and not (is_back or _is_result_after_restart(data, fencing)):
+            yield _sighting_from(fencing.results[0], fencing.node, Membership.FENCED, LOGGED, fencing.end_us)
+
+
+def _is_from_former_dc(data: ClusterData, event: TimedEvent) -> bool:
+    """Say whether a scheduler finished its run after its node had accepted another DC.  Nobody acts on that result."""
+    since_us = event.time_us - NEW_MEMBERSHIP
+    changes = logged_by(data, event.writer, since_us, event.time_us, "dc-set", "dc-unset", "dc-takeover")
+    if not changes or changes[-1].kind != "dc-set":
+        return False
+    is_before = changes[-1].time_us < event.time_us or (
+        changes[-1].file == event.file and changes[-1].line < event.line
+    )
+    return is_before and event.writer is not None and changes[-1].node != event.writer
+
+
+def _has_not_seen_peer(data: ClusterData, event: TimedEvent) -> bool:
+    """Say whether the writer of a line has not seen the node that it names since it started."""
+    writer_events = written_by(data, event.writer, ("node-state", "stack-started"))
+    earlier = (
+        writer_events[index] for index in reversed(range(bisect_right(writer_events, event.time_us, key=time_or_end)))
+    )
+    last = next((logged for logged in earlier if logged.kind == "stack-started" or logged.node == event.node), None)
+    return last is not None and last.kind == "stack-started"
+
+
+def _is_result_after_restart(data: ClusterData, fencing: Fencing) -> bool:
+    """Say whether a node had already started again, and itself logged the result of its fencing."""
+    node, end_us = fencing.node, fencing.end_us
+    is_logged = any(result.writer == node and result.time_us == end_us for result in fencing.results)
+    return is_logged and bool(logged_by(data, node, end_us - NEW_MEMBERSHIP, end_us, "stack-started"))
+
+
+def _from_statuses(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
+    for status in statuses(data):
+        members = {node for node, text in status.node_states.items() if text.startswith(ACTIVE_NODE_STATES)}
+        cut_off = _cut_off_among(data, members, status.order_us)
+        for node, text in status.node_states.items():
+            if node in members and node in remote_nodes(data) and _is_connecting(status, node):
+                continue
+            state = Membership.CUT_OFF if node in cut_off else _membership_of(text)
+            # The node's own log shows that better than a scheduler input, or a status from before the first election.
+            is_early = status.snapshot.input_name or (state == Membership.UNCLEAN and not members)
+            is_joining = state != Membership.ONLINE and is_early and times.covers(node, status.order_us)
+            if state and not is_joining:
+                yield Sighting(status.order_us, IN_STATUS, status.time_us, node=node, state=state, source=status.source)
+
+
+def _is_connecting(status: ClusterStatus, node: str) -> bool:
+    """Say whether a status has a remote node as online only because the cluster tries to reach it."""
+    return any(row.id == node and row.role in ("Starting", "Stopped") for row in status.snapshot.resources)
+
+
+def _cut_off_among(data: ClusterData, members: set[str], time_us: int) -> set[str]:
+    """Return those members of a status that are cut off at its time, if it shows nobody of the other side."""
+    for partition in reversed(partitions(data)):
+        if partition.begin_us <= time_us <= (partition.end_us or END_OF_TIME):
+            is_one_side = sum(not members.isdisjoint(side) for side in partition.sides) == 1
+            lost = {departure.node for departure in partition.departures}
+            fenced = {
+                attempt.node for attempt in fencings_while_away(data, partition.begin_us, time_us) if attempt.succeeded
+            }
+            cut_off = set(partition.cut_off) or lost & fenced or lost
+            return members & cut_off if is_one_side else set()
+    return set()
+
+
+def _membership_of(text: str) -> Membership | None:
+    """Return the state for what a status prints, in lower case."""
+    if text.startswith(ACTIVE_NODE_STATES):
+        return Membership.ONLINE
+    return next(
+        (state for state in (Membership.UNCLEAN, Membership.OFFLINE, Membership.PENDING) if state.value in text), None
+    )
+
+
+def _from_any_line(data: ClusterData, seen: set[str]) -> Iterator[Sighting]:
+    """Yield otherwise unknown nodes as online if their daemons logged anything or they ran an operation."""
+    for event in (event for event in data.event_rows if event.writer not in seen or event.node not in seen):
+        active = []
+        if event.program in _NODE_DAEMONS:
+            active.append(event.writer)
+        if event.kind in ("operation-result", "action-confirmed"):
+            active.append(event.node)
+        for node in active:
+            if node and node not in seen:
+                seen.add(node)
+                yield _sighting_from(event, node, Membership.ONLINE, WRITES_LOG, None)
+
+
+def _from_larger_sides(data: ClusterData, seen: set[str]) -> Iterator[Sighting]:
+    """Yield otherwise unknown nodes as online if they stayed in the cluster when another was cut off."""
+    for departure in departures(data):
+        if departure.node not in seen and is_reported_only_by_cut_off_nodes(data, departure):
+            yield _sighting_from(departure.reports[0], departure.node, Membership.ONLINE, WRITES_LOG, None)

@@ -1,0 +1,242 @@
+"""Finds the periods in which the cluster was partitioned, and whether it lacks quorum at the end of the files."""
+
+from bisect import bisect_left, bisect_right
+from operator import attrgetter
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import properties_of
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of, logged_by
+from ha_report.cluster.grouping import in_runs
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.nodes.membership_changes import node_names
+from ha_report.cluster.nodes.remote_nodes import remote_nodes
+from ha_report.cluster.time_order import is_after
+from ha_report.cluster.time_tolerances import (
+    CAUSE_TO_SPLIT,
+    CLOCK_SKEW,
+    LOSS_REPORTED,
+    NEW_MEMBERSHIP,
+    ONE_MOMENT,
+    QUORUM_REGAINED,
+    ROUNDING,
+)
+from ha_report.common.numerals import natural_sort_key
+from ha_report.history.nodes.departures import Departure, departures
+from ha_report.history.nodes.fencing import fencings_while_away
+
+
+class Partition(NamedTuple):
+    """A period in which the cluster was split."""
+
+    departures: tuple[Departure, ...]
+    sides: tuple[tuple[str, ...], ...]  # nodes that saw each other, the largest side first
+    begin_us: int
+    end_us: int | None
+    without_quorum: tuple[str, ...]  # nodes that lost quorum
+    active_twice_events: tuple[Event, ...]  # the scheduler's reports that a resource is active twice
+    lacks_nodes: bool = False  # others had left before, so all sides may have lost quorum
+
+    @property
+    def cut_off(self) -> tuple[str, ...]:
+        """Return the nodes of the smaller side, or of the side that lost quorum; none if the sides are equal."""
+        for side in self.sides[1:]:
+            if len(side) < len(self.sides[0]):
+                return side
+        losers = [side for side in self.sides if set(side) & set(self.without_quorum)]
+        return losers[0] if len(losers) == 1 and not self.lacks_nodes else ()
+
+
+def is_reported_only_by_cut_off_nodes(data: ClusterData, departure: Departure) -> bool:
+    """Say whether only nodes that were cut off themselves report a loss, which then is their view of the partition."""
+    return bool(_partitions_of_reporters(data, departure))
+
+
+def _partitions_of_reporters(data: ClusterData, departure: Departure) -> list[Partition]:
+    """Return the partitions around a loss in which all nodes that report it were cut off."""
+    writers = {event.writer for event in departure.reports}
+    all_partitions, begin = partitions(data), attrgetter("begin_us")
+    first = bisect_left(all_partitions, departure.time_us - LOSS_REPORTED, key=begin)
+    near = all_partitions[first : bisect_right(all_partitions, departure.time_us + LOSS_REPORTED, key=begin)]
+    return [partition for partition in near if writers <= set(partition.cut_off)]
+
+
+def departures_from_cluster(data: ClusterData) -> list[Departure]:
+    """Return the nodes that left; where the cluster split, only those of the smaller or the fenced part."""
+    stayed = {
+        id(departure)
+        for partition in partitions(data)
+        for departure in partition.departures
+        if (losers := partition.cut_off or _fenced_side(data, partition)) and departure.node not in losers
+    }
+    return [departure for departure in departures(data) if id(departure) not in stayed]
+
+
+@per_cluster
+def departures_of_absent(data: ClusterData) -> list[Departure]:
+    """Return the departures of the nodes that were really absent, not just lost by a node that was cut off.
+
+    If only the log of the isolated node is available, its departure is inferred from its loss of all others.
+    """
+    absent = [departure for departure in departures_from_cluster(data) if not _is_lost_by_cut_off(data, departure)]
+    for partition in partitions(data):
+        unreported = set(partition.cut_off) - {departure.node for departure in partition.departures}
+        absent += (partition.departures[0]._replace(node=node) for node in sorted(unreported))
+    return sorted(absent, key=attrgetter("time_us"))
+
+
+def _is_lost_by_cut_off(data: ClusterData, departure: Departure) -> bool:
+    """Say whether only cut-off nodes lost a node, and either it was seen again or the other side's log lacks its loss."""
+    return departure.kind == "lost" and any(
+        departure.back_us is not None or any(other.node in partition.cut_off for other in partition.departures)
+        for partition in _partitions_of_reporters(data, departure)
+    )
+
+
+def _fenced_side(data: ClusterData, partition: Partition) -> tuple[str, ...]:
+    fencings = fencings_while_away(data, partition.begin_us, partition.end_us)
+    fenced = {
+        fencing.node
+        for fencing in fencings
+        if fencing.succeeded and fencing.end_us - partition.begin_us <= LOSS_REPORTED
+    }
+    sides = [side for side in partition.sides if fenced & set(side)]
+    return sides[0] if len(sides) == 1 else ()
+
+
+@per_cluster
+def partitions(data: ClusterData) -> tuple[Partition, ...]:
+    """Return the partitions in order of time."""
+    cut_off = (departure for departure in departures(data) if departure.kind == "cut off")
+    groups = in_runs(cut_off, _is_same_partition)
+    return tuple(_build_partition(data, tuple(group)) for group in groups)
+
+
+def _is_same_partition(group: list[Departure], departure: Departure) -> bool:
+    has_ended = all(earlier.back_us and earlier.back_us + CLOCK_SKEW < departure.time_us for earlier in group)
+    return not has_ended and departure.time_us - group[0].time_us <= LOSS_REPORTED
+
+
+def _build_partition(data: ClusterData, group: tuple[Departure, ...]) -> Partition:
+    begin = min(departure.time_us for departure in group)
+    return_times = [departure.back_us for departure in group if departure.back_us is not None]
+    end = max(return_times) if return_times else None
+    until = begin + LOSS_REPORTED if end is None else end + LOSS_REPORTED
+    quorum = between(events_of(data, "quorum"), begin - LOSS_REPORTED, until if end is None else end)
+    lost = tuple(
+        dict.fromkeys(event.writer for event in quorum if event.value in ("lost", "non-primary") and event.writer)
+    )
+    return Partition(
+        departures=group,
+        sides=_sides(group, _nodes_on_reporters_side(data, group)),
+        begin_us=begin,
+        end_us=end,
+        without_quorum=tuple(name for name in lost if not _regained_quorum_at_once(data, name, begin)),
+        active_twice_events=tuple(distinct_events(between(events_of(data, "active-twice"), begin, until))),
+        lacks_nodes=_away_times(data).touches(begin, begin),
+    )
+
+
+@per_cluster
+def _away_times(data: ClusterData) -> TimeIndex[Departure]:
+    """Return the departures of voting nodes, other than by a partition, each until the node was back."""
+    away = (each for each in departures(data) if each.kind != "cut off" and each.node not in remote_nodes(data))
+    return TimeIndex(away, lambda each: (each.time_us + NEW_MEMBERSHIP, each.back_us or END_OF_TIME))
+
+
+def _regained_quorum_at_once(data: ClusterData, node: str, begin_us: int) -> bool:
+    """Say whether a node lost quorum only until the new membership was complete, as with Heartbeat."""
+    last = logged_by(data, node, begin_us - LOSS_REPORTED, begin_us + QUORUM_REGAINED, "quorum")[-1:]
+    return any(event.value in ("(re)attained", "acquired", "primary") for event in last)
+
+
+def _nodes_on_reporters_side(data: ClusterData, group: tuple[Departure, ...]) -> dict[str, str]:
+    """Map each node that corosync lists in the same membership as the reporter of a loss to that reporter."""
+    names = node_names(data)
+    reporter_by_node: dict[str, str] = {}
+    for writer, time_us in {
+        report.writer: departure.time_us for departure in group for report in departure.reports
+    }.items():
+        near = logged_by(data, writer, time_us - ONE_MOMENT, time_us + ROUNDING, "membership")
+        lists = [event.value_text for event in near if "Members[" in event.text]
+        if writer and lists:
+            reporter_by_node |= {names[node_id]: writer for node_id in lists[-1].split() if node_id in names}
+    return reporter_by_node
+
+
+def _sides(group: tuple[Departure, ...], companions: dict[str, str]) -> tuple[tuple[str, ...], ...]:
+    """Return the nodes in groups that did not lose each other."""
+    lost_pairs = {
+        frozenset((departure.node, event.writer)) for departure in group for event in departure.reports if event.writer
+    }
+    writers = {event.writer for departure in group for event in departure.reports}
+    # Nodes with a log come first: only they show who is on which side.
+    names = sorted(
+        {name for pair in lost_pairs for name in pair}, key=lambda name: (name not in writers, natural_sort_key(name))
+    )
+    sides: list[list[str]] = []
+    for name in names:
+        side = next((side for side in sides if all(frozenset((name, other)) not in lost_pairs for other in side)), None)
+        if side is None:
+            sides.append([name])
+        else:
+            side.append(name)
+    for side in sides:
+        side += [node for node, writer in companions.items() if writer in side and node not in names]
+    ordered = (tuple(sorted(side, key=natural_sort_key)) for side in sides)
+    return tuple(sorted(ordered, key=lambda side: (-len(side), natural_sort_key(side[0]))))
+
+
+def stops_without_quorum(data: ClusterData) -> bool:
+    """Say whether a partition without quorum stops managing its resources normally: any no-quorum-policy but "ignore"."""
+    return properties_of(data).get("no-quorum-policy", "stop") != "ignore"
+
+
+def links_lost(data: ClusterData, time_us: int) -> list[Event]:
+    """Return the links that went down just before `time_us`."""
+    near = between(events_of(data, "link-state", "nic-link"), time_us - CAUSE_TO_SPLIT, time_us + ROUNDING)
+    return [
+        event
+        for event in distinct_events(near)
+        if event.value_text.lower() in ("down", "dead", "faulty", "lost", "unavailable")
+    ]
+
+
+def is_blocked_by_lost_quorum(data: ClusterData) -> bool:
+    """Say whether the last state is a partition that starts nothing, because it has no quorum."""
+    return _has_quorum(data) is False and not _ignores_quorum(data) and not _has_partition_healed(data)
+
+
+def is_quorum_known(data: ClusterData) -> bool:
+    """Say whether a status output of the cluster or of corosync shows whether there is quorum."""
+    return _has_quorum(data) is not None
+
+
+def _has_quorum(data: ClusterData) -> bool | None:
+    """Say whether the last status output shows quorum; without one, corosync's own status counts."""
+    quorate_values = {file.facts.quorate for file in data.facts if isinstance(file.facts, StackFacts)} - {None}
+    if data.cluster.quorum is None and quorate_values:
+        return True in quorate_values
+    return data.cluster.quorum
+
+
+def _ignores_quorum(data: ClusterData) -> bool:
+    """Say whether a partition without quorum goes on, by the configuration or else by what the scheduler logs."""
+    policy = properties_of(data).get("no-quorum-policy")
+    logged = [event for event in events_of(data, "setup-policy") if "uorum: " in event.text]
+    if policy:
+        return policy == "ignore"
+    return bool(logged) and logged[-1].value_text.lower().startswith("ignore")
+
+
+def _has_partition_healed(data: ClusterData) -> bool:
+    """Say whether the last quorum event is from the cut-off side of a partition that has since ended."""
+    if any(snapshot.cluster.quorum is not None for snapshot in data.snapshots):
+        return False
+    losses = events_of(data, "quorum")[-1:]
+    return any(
+        partition.end_us is not None and event.writer in partition.cut_off and not is_after(event, partition.end_us)
+        for event in losses
+        for partition in partitions(data)
+    )

@@ -1,0 +1,140 @@
+"""Finds a lost node's last sign of life, and when the other nodes first noticed its silence.
+
+Sources: `timer_function_orf_token_timeout()` and `timer_function_orf_token_warning()` of exec/totemsrp.c in corosync.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME, events_of, time_or_end, timed_between, written_by
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.membership_changes import node_names
+from ha_report.cluster.nodes.token_timeout import SECOND_MS
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_TOKEN, ROUNDING, TOKEN_HOLD_FACTOR
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import MILLISECOND
+from ha_report.history.nodes.departures import Departure
+
+_SIGN_OF_LIFE_KINDS = (
+    "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
+    "link-state", "token-lost", "fencing-requested", "fail-count", "stack-stopping", "operation-requested",
+)  # fmt: skip
+_TOKEN_WAIT = lazy_compile(r"has not been received in (\d{1,9}) ms|token timed out \((\d{1,9})ms\)")
+
+
+def last_sign_of_life(data: ClusterData, node: str, until_us: int) -> Event | None:
+    """Return the last line up to a time that shows a node alive: its own, or the DC's about an operation there."""
+    candidates = (
+        _last_event_until(events, until_us)
+        for events in (
+            written_by(data, node, _SIGN_OF_LIFE_KINDS),
+            _confirmed_actions_by_node(data).get(node, []),
+        )
+    )
+    return max(filter(None, candidates), key=time_or_end, default=None)
+
+
+def last_event_logged_by(data: ClusterData, node: str, until_us: int) -> Event | None:
+    """Return the last line up to a time that the cluster wrote on a node."""
+    return _last_event_until(written_by(data, node, _SIGN_OF_LIFE_KINDS), until_us)
+
+
+def _last_event_until(events: list[Event], until_us: int) -> Event | None:
+    index = bisect_right(events, until_us, key=time_or_end)
+    return events[index - 1] if index else None
+
+
+@per_cluster
+def _confirmed_actions_by_node(data: ClusterData) -> dict[str | None, list[Event]]:
+    return grouped((event for event in events_of(data, "action-confirmed") if event.rc == 0), lambda event: event.node)
+
+
+def silent_since(data: ClusterData, departure: Departure) -> int:
+    """Return when another node first noticed that a lost one did not answer: its last link went down, or the token stopped."""
+    signs = (*_lost_links(data, departure), *_missing_tokens(data, departure))
+    return min([departure.time_us, *(sign.time_us for sign in signs)])
+
+
+def in_ring_until(data: ClusterData, departure: Departure) -> int | None:
+    """Return a time at which a lost node still passed the token on, if another one logged how long it had waited for it.
+
+    A warning shows that much even if no timeout follows, as when another node was the first to give the token up.
+    """
+    warnings = [events[0] for events in _token_waits(data, departure)]
+    times = [
+        event.time_us - round(int(match[1] or match[2]) * MILLISECOND * TOKEN_HOLD_FACTOR)
+        for event in _missing_tokens(data, departure) or warnings
+        if (match := _TOKEN_WAIT.search(event.text))
+    ]
+    return min(times, default=None)
+
+
+def _lost_links(data: ClusterData, departure: Departure) -> list[TimedEvent]:
+    """Return each observer's line about losing its last link to the node, unless a link came up again."""
+    ids = {node_id for node_id, name in node_names(data).items() if name == departure.node}
+    lost: dict[str | None, TimedEvent] = {}
+    just_started: set[str | None] = set()  # corosync reports every node as unreachable when it starts
+    for event in _observer_events_before_loss(data, departure, "link-lost", "link-state", "stack-started"):
+        if event.kind == "stack-started" and "Corosync" in event.text:
+            just_started.add(event.writer)
+        elif event.kind == "link-state" and event.reason in ids:
+            just_started.discard(event.writer)
+            lost.pop(event.writer, None)
+        elif event.kind == "link-lost" and event.value in ids and event.writer not in just_started:
+            lost.setdefault(event.writer, event)
+    return list(lost.values())
+
+
+def _missing_tokens(data: ClusterData, departure: Departure) -> list[TimedEvent]:
+    """Return the lines of the waits for the token that ended in a timeout."""
+    timed_out = (events for events in _token_waits(data, departure) if "processor failed" in events[-1].text)
+    return [event for events in timed_out for event in _without_stale_warning(events)]
+
+
+def _token_waits(data: ClusterData, departure: Departure) -> list[list[TimedEvent]]:
+    """Return the lines about the lost token since the last membership: each node's last warning and timeout."""
+    waiting: dict[str | None, list[TimedEvent]] = {}
+    for event in _observer_events_before_loss(data, departure, "token-lost", "membership"):
+        if event.kind == "membership":
+            if event.time_us < departure.time_us - CLOCK_SKEW:
+                waiting.pop(event.writer, None)
+        elif "not been received" in event.text:  # it may have come after all, so only the last warning counts
+            waiting[event.writer] = [event]
+        elif "processor failed" in event.text:
+            waiting.setdefault(event.writer, []).append(event)
+    return list(waiting.values())
+
+
+def _without_stale_warning(events: list[TimedEvent]) -> list[TimedEvent]:
+    """Return the token events without the leading warning, if that belongs to an earlier wait for the token."""
+    warning, match = events[0], _TOKEN_WAIT.search(events[0].text)
+    if len(events) > 1 and match and match[1]:
+        is_same_wait = events[1].time_us - warning.time_us <= int(match[1]) * MILLISECOND + ROUNDING
+        return events if is_same_wait else events[1:]
+    return events
+
+
+def _observer_events_before_loss(data: ClusterData, departure: Departure, *kinds: str) -> Iterator[TimedEvent]:
+    begin_us = max(departure.since_us, departure.time_us - LONGEST_TOKEN)
+    observers = {report.writer for report in departure.reports}
+    return (
+        event
+        for event in timed_between(events_of(data, *kinds), begin_us, departure.time_us)
+        if event.writer in observers
+    )
+
+
+def pause_ms(report: Event) -> float:
+    """Return the length of the pause that a line reports; 0 if it cannot be read.  The kernel gives seconds."""
+    try:
+        length_ms = float(report.value_text)
+    except ValueError:
+        return 0.0
+    if report.kind == "cpu-stuck":
+        length_ms *= SECOND_MS
+    if length_ms * MILLISECOND < (report.time_us or END_OF_TIME):
+        return length_ms
+    return 0.0

@@ -1,0 +1,64 @@
+"""Recognises the failures of IP address resources.
+
+Source: heartbeat/IPaddr2 and heartbeat/findif.sh of resource-agents.
+"""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
+from ha_report.cluster.config.lookups import (
+    agent_of,
+    agent_type,
+)
+from ha_report.cluster.event_lookups import between, events_of
+from ha_report.cluster.model.core import Event, OcfRc, base_name
+from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.operations.model import Failure
+
+_OF_ADDRESS_AGENT = lazy_compile(
+    r"findif|Unable to find nic|Invalid interface name|address collision|available, but device has status"
+)
+_LINK_DOWN = lazy_compile(r"available, but device has status")
+
+
+def is_address(failure: Failure) -> bool:
+    """Say whether the resource is an IP address: by its agent, or if that is not known, by its exit reason.
+
+    An id that spells out the agent, as in res_IPaddr2_web, counts too.
+    """
+    if failure.agent_type is not None:
+        return failure.agent_type in ADDRESS_AGENTS
+    return "IPaddr" in failure.resource or _OF_ADDRESS_AGENT.search(failure.reason) is not None
+
+
+def is_link_down(failure: Failure) -> bool:
+    """Say whether the interface had no link: resource-agents 4.17 returns 5 then, though nothing is missing."""
+    return is_address(failure) and _LINK_DOWN.search(failure.reason) is not None
+
+
+def monitor_found_stopped(failure: Failure) -> bool:
+    """Say whether a recurring monitor found the resource unexpectedly stopped."""
+    return (
+        failure.operation == "monitor"
+        and not failure.is_probe
+        and failure.rc == OcfRc.NOT_RUNNING
+        and not failure.timed_out
+    )
+
+
+def preceding_address_stop(data: ClusterData, failure: Failure) -> Event | None:
+    """Return the last stop of another address on the node, if the failed monitor is the first one after it."""
+    failed_us = failure.time_us
+    if failed_us is None:
+        return None
+    since_us = failed_us - DEFAULT_TIMEOUT
+    if failure.first.interval_ms:
+        since_us -= 2 * failure.first.interval_ms * 1000
+    stops = [
+        event
+        for event in between(events_of(data, "operation-result"), since_us, failed_us - 1)
+        if event.operation == "stop" and event.rc == OcfRc.OK and event.node == failure.node
+        and event.resource is not None and base_name(event.resource) != failure.resource
+        and agent_type(agent_of(data, event.resource)) in ADDRESS_AGENTS
+    ]  # fmt: skip
+    return stops[-1] if stops else None

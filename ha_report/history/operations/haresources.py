@@ -1,0 +1,128 @@
+"""Failed resource scripts of Heartbeat without Pacemaker, with the errors of their agents.
+
+The scripts in /etc/ha.d/resource.d name the resource after the script and its address or device, as in
+"IPaddr_172.30.105.201" (heartbeat/resource.d of resource-agents).  ResourceManager logs which script failed (heartbeat/lib).
+"""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import events_of
+from ha_report.cluster.grouping import grouped, in_runs
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.time_order import follows_within, untimed_first
+from ha_report.cluster.time_tolerances import ONE_AGENT_RUN
+from ha_report.common.safe_regex import lazy_compile
+
+_TARGET = lazy_compile(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
+_FAILED_SCRIPT = lazy_compile(r"due to failure of (?P<script>[^\s:]+)(?:::(?P<arguments>\S+))?")
+_MAX_LINES_APART = 5  # between an agent's errors and the result, if the lines have no time
+
+
+class FailedScript(NamedTuple):
+    """A failed run of a resource script."""
+
+    name: str  # "Filesystem", "drbddisk"
+    target: str | None  # the address or device that it is for
+    node: str | None
+    complaints: tuple[Event, ...]  # errors of its agent, in order
+    results: tuple[Event, ...]  # lines of ResourceManager about it
+    operation: str | None = None  # "start" or "stop"
+
+    @property
+    def first(self) -> Event:
+        """Return the first line about it."""
+        return (*self.complaints, *self.results)[0]
+
+
+def is_from_haresources_script(event: Event) -> bool:
+    """Say whether a line comes from an agent that was run by a resource script, not by Pacemaker."""
+    if event.program is None or event.resource is None:
+        return False
+    return event.resource.startswith(f"{event.program}_") and _TARGET.search(event.resource) is not None
+
+
+def _log_order(event: Event) -> tuple[int, str, int]:
+    return untimed_first(event), event.file, event.line
+
+
+def failed_scripts(data: ClusterData) -> list[FailedScript]:
+    """Return the resource scripts that failed, in order of time."""
+    lines = [event for event in events_of(data, "agent-error") if is_from_haresources_script(event)]
+    results = events_of(
+        data, "resource-script-failed", "resource-script-not-compliant", "resources-given-up", "stop-failed"
+    )
+    by_line = {(result.file, result.line): result for result in results}
+    # Errors just before the result of a script may have been copied without their program.
+    lines += (event for event in events_of(data, "daemon-warning") if results and event.program is None)
+    ordered = sorted([*lines, *results], key=_log_order)
+    scripts = grouped(ordered, lambda event: (_script_of(event, by_line), event.writer))
+    return [
+        _build_failed_script(data, name, node, run)
+        for (name, node), events in scripts.items()
+        if name is not None
+        for run in in_runs(events, lambda run, event: follows_within(run[-1], event, ONE_AGENT_RUN))
+    ]
+
+
+def is_started_again(data: ClusterData, failed: FailedScript) -> bool:
+    """Say whether a script was asked to start on its node after it had failed, and not to stop since."""
+    requests = [
+        event
+        for event in events_of(data, "resource-script")
+        if event.writer == failed.node
+        and event.operation in ("start", "stop")
+        and event.value_text.partition(" ")[0] == failed.name
+    ]
+    last = max([failed.first, *requests], key=_log_order)
+    return last is not failed.first and last.operation == "start"
+
+
+def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | None:
+    if event.kind == "agent-error":
+        return event.program
+    if event.kind == "daemon-warning":
+        below = (results.get((event.file, event.line + step + 1)) for step in range(_MAX_LINES_APART))
+        following = next(filter(None, below), None)
+        return following and _script_of(following, results)
+    if match := _FAILED_SCRIPT.search(event.value_text):
+        return match["script"]
+    if event.kind == "resource-script-not-compliant":
+        return event.value_text.partition("::")[0] or None
+    if event.kind != "resource-script-failed":
+        return None
+    return event.value_text.rpartition("/")[2] or None
+
+
+def _requested_operation(data: ClusterData, name: str, results: tuple[Event, ...]) -> str | None:
+    """Return what the script was last asked to do before its first result."""
+    first = next((event for event in results if event.kind == "resource-script-failed"), None)
+    requests = [
+        event
+        for event in events_of(data, "resource-script")
+        if first is not None and event.file == first.file and event.line < first.line
+        and event.value_text.partition(" ")[0] == name
+    ]  # fmt: skip
+    return requests[-1].operation if requests else None
+
+
+def _build_failed_script(data: ClusterData, name: str, node: str | None, run: list[Event]) -> FailedScript:
+    complaints = tuple(event for event in run if event.kind in ("agent-error", "daemon-warning"))
+    results = tuple(event for event in run if event not in complaints)
+    return FailedScript(
+        name=name,
+        target=next(_targets(run), None),
+        node=node,
+        complaints=complaints,
+        results=results,
+        operation=_requested_operation(data, name, results),
+    )
+
+
+def _targets(run: list[Event]) -> Iterator[str]:
+    for event in run:
+        if event.resource and (target_match := _TARGET.search(event.resource)):
+            yield target_match["target"]
+        if (match := _FAILED_SCRIPT.search(event.value_text)) and match["arguments"]:
+            yield match["arguments"].split("::")[0]

@@ -1,0 +1,110 @@
+"""Finds how long monitors ran.  A slow one reports an outage later than its interval suggests."""
+
+from operator import itemgetter
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import agent_of, agent_type
+from ha_report.cluster.config.service_names import VENDOR_AGENTS
+from ha_report.cluster.event_lookups import TimeIndex, events_about
+from ha_report.cluster.model.configuration import ConfiguredOperation
+from ha_report.cluster.model.core import TIMED_OUT, FailedOperation, OcfRc
+from ha_report.cluster.time_tolerances import LOG_LAG, LONGEST_OPERATION, MONITOR_RUN, VENDOR_MONITOR_RUN
+from ha_report.common.times import MILLISECOND, microseconds
+from ha_report.history.changes.earlier_settings import resource_at
+from ha_report.history.operations.failed_and_healthy_periods import timeout_ms_in
+from ha_report.history.operations.folded_failures import failures_of_resource, result_lines
+
+
+def monitor_delay_us(data: ClusterData, resource: str, node: str, good_us: int | None, failed_us: int) -> int:
+    """Return the time to allow for a failed monitor, and for the good one before it.
+
+    The monitor whose success was logged at `good_us` shows how long a run usually takes.
+    """
+    usual_us = _good_runs(data, resource).get((node, good_us), 0)
+    if timed_out := [run for run in _failed_at(data, resource, node, failed_us) if run.status == TIMED_OUT]:
+        timeout_us = (
+            _timeout_us(data, resource, failed_us) or _waited_us(data, resource, timed_out) or LONGEST_OPERATION
+        )
+        return max(MONITOR_RUN, usual_us) + timeout_us
+    run_us = failed_run_us(data, resource, node, failed_us)
+    least_us = MONITOR_RUN
+    if _is_vendors(data, resource):
+        least_us += VENDOR_MONITOR_RUN + run_us
+    return max(least_us, usual_us + max(run_us, usual_us))
+
+
+def failed_run_us(data: ClusterData, resource: str, node: str | None, failed_us: int) -> int:
+    """Return how long a failed monitor ran; 0 if neither Pacemaker nor its agent recorded that."""
+    if _is_vendors(data, resource):
+        from ha_report.history.operations.vendor_monitor_runs import monitor_run_us  # noqa: PLC0415 - only for SAP and databases
+
+        if logged_us := monitor_run_us(data, resource, node, failed_us):
+            return logged_us
+    recorded = [run.exec_ms for run in _failed_at(data, resource, node, failed_us) if run.exec_ms]
+    return min(max([0, *recorded]) * MILLISECOND, LONGEST_OPERATION)
+
+
+def _is_vendors(data: ClusterData, resource: str) -> bool:
+    return agent_type(agent_of(data, resource)) in VENDOR_AGENTS
+
+
+def monitor_interval_us(data: ClusterData, resource: str, failure: FailedOperation) -> int:
+    """Return the interval of a failed monitor, else the longest configured one: syslog omits it.  0 for a probe."""
+    if failure.interval_ms is not None:
+        return failure.interval_ms * MILLISECOND
+    monitors = _monitors(data, resource, microseconds(failure.time) if failure.time else None)
+    return max((monitor.interval_ms or 0 for monitor in monitors), default=0) * MILLISECOND
+
+
+def _monitors(data: ClusterData, resource: str, time_us: int | None) -> list[ConfiguredOperation]:
+    configured = resource_at(data, resource, time_us)
+    return [operation for operation in configured.operations if operation.name == "monitor"] if configured else []
+
+
+def _timeout_us(data: ClusterData, resource: str, time_us: int) -> int:
+    """Return the longest timeout that the configuration gives a monitor; 0 if it has none."""
+    return max((monitor.timeout_ms or 0 for monitor in _monitors(data, resource, time_us)), default=0) * MILLISECOND
+
+
+def _waited_us(data: ClusterData, resource: str, timed_out: list[FailedOperation]) -> int:
+    """Return after how long monitors timed out, by their run times or their result lines; 0 if neither says."""
+    waited_ms = max(run.exec_ms or 0 for run in timed_out) or _logged_timeouts_ms(data, resource).get(timed_out[0].node)
+    return min((waited_ms or 0) * MILLISECOND, LONGEST_OPERATION)
+
+
+@per_cluster
+def _logged_timeouts_ms(data: ClusterData, resource: str) -> dict[str | None, int]:
+    """Return by node the longest timeout that the result lines of a resource's monitors name."""
+    monitors = (each for each in failures_of_resource(data, resource) if each.operation == "monitor" and each.timed_out)
+    named = ((timeout_ms_in(line.text) or 0, each.node) for each in monitors for line in result_lines(data, each))
+    return {node: timeout_ms for timeout_ms, node in sorted(named, key=itemgetter(0))}
+
+
+def _failed_at(data: ClusterData, resource: str, node: str | None, time_us: int) -> list[FailedOperation]:
+    near = _failed_monitors(data, resource).overlapping(time_us - LOG_LAG, time_us + LOG_LAG)
+    return [run for _, run in near if run.node == node]
+
+
+@per_cluster
+def _failed_monitors(data: ClusterData, resource: str) -> TimeIndex[tuple[int, FailedOperation]]:
+    runs = (run for failure in failures_of_resource(data, resource) for run in failure.operations)
+    timed = [(microseconds(run.time), run) for run in runs if run.time and run.operation == "monitor"]
+    return TimeIndex(timed, lambda row: (row[0], row[0]))
+
+
+@per_cluster
+def _good_runs(data: ClusterData, resource: str) -> dict[tuple[str | None, int | None], int]:
+    """Return the time from request to success of monitors, by their node and the time of the success."""
+    requested: dict[str | None, int] = {}
+    lengths: dict[tuple[str | None, int | None], int] = {}
+    for event in events_about(data, [resource], "action-requested", "operation-requested", "operation-result"):
+        if event.time_us is None:
+            continue
+        begin_us = requested.pop(event.node, None)
+        if event.operation != "monitor":
+            continue
+        if event.kind != "operation-result":
+            requested[event.node] = event.time_us
+        elif begin_us and event.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED):
+            lengths[event.node, event.time_us] = event.time_us - begin_us
+    return lengths

@@ -1,0 +1,77 @@
+"""Records of failures that the cluster repeats long after they happened, as the scheduler does in each run.
+
+Sources: `unpack_rsc_op_failure()` of Pacemaker's scheduler; "Resource Operations" of Pacemaker Explained: a resource whose
+monitor fails is restarted.
+"""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import between, events_about, events_of, failed_by_resource
+from ha_report.cluster.model.core import FailedOperation, OcfRc, Source, base_name
+from ha_report.cluster.time_tolerances import FAILURE_HANDLED, ONE_SCHEDULER_RUN
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND, microseconds
+
+_HAS_TIME = lazy_compile(r" at [A-Z][a-z]{2} +\d+ \d\d:")
+_REPEAT_KINDS = ("operation-failed", "restart-prevented")
+_BAN_KINDS = ("banned-by-failures", "restart-prevented", "cannot-run")
+
+
+def may_be_recovered(data: ClusterData, failed: FailedOperation) -> bool:
+    """Say whether the cluster may have started a resource again since a monitor found it stopped.
+
+    A failure that is known only from later records says nothing about the present, unless it led to a ban.
+    """
+    return (
+        failed.operation == "monitor"
+        and failed.rc == OcfRc.NOT_RUNNING
+        and _has_only_later_records(data, failed)
+        and not _is_kept_stopped(data, failed)
+    )
+
+
+def may_all_be_recovered(data: ClusterData, resource: str) -> bool:
+    """Say whether a resource has failures, and `may_be_recovered` is true of all of them."""
+    failures = failed_by_resource(data).get(base_name(resource), ())
+    return bool(failures) and all(may_be_recovered(data, failed) for failed in failures)
+
+
+def _has_only_later_records(data: ClusterData, failed: FailedOperation) -> bool:
+    if failed.time is None or not failed.sources:
+        return False
+    begin = microseconds(failed.time)
+    times, undated = _times_of_records(data), _undated_records(data)
+    for source in failed.sources:
+        time_us = times.get(source, times.get(Source(source.file, 0)))
+        if time_us is None:
+            return False
+        if time_us - begin < FAILURE_HANDLED and (source not in undated or _has_planned_action(data, failed, time_us)):
+            return False
+    return True
+
+
+def _has_planned_action(data: ClusterData, failed: FailedOperation, time_us: int) -> bool:
+    """Say whether the scheduler planned an action for the resource at `time_us`, which means that the failure is new."""
+    near = between(events_of(data, "action-planned"), time_us - SECOND, time_us + ONE_SCHEDULER_RUN)
+    return any(event.resource and base_name(event.resource) == base_name(failed.resource) for event in near)
+
+
+def _is_kept_stopped(data: ClusterData, failed: FailedOperation) -> bool:
+    reasons = events_about(data, [base_name(failed.resource)], *_BAN_KINDS)
+    return any(
+        event.node == failed.node or event.kind == "cannot-run" or event.value == "anywhere" for event in reasons
+    )
+
+
+@per_cluster
+def _undated_records(data: ClusterData) -> frozenset[Source]:
+    """Return the lines of the scheduler that do not have the time of the failure: those of Pacemaker before 2.0.3."""
+    events = events_of(data, *_REPEAT_KINDS)
+    return frozenset(Source(event.file, event.line) for event in events if not _HAS_TIME.search(event.text))
+
+
+@per_cluster
+def _times_of_records(data: ClusterData) -> dict[Source, int]:
+    """Return when each line was written that repeats a failure; line 0 stands for all lines of a status output."""
+    times = {Source(event.file, event.line): event.time_us for event in events_of(data, *_REPEAT_KINDS)}
+    times |= {Source(snapshot.file, 0): snapshot.time_us for snapshot in data.snapshots if snapshot.time_us}
+    return {source: time_us for source, time_us in times.items() if time_us is not None}

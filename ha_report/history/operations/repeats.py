@@ -1,0 +1,108 @@
+"""Decides whether equal results of an operation are repeats of one failure.
+
+They are unless the resource ran well in between.  A series of quick failures with the same cause shows that it never did.
+"""
+
+from bisect import bisect_left
+from collections.abc import Iterator
+from functools import cache
+from itertools import pairwise
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import (
+    TimeIndex,
+    any_between,
+    between,
+    events_about,
+    failed_by_resource,
+    results_of,
+)
+from ha_report.cluster.grouping import in_runs
+from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, OcfRc, base_name
+from ha_report.cluster.time_tolerances import FAILURES_APART, OUTPUT_BEFORE_RESULT, ROUNDING, SERIES_APART, SETTLED
+from ha_report.common.times import microseconds
+from ha_report.logs.lines.message_form import without_varying_numbers
+
+MIN_SERIES = 3  # failures
+
+
+def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation) -> bool:
+    """Say whether a result only repeats an earlier, equal one."""
+    if first.time is None or second.time is None:
+        return True
+    first_us, second_us = microseconds(first.time), microseconds(second.time)
+    starts = _lasting_starts(data, base_name(first.resource))
+    return second_us - first_us <= FAILURES_APART and not any_between(starts, first_us, second_us - SETTLED)
+
+
+def recovery_after(data: ClusterData, resource: str, time_us: int) -> int | None:
+    """Return the first start after a time, on any node, that no failure followed soon."""
+    starts = _lasting_starts(data, resource)
+    index = bisect_left(starts, time_us)
+    return starts[index] if index < len(starts) else None
+
+
+def same_cause_since(data: ClusterData, resource: str, operation: str) -> int:
+    """Return the time after which all failures of an operation had the same cause; 0 if all of them had."""
+    runs = _runs_of_one_cause(data, resource).get(operation, [])
+    return runs[-2][-1] if len(runs) > 1 else 0
+
+
+@per_cluster
+def _lasting_starts(data: ClusterData, resource: str) -> list[int]:
+    """Return the times of the starts after which a resource ran well, in order."""
+    failed = [time_us for time_us, _ in _timed_failures(data, resource)]
+    series = TimeIndex(_series(data, resource), lambda span: span)
+    starts = (
+        event.time_us
+        for event in results_of(data, resource)
+        if event.operation == "start" and event.rc == OcfRc.OK and event.time_us
+    )
+    return [
+        start_us
+        for start_us in starts
+        if not (series.touches(start_us, start_us) or any_between(failed, start_us + 1, start_us + SETTLED))
+    ]
+
+
+def _series(data: ClusterData, resource: str) -> Iterator[tuple[int, int]]:
+    """Yield the times of the first and the last failure of each series."""
+    for operation, runs in _runs_of_one_cause(data, resource).items():
+        for times in runs:
+            for quick in in_runs(times, lambda quick, time_us: time_us - quick[-1] <= SERIES_APART):
+                # A start is tried on each node in turn, and the instances of a clone can fail together.
+                pause_us = ROUNDING if operation == "monitor" else SETTLED
+                if 1 + sum(after - before > pause_us for before, after in pairwise(quick)) >= MIN_SERIES:
+                    yield quick[0], quick[-1] - 1
+
+
+@per_cluster
+def _runs_of_one_cause(data: ClusterData, resource: str) -> dict[str, list[list[int]]]:
+    """Return for each operation the times of its failures, split wherever the result or the agent's error changes."""
+    errors = events_about(data, [resource], "agent-error")
+    shape_of = cache(without_varying_numbers)
+    runs: dict[str, list[list[int]]] = {}
+    latest: dict[str, tuple[object, str]] = {}
+    for time_us, failed in _timed_failures(data, resource):
+        result = TIMED_OUT if failed.status == TIMED_OUT else failed.rc
+        message = shape_of(_first_error(errors, failed, time_us))
+        last_result, last_message = latest.get(failed.operation, ("", ""))
+        if result != last_result or (message and last_message and message != last_message):
+            runs.setdefault(failed.operation, []).append([])
+        runs[failed.operation][-1].append(time_us)
+        latest[failed.operation] = result, message
+    return runs
+
+
+def _first_error(errors: list[Event], failed: FailedOperation, time_us: int) -> str:
+    """Return the agent's first error in a failed run, without the node's name; empty if the files have none."""
+    for event in between(errors, time_us - OUTPUT_BEFORE_RESULT, time_us):
+        if failed.node and event.writer == failed.node:
+            return (event.reason or event.value or event.text).replace(failed.node, "")
+    return failed.exit_reason or ""
+
+
+@per_cluster
+def _timed_failures(data: ClusterData, resource: str) -> list[tuple[int, FailedOperation]]:
+    operations = failed_by_resource(data).get(resource, ())
+    return [(microseconds(failed.time), failed) for failed in operations if failed.time]

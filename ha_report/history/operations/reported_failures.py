@@ -1,0 +1,196 @@
+"""Infers failures that have no result line from an agent's errors, its exit, or a raised fail count.
+
+That is common in excerpts that people paste.  If the node's log has any results of operations, only those count, as
+agents also print errors in probes and in runs that succeed.
+"""
+
+from collections.abc import Iterable, Iterator
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import (
+    any_between,
+    between,
+    events_about,
+    events_of,
+    failed_by_resource,
+    logged_about,
+    logged_by,
+    results_of,
+)
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
+from ha_report.cluster.time_order import follows_within, known_times, untimed_first
+from ha_report.cluster.time_tolerances import EARLIEST_JOIN, ONE_AGENT_RUN, ONE_MOMENT
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND, utc
+from ha_report.history.operations.haresources import is_from_haresources_script
+
+UNKNOWN_OPERATION = ""  # the agent's line does not name its operation
+_RESULT_KINDS = ("operation-result", "operation-ended", "operation-failed", "action-failed")
+_FAILURE_SIGNS = ("agent-error", "agent-output", "agent-exited", "agent-timeout", "fail-count")
+_CONTROLLER_KINDS = (*_RESULT_KINDS, "action-requested", "action-planned")
+_NEW_TIME = lazy_compile(r" -> ([1-9]\d{9})\b")
+
+
+def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
+    """Yield a failed operation for each run that is known only from the agent's errors."""
+    results = controller_operation_events(data)
+    nodes_with_reports = {event.node or event.writer for event in results}
+    nodes_with_results = {event.node or event.writer for event in results if event.kind in _RESULT_KINDS}
+    unfinished = _unanswered_requests(results)
+    recorded = failed_by_resource(data)
+    lines = (event for event in events_of(data, *_FAILURE_SIGNS) if event.resource and _is_failure_sign(event))
+    unrecorded = (event for event in lines if event.base_resource not in recorded or _is_peers_stop(data, event))
+    for run in _group_into_runs(unrecorded):
+        name, node = _resource_and_node(run)
+        timed_out = node not in nodes_with_results and any(event.kind == "agent-timeout" for event in run)
+        if (
+            timed_out
+            or node not in nodes_with_reports
+            or _has_error_after(run, unfinished.get(name))
+            or any(map(_raises_fail_count, run))
+            or _is_recovered_monitor(data, run)
+        ):
+            yield _operation_from_lines(data, run)
+
+
+def _is_peers_stop(data: ClusterData, line: Event) -> bool:
+    """Say whether a line counts a failed stop on a peer that has no records.  Without it, the reset looks like a crash."""
+    if not _raises_fail_count(line) or line.operation != "stop" or line.node in (None, line.writer):
+        return False
+    return _failed_nodes(data, line.base_resource).isdisjoint((line.node, None)) and not is_replayed_count(data, line)
+
+
+@per_cluster
+def _failed_nodes(data: ClusterData, resource: str) -> set[str | None]:
+    return {failed.node for failed in failed_by_resource(data)[resource]}
+
+
+def has_result(data: ClusterData, operation: FailedOperation) -> bool:
+    """Say whether a result or a raised fail count proves that an operation failed: agents also log errors when they succeed."""
+    if operation.rc is not None or operation.status is not None or operation.rc_text is not None:
+        return True
+    name = base_name(operation.resource)
+    return name in failed_by_resource(data) or any(map(_raises_fail_count, events_about(data, [name], "fail-count")))
+
+
+def _is_recovered_monitor(data: ClusterData, run: list[Event]) -> bool:
+    """Say whether a recurring monitor gave an exit reason, and the cluster started its resource again right away."""
+    exits = [event for event in run if event.operation == "monitor" and event.interval_ms and event.reason]
+    if not exits or (time_us := exits[-1].time_us) is None:
+        return False
+    results = between(results_of(data, exits[-1].base_resource), time_us + SECOND, time_us + ONE_AGENT_RUN)
+    return any(event.operation == "start" and event.writer == exits[-1].writer for event in results)
+
+
+def _has_error_after(run: list[Event], request: Event | None) -> bool:
+    """Say whether an agent logged an error after its operation was begun, by their order in the log."""
+    errors = [event for event in run if event.kind == "agent-error"]
+    return request is not None and any(event.file == request.file and event.line > request.line for event in errors)
+
+
+def _unanswered_requests(results: list[Event]) -> dict[str, Event]:
+    """Return the request for each resource's last operation, if the log ends before its result."""
+    requests: dict[str, Event] = {}
+    for event in sorted(results, key=untimed_first):
+        name = event.base_resource
+        if event.kind == "action-requested" and event.operation not in ("monitor", "notify"):
+            requests[name] = event
+        elif event.kind in _RESULT_KINDS:
+            requests.pop(name, None)
+    return requests
+
+
+def controller_operation_events(data: ClusterData) -> list[Event]:
+    """Return the events about planned, requested and finished operations."""
+    return events_of(data, *_CONTROLLER_KINDS)
+
+
+def _is_failure_sign(event: Event) -> bool:
+    """Return whether a line reports that an operation failed.
+
+    That is an agent's logged error, an exit reason, or what it printed when it started or stopped; its timeout or exit status; or
+    the fail count that the controller raised for it.
+    """
+    if event.kind == "agent-error":
+        return event.level in ("error", "crit") and not is_from_haresources_script(event)
+    if event.kind == "agent-output":
+        return event.reason is not None or event.operation not in ("monitor", None)
+    if event.kind == "agent-exited":  # a probe exits with 7 where a resource does not run
+        return bool(event.rc) and event.operation != "monitor"
+    return event.kind == "agent-timeout" or _raises_fail_count(event)
+
+
+def _raises_fail_count(event: Event) -> bool:
+    """Say whether the cluster raised the fail count of a resource, which it does only after a failure."""
+    return event.kind == "fail-count" and (event.rc is not None or event.value not in (None, "0", "(unset)", "(null)"))
+
+
+def _group_into_runs(events: Iterable[Event]) -> Iterator[list[Event]]:
+    """Yield the lines of each run: same resource, node and operation, with no long pause."""
+    open_runs: dict[tuple[str | None, ...], list[Event]] = {}
+    runs: list[list[Event]] = []
+    for event in events:
+        key = (event.base_resource, event.node or event.writer, event.operation)
+        run = open_runs.get(key)
+        if run is not None and follows_within(run[-1], event, ONE_AGENT_RUN):
+            run.append(event)
+        else:
+            open_runs[key] = [event]
+            runs.append(open_runs[key])
+    yield from _without_duplicates(runs)
+
+
+def _without_duplicates(runs: list[list[Event]]) -> Iterator[list[Event]]:
+    """Yield the runs, without those of no known operation that are near a run with a known one."""
+    with_operation = grouped((run for run in runs if run[0].operation is not None), _resource_and_node)
+    begins = {key: sorted(known_times(run[0] for run in same_runs)) for key, same_runs in with_operation.items()}
+    untimed = {key for key, same_runs in with_operation.items() if any(run[0].time_us is None for run in same_runs)}
+
+    def is_near_known_run(run: list[Event]) -> bool:
+        key, begin_us = _resource_and_node(run), run[0].time_us
+        if begin_us is None:
+            return key in untimed
+        return any_between(begins.get(key, []), begin_us - ONE_AGENT_RUN, begin_us + ONE_AGENT_RUN)
+
+    return (run for run in runs if run[0].operation is not None or not is_near_known_run(run))
+
+
+def _resource_and_node(run: list[Event]) -> tuple[str, str | None]:
+    return run[0].base_resource, run[0].node or run[0].writer
+
+
+def is_replayed_count(data: ClusterData, line: Event) -> bool:
+    """Say whether a fail count may be old: a node that joins logs those of its peers as if they were new."""
+    if line.kind != "fail-count" or line.time_us is None or line.writer in (None, line.node):
+        return False
+    return bool(logged_by(data, line.writer, line.time_us - EARLIEST_JOIN, line.time_us, "stack-started"))
+
+
+def _failed_us(data: ClusterData, line: Event) -> int | None:
+    """Return the time of the failure that a line reports.  That of a replayed count is the value of last-failure."""
+    if line.time_us is None or not is_replayed_count(data, line):
+        return line.time_us
+    for event in logged_about(data, line.node, line.time_us - ONE_MOMENT, line.time_us + ONE_MOMENT, "last-failure"):
+        is_same = (event.resource, event.operation) == (line.resource, line.operation)
+        if is_same and (value := _NEW_TIME.search(event.text)):
+            return min(int(value[1]) * SECOND, line.time_us)
+    return None
+
+
+def _operation_from_lines(data: ClusterData, run: list[Event]) -> FailedOperation:
+    first = run[0]
+    return FailedOperation(
+        resource=first.resource or "",
+        agent=None,
+        operation=first.operation or UNKNOWN_OPERATION,
+        interval_ms=first.interval_ms,
+        node=first.node or first.writer,
+        call=first.call,
+        rc=next((event.rc for event in run if event.rc is not None), None),
+        rc_text=None,
+        status=TIMED_OUT if any(event.kind == "agent-timeout" for event in run) else None,
+        exit_reason=next((event.reason for event in reversed(run) if event.reason), None),
+        time=utc(_failed_us(data, first)),
+        sources=tuple(Source(event.file, event.line) for event in run),
+    )

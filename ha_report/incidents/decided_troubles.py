@@ -1,0 +1,18 @@
+"""Keeps the troubles that were decided.  A finding is plain data, so it refers to its trouble by id."""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.evidence.troubles.model import Trouble
+from ha_report.results.finding import Finding
+from ha_report.results.trouble_evidence import TroubleId
+
+
+@per_cluster
+def decided_troubles(_data: ClusterData) -> dict[TroubleId, Trouble]:
+    """Return the troubles of all findings that have been built."""
+    return {}
+
+
+def trouble_of_finding(data: ClusterData, finding: Finding) -> Trouble | None:
+    """Return the very trouble on which a finding was decided; None if it needed no decision."""
+    trouble_id = finding.claim.trouble_id
+    return decided_troubles(data)[trouble_id] if trouble_id else None

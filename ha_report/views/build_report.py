@@ -1,0 +1,218 @@
+"""Builds the report, plain data that all outputs show, from a `ClusterData` and its findings."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.answer.build_answer import whole_answer
+from ha_report.answer.chosen_evidence import with_evidence
+from ha_report.answer.event_importance import change_rows, event_table_of, quoted_rows
+from ha_report.answer.headline import finding_on_fault
+from ha_report.answer.open_cause import time_to_look_at
+from ha_report.answer.proof_lines import proofs_of
+from ha_report.answer.subject import Question, choose_subject
+from ha_report.cluster.config.service_names import has_hana
+from ha_report.cluster.line_map import in_original_lines
+from ha_report.cluster.model.core import NodeState, Source
+from ha_report.cluster.nodes.node_differences import differences_of
+from ha_report.copies.replicated import replicated_resources
+from ha_report.history.changes.all_changes import changes_of
+from ha_report.history.changes.limits import notes_on_limits
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.story.outdated import is_outdated
+from ha_report.views.build_summary import (
+    ANY_INCIDENT,
+    group_failures,
+    shown_findings,
+    state_of,
+    summary_of,
+)
+from ha_report.views.context_lines import line_contexts, with_routine_marked
+from ha_report.views.incident_list.entries import incident_entries
+from ha_report.views.node_cards import node_cards, stopped_resources
+from reports.content.report_data import Excerpt, Placement, Report, StoryStep, Timeline
+from reports.incident_list.model import IncidentEntry
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from ha_report.cluster.cluster_data import ClusterData
+    from ha_report.cluster.model.core import Evidence
+    from ha_report.results.finding import Finding
+    from ha_report.results.placement_answers import ClusterAnswers
+    from reports.content.event_table import EventRow
+    from reports.summary.summary_data import Summary
+
+_FINDINGS_IN_FULL_VIEW = 30  # more than it lists
+_INCIDENTS_IN_FULL_VIEW = 20
+
+
+def build_report(
+    data: ClusterData,
+    findings: Sequence[Finding],
+    *,
+    version: str,
+    answers: ClusterAnswers | None = None,
+    question: Question = ANY_INCIDENT,
+) -> Report:
+    """Return the complete report.
+
+    `answers` say where each resource may run.  A report on a chosen incident has only the findings of that incident.
+    """
+    from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window  # noqa: PLC0415 - a terminal shows none
+    from ha_report.views.configuration_table import settings_of  # noqa: PLC0415 - a terminal shows none
+    from ha_report.views.incident_list.outage_state import with_outage_states  # noqa: PLC0415 - for the page
+    from ha_report.views.incident_tabs import other_tabs, tab_findings, tab_periods  # noqa: PLC0415 - a terminal shows none
+    from ha_report.views.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
+    from ha_report.views.ticket_details import ticket_details  # noqa: PLC0415 - a terminal shows none
+
+    findings = _with_evidence_on(
+        data, findings, [*shown_findings(data, findings, question), *tab_findings(data, findings)]
+    )
+    report = _base_report(data, findings, version, question)
+    shown = report.findings
+    report.incidents = with_outage_states(report, _entries(data, findings, report, question, latest=None))
+    report.story = _story(data, report)
+    report.timeline = _focused_timeline(data, report, for_terminal=False)
+    report.quoted_rows, report.excerpt = _rows_and_excerpt(data, report)
+    report.events, report.placement_answers = event_table_of(data), answers
+    report.placement = tuple(
+        Placement(run.resource, run.node, run.role, run.begin, run.end) for run in runs_in_window(data)
+    )
+    report.downtime, report.facts = tuple(downtimes_in_window(data)), facts_in_window(data)
+    if data.metric_files:
+        from ha_report.views.timeline.metric_charts import metric_charts  # noqa: PLC0415 - many bundles have none
+
+        report.charts = metric_charts(data, shown)
+    if replicated_resources(data):
+        from ha_report.views.replication import copy_periods, gap_entries  # noqa: PLC0415 - only with replication
+
+        report.copies, report.replication_gaps = tuple(copy_periods(data)), tuple(gap_entries(data, findings))
+    if has_hana(data):
+        from ha_report.views.hana_periods import hana_periods  # noqa: PLC0415 - only for HANA
+
+        report.hana_periods = tuple(hana_periods(data))
+    report.settings, report.changes = settings_of(data), changes_of(data)
+    report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in data.strangers)
+    quoted = {Source(line.file, line.line) for finding in shown for line in finding.evidence}
+    report.differences = tuple(differences_of(data, quoted))
+    report.postmortem = postmortem_of(data, report)
+    report.tabs = () if question.incident else other_tabs(data, report)
+    report.tab_periods = tab_periods(report)
+    report.ticket = ticket_details(data, report)
+    report.contexts = with_routine_marked(data, report)
+    return in_original_lines(report, data.line_maps)
+
+
+def build_for_terminal(
+    data: ClusterData, findings: Sequence[Finding], *, version: str, question: Question = ANY_INCIDENT
+) -> Report:
+    """Return as much of the report as a terminal shows; it has events only where there is no story."""
+    findings = _with_evidence_on(data, findings, shown_findings(data, findings, question)[:_FINDINGS_IN_FULL_VIEW])
+    report = _base_report(data, findings, version, question)
+    report.incidents = _entries(data, findings, report, question, latest=_INCIDENTS_IN_FULL_VIEW)
+    report.story = _story(data, report)
+    report.timeline = _focused_timeline(data, report, for_terminal=True)
+    if not report.story:
+        _, report.excerpt = _rows_and_excerpt(data, report)
+    return in_original_lines(report, data.line_maps)
+
+
+def build_without_timeline(
+    data: ClusterData, findings: Sequence[Finding], *, version: str, question: Question = ANY_INCIDENT
+) -> Report:
+    """Return as much of the report as `show` prints by default."""
+    return in_original_lines(_base_report(data, findings, version, question), data.line_maps)
+
+
+def _with_evidence_on(data: ClusterData, findings: Sequence[Finding], wanted: Iterable[Finding]) -> list[Finding]:
+    """Return the findings, with evidence on the `wanted` ones.  Those on a fault's earlier incidents can be wanted, too."""
+    wanted_ids = set(map(id, wanted))
+
+    def completed(finding: Finding) -> Finding:
+        repeats = finding.claim.repeats
+        new = with_evidence(data, [finding])[0] if id(finding) in wanted_ids else finding
+        return new._replace(claim=new.claim._replace(repeats=tuple(map(completed, repeats)))) if repeats else new
+
+    return list(map(completed, findings))
+
+
+def _entries(
+    data: ClusterData, findings: Sequence[Finding], report: Report, question: Question, *, latest: int | None
+) -> tuple[IncidentEntry, ...]:
+    """Return the list of incidents.  A report on a chosen one lacks the findings of the others."""
+    entries = incident_entries(data, findings, report.answer.incident, latest=latest)
+    if question.incident is None:
+        return entries
+    numbers = [finding.claim.number for finding in report.findings]
+    leading = report.answer.leading_finding
+    positions = {report.answer.incident: numbers.index(leading.claim.number)} if leading else {}
+    return tuple(entry._replace(finding=positions.get(entry.number)) for entry in entries)
+
+
+def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) -> Timeline | None:
+    """Return the timeline, focused on the time of the leading finding."""
+    leading = report.headline.finding
+    candidates = [leading] if leading else [entry for entry in report.findings if not is_outdated(data, entry)]
+    time = next((finding.time for finding in candidates if finding.time is not None), None)
+    from ha_report.views.timeline.build_timeline import build_timeline  # noqa: PLC0415 - most views have none
+
+    return build_timeline(data, report.node_names, time, for_terminal=for_terminal)
+
+
+def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, question: Question) -> Report:
+    """Return the part of the report that both the written files and the terminal need."""
+    state = state_of(data, findings)
+    if fault := finding_on_fault(data, choose_subject(data, findings, state, question).subject):
+        findings = _with_evidence_on(data, findings, [fault])
+    answer = whole_answer(data, choose_subject(data, findings, state, question), findings, state)
+    summary = summary_of(data, shown_findings(data, findings, question), state, answer, version)
+    summary.proofs = proofs_of(data, (*answer.findings, *summary.findings), answer.headline)
+    failure_groups = group_failures(data.failed_operations)
+    report = Report(
+        **vars(summary),
+        sources=tuple(data.sources),
+        nodes=tuple(data.nodes),
+        resources=tuple(data.resources),
+        fail_counts=tuple(data.fail_counts),
+        failed_operations=tuple(data.failed_operations),
+        failure_groups=failure_groups,
+        cards=node_cards(data, failure_groups),
+        stopped_resources=stopped_resources(data),
+        story=(),
+        time_to_look_at=None,
+        inputs=tuple(data.inputs),
+        notes=(*data.notes, *notes_on_limits(data)),
+        timeline=None,
+        incident_count=len(incidents_of(data)),
+        # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.
+        contexts=line_contexts(data, _quoted_lines(summary)),
+        excerpt=Excerpt((), (), 0, ()),
+    )
+    report.time_to_look_at = time_to_look_at(report)
+    return report
+
+
+def _story(data: ClusterData, report: Report) -> tuple[StoryStep, ...]:
+    from ha_report.views.story_steps import ranked_story, story_of  # noqa: PLC0415 - the default view has none
+
+    return ranked_story(story_of(data, report.incidents), report.main_incident)
+
+
+def _quoted_lines(summary: Summary) -> list[Evidence]:
+    """Return the lines of all proofs, in the order in which they are shown."""
+    proofs = map(
+        summary.proof,
+        (summary.headline.evidence, *(each.evidence for each in (*summary.answer.findings, *summary.findings))),
+    )
+    return [line for proof in proofs for line in (*proof.first, *proof.rest)]
+
+
+def _rows_and_excerpt(data: ClusterData, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
+    """Return the extra event rows for changes and quoted lines, and the excerpt of all rows that is displayed."""
+    from ha_report.views.event_excerpt import eventful_periods, excerpt_of  # noqa: PLC0415 - most views have none
+
+    events = event_table_of(data)
+    rows = (*change_rows(changes_of(data)), *quoted_rows(_quoted_lines(report), report.contexts, events))
+    proof = {Source(line.file, line.line) for line in report.proof(report.headline.evidence).first}
+    return rows, excerpt_of(events.with_rows(rows), eventful_periods(data, report.answer.incident), proof)

@@ -1,0 +1,121 @@
+"""Builds the entries of the list."""
+
+from collections.abc import Mapping, Sequence
+
+from ha_report.answer.headline import opening_statement
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.effects import FENCING_RESULTS
+from ha_report.facts.model import FactKind, ids_of
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.interventions import was_carrying_out
+from ha_report.incidents.account.model import IncidentAccount, LinkRole
+from ha_report.incidents.all_incidents import incidents_of, planned_work_of
+from ha_report.incidents.course import course_of, other_courses_of
+from ha_report.incidents.course_model import RecoveryCourse
+from ha_report.incidents.model import Incident
+from ha_report.incidents.planned_work import unmanaged_services
+from ha_report.incidents.service_downtime import services_without_downtime
+from ha_report.incidents.their_findings import findings_by_number
+from ha_report.results.finding import Basis, Finding
+from reports.incident_list.model import IncidentEntry
+
+_FENCING_KINDS = (*FENCING_RESULTS, FactKind.FENCING_REQUESTED, FactKind.ABSENT)
+MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
+
+
+def incident_entries(
+    data: ClusterData, findings: Sequence[Finding], told: int | None = None, *, latest: int | None = None
+) -> tuple[IncidentEntry, ...]:
+    """Return all incidents; with `latest`, only number `told` and, without their courses, so many of the last."""
+    incidents, by_number = incidents_of(data), findings_by_number(data, findings)
+    positions = {
+        id(each): position for position, finding in enumerate(findings) for each in (finding, *finding.claim.repeats)
+    }
+    entries = []
+    for age, incident in enumerate(reversed(incidents)):
+        is_told = incident.number == told
+        if latest is not None and age >= latest and not is_told:
+            continue
+        has_course = is_told or not incident.troubles or (latest is None and age < MAX_COURSES)
+        course = course_of(data, incident) if has_course else RecoveryCourse()
+        own_findings = by_number.get(incident.number, ())
+        account = account_of(data, incident, own_findings, course)
+        leading = next((finding for _, finding in account.explained_links if finding), None)
+        entry = _incident_entry(data, incident, account)._replace(finding=positions.get(id(leading)))
+        if is_told:
+            entry = entry._replace(other_courses=other_courses_of(data, incident))
+        entries.append(entry)
+    return tuple(reversed(entries))
+
+
+def planned_entries(data: ClusterData) -> tuple[IncidentEntry, ...]:
+    """Return the planned work."""
+    sequels = {each.request.id: each.number for each in incidents_of(data) if each.request and was_carrying_out(each)}
+    return tuple(_planned_entry(data, work, sequels) for work in planned_work_of(data))
+
+
+def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, title: str) -> IncidentEntry:
+    main, downtimes, so_far = incident.main_outage, incident.downtimes, None
+    downtimes |= dict.fromkeys(services_without_downtime(data, incident), Bounds())
+    if incident.is_planned:
+        downtimes |= dict.fromkeys(unmanaged_services(data, incident.facts), Bounds())
+    if main and main.end is None:
+        so_far = incident.downtime_so_far(main.service)
+    return IncidentEntry(
+        number=incident.number,
+        begin=incident.begin,
+        end_us=incident.end_us,
+        lasts=incident.lasts,
+        downtimes=tuple(sorted(downtimes.items(), key=lambda pair: not main or pair[0] != main.service)),
+        response=_response(data, account),
+        course=account.course,
+        full_title=title,
+        finding=None,
+        account=account.links,
+        facts=ids_of(*incident.facts),
+        so_far=so_far,
+        is_maintenance=any(fact.kind is FactKind.MAINTENANCE for fact in incident.facts),
+    )
+
+
+def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAccount) -> IncidentEntry:
+    """Shorten an account to its fault, and the first setback that has a cause of its own."""
+    fault = account.fault.finding
+    later = (finding for link, finding in account.later_causes if link.role is not LinkRole.AFTERMATH)
+    later = (each for each in later if fault is None or (each.rule, each.node) != (fault.rule, fault.node))
+    setback = next(filter(_gives_reason, later), None)
+    title = fault.title if fault else opening_statement(account).text
+    return _entry(data, incident, account, title)._replace(
+        proof=tuple(line for finding in (fault, setback) if finding for line in finding.evidence),
+        setback=setback.title if setback else None,
+    )
+
+
+def _gives_reason(finding: Finding) -> bool:
+    return finding.basis is Basis.QUOTED or (finding.basis.names_cause and finding.confidence != "possible")
+
+
+def _planned_entry(data: ClusterData, work: Incident, sequels: Mapping[str, int | None]) -> IncidentEntry:
+    account = account_of(data, work, (), RecoveryCourse())
+    entry = _entry(data, work, account, account.links[0].statement.text)
+    if not entry.response and work.request and (number := sequels.get(work.request.id)):
+        return entry._replace(response=Phrase("see incident {number}", number=str(number)))
+    return entry
+
+
+def _response(data: ClusterData, account: IncidentAccount) -> str:
+    """Say in a few words whom the cluster fenced, and where it brought the main service back."""
+    ids = (fact for link in account.links if link.kind in _FENCING_KINDS for fact in link.statement.facts)
+    told = [fact_with_id(data, fact_id) for fact_id in ids]
+    fenced = [str(fact.node) for fact in told if fact.kind is FactKind.FENCED]
+    unfenced = [str(fact.node) for fact in told if fact.kind is FactKind.FENCING_FAILED]
+    words = []
+    if fenced:
+        words.append(Phrase("fenced {nodes}", nodes=listed(fenced)))
+    elif unfenced:
+        words.append(Phrase("could not fence {nodes}", nodes=listed(unfenced)))
+    return Phrase.joined([*words, *(link.brief for link in account.links if link.brief)], ", ")

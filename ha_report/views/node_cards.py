@@ -1,0 +1,74 @@
+"""Builds a card for each node."""
+
+from collections.abc import Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import ACTIVE_NODE_STATES, NodeState, ResourceState, base_name
+from ha_report.cluster.time_order import latest_rows
+from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.common.numerals import natural_sort_key
+from ha_report.facts.lasting_facts import ongoing_facts_of_nodes
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import current_away_periods, is_node_up
+from reports.content.node_cards import NodeCard
+from reports.summary.summary_data import FailureGroup
+
+
+def node_names(data: ClusterData) -> list[str]:
+    """Return the nodes that a snapshot, a failure or a log names, node2 before node10.
+
+    If a snapshot lists the nodes, the folder of a node counts only if it holds a log.
+    """
+    names = {
+        *(node.name for node in data.nodes),
+        *(resource.node for resource in data.resources),
+        *(failed.node for failed in data.failed_operations),
+        *(entry.node for entry in data.inputs if entry.events or not data.nodes),
+    }
+    return sorted(filter(None, names), key=natural_sort_key)
+
+
+def node_cards(data: ClusterData, failure_groups: Sequence[FailureGroup]) -> tuple[NodeCard, ...]:
+    """Return a card for each node."""
+    node_states = {node.name: _with_final_state(data, node) for node in data.nodes}
+    status_files = last_status_files(data)
+
+    def card(name: str) -> NodeCard:
+        failures = tuple(group for group in failure_groups if group.first.node == name)
+        unlisted = (group for group in failures if status_files.isdisjoint(line.file for line in group.sources))
+        return NodeCard(
+            node=node_states.get(name) or NodeState(name, None),
+            resources=tuple(resource for resource in data.resources if resource.node == name and resource.runs),
+            failures=failures,
+            fail_counts=tuple(count for count in data.fail_counts if count.node == name),
+            from_snapshot=name in node_states,
+            no_longer_listed=tuple(unlisted) if status_files else (),
+        )
+
+    return tuple(map(card, node_names(data)))
+
+
+def _with_final_state(data: ClusterData, node: NodeState) -> NodeState:
+    """Return a node as the state lines count it: it may have joined or left while the files were gathered."""
+    state, is_up = node.lowercase_state, is_node_up(data, node.name)
+    is_away = bool(current_away_periods(data, node.name))
+    if "offline" in state and is_up and not is_away:
+        modes = ongoing_facts_of_nodes(data, [node.name], FactKind.STANDBY, FactKind.MAINTENANCE)
+        return node._replace(state=modes[-1].kind.value if modes else "online")
+    if state.startswith(ACTIVE_NODE_STATES) and is_up is False and is_away:
+        return node._replace(state="offline", roles=tuple(role for role in node.roles if role != "DC"))
+    return node
+
+
+def last_status_files(data: ClusterData) -> frozenset[str]:
+    """Return the outputs of crm_mon that show the last state: a bundle has several, of all nodes."""
+    statuses = [snapshot for snapshot in data.snapshots if snapshot.nodes and snapshot.format != "cib"]
+    latest = latest_rows(statuses, ONE_GATHERING) or statuses
+    return frozenset(snapshot.file for snapshot in latest)
+
+
+def stopped_resources(data: ClusterData) -> tuple[ResourceState, ...]:
+    """Return the resources that ran on no node at the snapshot; a clone counts once."""
+    running = {base_name(resource.id) for resource in data.resources if resource.runs}
+    by_name = {base_name(resource.id): resource for resource in data.resources}
+    return tuple(resource._replace(id=name) for name, resource in by_name.items() if name not in running)

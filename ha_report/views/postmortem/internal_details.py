@@ -1,0 +1,67 @@
+"""Rewords texts for readers outside the team: without the names of people."""
+
+from collections.abc import Collection
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase, with_words
+from ha_report.history.changes.all_changes import changes_of
+
+_SYSTEM_ACCOUNTS = {"root", "hacluster"}  # programs use them, too
+_SUDO_RECORD = lazy_compile(r"\S : (?:[^;]{1,80} ; )?(?:HOST|TTY|PWD|USER)=|pam_\w+\(sudo(?:-i)?:")
+_SUDO_PROGRAM = lazy_compile(r"; COMMAND=(?:\S*/)?([^\s/…]+)(?!\S| …)")
+_HOME = lazy_compile(r"(?<=/home/)[\w.@-]+")
+
+
+def without_user_names(data: ClusterData, text: str) -> str:
+    """Return a text with "an administrator" for each person who acted, and without their names in paths."""
+    accounts = _personal_accounts(data)
+
+    def impersonal(word: str) -> str:
+        word = _without_sudo_line(word)
+        if "/home/" not in word:
+            return word
+        return _HOME.sub(lambda name: "…" if name[0] in accounts else name[0], word)
+
+    return _replace_user_names(with_words(text, impersonal), accounts, is_first=True)
+
+
+@per_cluster
+def _personal_accounts(data: ClusterData) -> frozenset[str]:
+    accounts = {change.user for change in changes_of(data) if change.user}
+    accounts |= {entry.user for node in known_nodes(data) for entry in system_of(data, node).sudo_commands}
+    return frozenset(accounts - _SYSTEM_ACCOUNTS)
+
+
+def _without_sudo_line(text: str) -> str:
+    """Describe a line of sudo instead of quoting it: it names a person, and often their home directory."""
+    if not _SUDO_RECORD.search(text):
+        return text
+    if program := _SUDO_PROGRAM.search(text):
+        return Phrase("[a request to run {program}]", program=program[1])
+    return Phrase("[a use of sudo]")
+
+
+def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool) -> str:
+    """Replace the user names `accounts` in a text; `is_first` is true if the text begins a sentence."""
+    if not isinstance(text, Phrase) or not any(account in text for account in accounts):
+        return text
+    if text.template is None:
+        starts = [is_first, *(part.rstrip().endswith(".") for part in text.parts[:-1])]
+        parts = (
+            _replace_user_names(part, accounts, is_first=start) for part, start in zip(text.parts, starts, strict=True)
+        )
+        return Phrase.joined(parts, text.gap)
+    words: dict[str, str] = {}
+    for name, word in text.words.items():
+        leads = is_first and text.template.startswith("{" + name)
+        person = Phrase("An administrator") if leads else Phrase("an administrator")
+        if name == "user" and word in accounts:
+            words[name] = person
+        else:
+            words[name] = _replace_user_names(word, accounts, is_first=leads)
+    if text.plural is None or text.number is None:
+        return Phrase(text.template, **words)
+    return Phrase.counted(text.template, text.plural, text.number, **words)

@@ -1,0 +1,372 @@
+"""Lanes of resources: the node that ran each, and when it ran nowhere or twice; groups and clones are folded.
+
+The lane of a group or clone sums up its members: the node that runs the group, or the number of nodes that run the clone
+and the node that has it promoted.
+"""
+
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import datetime
+from itertools import accumulate
+from operator import attrgetter
+from typing import Any, NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
+from ha_report.cluster.model.core import base_name
+from ha_report.common.times import instant
+from ha_report.facts.corrected_runs import corrected_run_intervals
+from ha_report.facts.effects import INTENDED_DOWNTIME
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.runs_before_logs import ends_of_earlier_runs
+from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause, State, begin_order
+from ha_report.history.periods import history_of
+from ha_report.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods
+from ha_report.history.time_bounds import is_same_or_later
+from ha_report.incidents.resource_downtime import outage_periods
+from ha_report.views.timeline.node_lanes import Lines
+from reports.content.report_data import Bar, Lane, Mark
+
+RunsByResource = Mapping[str, Sequence[RunInterval]]  # by resource
+
+NOT_RUNNING_STATES = (
+    "down",
+    "unsure",
+    "disabled",
+    "removed",
+)  # states of a resource without a node, the most severe first
+
+
+class LaneData(NamedTuple):
+    """What the lanes show in addition to the intervals in which resources ran."""
+
+    marks: Mapping[str, Sequence[Mark]]  # by resource
+    lines: Lines  # the evidence of run intervals
+    end_us: int  # of the timeline
+    outage_bars: Mapping[str, Sequence[Bar]]  # by resource
+
+
+class Container(NamedTuple):
+    """The group or clone of resources; a resource without one is its own container."""
+
+    name: str
+    kind: str  # "group", "clone", "resource"
+
+
+def resource_lanes(data: ClusterData, lane_data: LaneData) -> list[Lane]:
+    """Return a lane for each resource that ran or failed; members of a group or clone are folded into its lane."""
+    runs: dict[str, list[RunInterval]] = defaultdict(list)
+    for run in corrected_run_intervals(data):
+        if run.begin_us <= lane_data.end_us:
+            runs[run.resource].append(run)
+    members: dict[Container, list[str]] = defaultdict(list)
+    in_snapshot = (base_name(resource.id) for resource in data.resources)
+    for name in dict.fromkeys([*in_snapshot, *runs, *lane_data.marks]):  # the others in order of time
+        if name in runs or name in lane_data.marks:
+            members[_container(data, name)].append(name)
+    cloned = multi_node_resources(data)
+    return [_container_lane(data, container, names, cloned, runs, lane_data) for container, names in members.items()]
+
+
+def _container(data: ClusterData, name: str) -> Container:
+    """Return the outermost group or clone of a resource, or the resource itself."""
+    parents = parents_of(data, name)
+    if parents:
+        kind = "clone" if parents[-1].kind in CLONES else "group"
+        return Container(parents[-1].id, kind)
+    state = next((instance for instance in states_of(data, name) if instance.parent), None)
+    if state is not None and state.parent is not None:
+        kind = "clone" if state.id != name else "group"
+        return Container(state.parent, kind)
+    return Container(name, "resource")
+
+
+def _container_lane(
+    data: ClusterData,
+    container: Container,
+    names: list[str],
+    cloned: frozenset[str],
+    runs: RunsByResource,
+    lane_data: LaneData,
+) -> Lane:
+    if container.kind == "resource" and container.name not in cloned:
+        return _single_lane(data, container.name, runs.get(container.name, []), lane_data)
+    all_runs = [run for name in names for run in runs.get(name, [])]
+    marks = sorted((mark for name in names for mark in lane_data.marks.get(name, [])), key=lambda mark: mark.time)
+    if container.kind == "group" and not set(names) & cloned:
+        members = [_single_lane(data, name, runs.get(name, []), lane_data) for name in names]
+        all_runs += _runs_before_logs(data, names, all_runs)
+        bars = _group_lane_bars(_group_bars(data, names, all_runs, lane_data.end_us), members)
+        return Lane(container.name, "group", tuple(bars), tuple(_without_duplicate_decisions(marks)), tuple(members))
+    members = [
+        lane for name in names for lane in _instance_lanes(name, runs.get(name, []), lane_data, alone=len(names) == 1)
+    ]
+    agent = agent_of(data, names[0]) if len(names) == 1 else None
+    return Lane(
+        name=container.name,
+        kind="clone",
+        bars=tuple(_clone_bars(all_runs, lane_data.end_us)),
+        marks=tuple(marks),
+        members=tuple(members),
+        note=agent,
+    )
+
+
+def _runs_before_logs(data: ClusterData, names: list[str], runs: Sequence[RunInterval]) -> list[RunInterval]:
+    """Return runs, from the group's first known one on, for the members of which the logs show only the end."""
+    if not runs:
+        return []
+    first = min(runs, key=attrgetter("begin_us"))
+    return [
+        first._replace(resource=name, end_us=end.begin_us)
+        for name in names
+        for end in ends_of_earlier_runs(data, name)
+        if end.node == first.node
+        and end.begin_us is not None
+        and not any(run.resource == name and run.begin_us < end.begin_us for run in runs)
+    ]
+
+
+def _single_lane(data: ClusterData, name: str, runs: Sequence[RunInterval], lane_data: LaneData) -> Lane:
+    """Return the lane of a resource that should run on one node at a time."""
+    others = lane_data.outage_bars.get(name, ())
+    uncertain_bars = [bar for bar in others if bar.state == "possibly"]
+    running = _assign_tracks(
+        [*subtract_bars((_run_bar(run, lane_data) for run in runs), uncertain_bars), *uncertain_bars]
+    )
+    bars = [*running, *subtract_bars((bar for bar in others if bar.state != "possibly"), uncertain_bars)]
+    ordered = sorted(bars, key=lambda bar: (bar.state == "twice", bar.begin))
+    return Lane(
+        name=name,
+        kind="resource",
+        bars=tuple(ordered),
+        marks=tuple(lane_data.marks.get(name, ())),
+        members=(),
+        note=agent_of(data, name),
+    )
+
+
+def _run_bar(run: RunInterval, lane_data: LaneData) -> Bar:
+    end = lane_data.end_us if run.end_us is None else min(run.end_us, lane_data.end_us)
+    evidence = lane_data.lines.get(run.source)
+    return Bar(instant(run.begin_us), instant(max(end, run.begin_us)), run.role.lower(), run.node, evidence=evidence)
+
+
+def _assign_tracks(bars: Iterable[Bar]) -> Iterator[Bar]:
+    """Yield the bars, with overlapping ones assigned to separate tracks."""
+    overlapping: list[Bar] = []
+    end: datetime | None = None  # of the bars so far
+    for bar in sorted(bars, key=attrgetter("begin")):
+        if end is not None and bar.begin >= end:
+            yield from _stack_overlapping(overlapping)
+            overlapping = []
+        overlapping.append(bar)
+        end = max(end or bar.end, bar.end)
+    yield from _stack_overlapping(overlapping)
+
+
+def _stack_overlapping(bars: list[Bar]) -> Iterator[Bar]:
+    last_of_track: list[Bar] = []
+    placed: list[Bar] = []
+    for bar in bars:
+        free = (number for number, last in enumerate(last_of_track) if last.end <= bar.begin)
+        track = next(free, len(last_of_track))
+        last_of_track[track : track + 1] = [bar]
+        placed.append(bar._replace(track=track))
+    yield from (bar._replace(tracks=len(last_of_track)) for bar in placed)
+
+
+def _instance_lanes(name: str, runs: Sequence[RunInterval], lane_data: LaneData, *, alone: bool) -> Iterator[Lane]:
+    """Yield the lane of one member of a clone; if it is the only one, a lane for each node that ran it."""
+    if not alone:
+        yield Lane(name, "clone", tuple(_clone_bars(runs, lane_data.end_us)), tuple(lane_data.marks.get(name, ())))
+        return
+    nodes = sorted({run.node for run in runs})
+    for node in nodes:
+        bars = tuple(_run_bar(run, lane_data) for run in runs if run.node == node)
+        marks = tuple(mark for mark in lane_data.marks.get(name, ()) if ("node", node) in mark.words)
+        yield Lane(node, "instance", bars, marks, instance_of=name)
+
+
+def _unchanged_periods(runs: Sequence[RunInterval], end_us: int) -> Iterator[tuple[int, int, list[RunInterval]]]:
+    """Yield each period between two starts or stops, with the run intervals that cover it."""
+    changes: list[tuple[int, int, int]] = []
+    for number, run in enumerate(runs):
+        end = end_us if run.end_us is None else min(run.end_us, end_us)
+        if end > run.begin_us:
+            changes += [(run.begin_us, 1, number), (end, 0, number)]
+    current: dict[int, RunInterval] = {}
+    previous = 0
+    for time_us, begins, number in sorted(changes):
+        if current and time_us > previous:
+            yield previous, time_us, list(current.values())
+        if begins:
+            current[number] = runs[number]
+        else:
+            del current[number]
+        previous = time_us
+
+
+def _group_bars(data: ClusterData, names: Sequence[str], runs: Sequence[RunInterval], end_us: int) -> list[Bar]:
+    """Return where a group ran: "part" while a member is stopped, "apart" when it is on several nodes."""
+    bars: list[Bar] = []
+    for begin, end, current in _unchanged_periods(runs, end_us):
+        nodes = {run.node for run in current}
+        node = current[0].node if len(nodes) == 1 else None
+        running = {run.resource for run in current}
+        runs_twice = len({(run.resource, run.node) for run in current}) > len(running)
+        if node is None:
+            state = "twice" if runs_twice else "apart"
+        else:
+            others = {_state_outside_runs(data, name, node, begin) for name in names if name not in running}
+            if State.UNKNOWN in others and State.STOPPED not in others:
+                continue
+            state = "part" if State.STOPPED in others else "started"
+        bars.append(Bar(instant(begin), instant(end), state, node, quantity=len(nodes)))
+    return _merge_adjacent(bars)
+
+
+def _state_outside_runs(data: ClusterData, name: str, node: str, time_us: int) -> State:
+    """Return the state of a resource on a node at a time that none of its run intervals covers.
+
+    If it is later found active, and the node's log has no start in between, it was already running.
+    """
+    history = history_of(data)
+    periods = history.periods.get(name, {}).get(node, ())
+    index = bisect_right(periods, time_us, key=begin_order)
+    if not periods or (index and periods[index - 1].state != State.UNKNOWN):
+        return State.STOPPED
+    if index == len(periods):
+        return State.UNKNOWN
+    following = periods[index]
+    if not is_same_or_later(history.times.covered_until(node, time_us), begin_order(following)):
+        return State.UNKNOWN
+    if following.operation == "start":
+        return State.STOPPED
+    if following.operation == "stop" or following.cause is PeriodCause.FAILURE:
+        return State.UNKNOWN  # it may have failed long before that was noticed
+    return State.RUNNING if following.state in POSSIBLY_ACTIVE_STATES else State.STOPPED
+
+
+def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
+    """Return the bars of a group with its outages, and with the times when a member possibly ran on a node.
+
+    An outage lasts while any member is down; its `quantity` is 1 if other members ran for a part of it.
+    """
+    member_bars = [bar for lane in members for bar in lane.bars]
+    uncertain_bars = _merge_overlapping(
+        bar._replace(track=0, tracks=1) for bar in member_bars if bar.state == "possibly"
+    )
+    downs = _merge_overlapping(bar for bar in member_bars if bar.state == "down")
+    running = subtract_bars(bars, downs)
+    parts = sorted(bar.begin for bar in bars if bar.state == "part")
+    outages = [
+        down._replace(quantity=int(bisect_left(parts, down.begin) < bisect_left(parts, down.end))) for down in downs
+    ]
+    for state in NOT_RUNNING_STATES[1:]:
+        outages += subtract_bars(
+            _merge_overlapping(bar for bar in member_bars if bar.state == state), [*running, *outages]
+        )
+    return sorted([*subtract_bars([*running, *outages], uncertain_bars), *uncertain_bars], key=attrgetter("begin"))
+
+
+def _merge_overlapping(bars: Iterable[Bar]) -> list[Bar]:
+    """Merge the bars of one node that overlap or touch, and sort them by time."""
+    merged: list[Bar] = []
+    for bar in sorted(bars, key=lambda bar: (bar.node or "", bar.begin)):
+        if merged and merged[-1].node == bar.node and bar.begin <= merged[-1].end:
+            merged[-1] = merged[-1]._replace(end=max(merged[-1].end, bar.end))
+        else:
+            merged.append(bar)
+    return sorted(merged, key=attrgetter("begin"))
+
+
+def _without_duplicate_decisions(marks: Sequence[Mark]) -> Iterator[Mark]:
+    """Yield the marks of a group: the scheduler decides for all its members at once."""
+    times = set()
+    for mark in marks:
+        if mark.kind != "decided" or mark.time not in times:
+            yield mark
+        if mark.kind == "decided":
+            times.add(mark.time)
+
+
+def _clone_bars(runs: Sequence[RunInterval], end_us: int) -> list[Bar]:
+    """Return on how many nodes a clone ran, and on which it was promoted."""
+    bars: list[Bar] = []
+    for begin, end, current in _unchanged_periods(runs, end_us):
+        promoted = {run.node for run in current if run.role == "Promoted"}
+        node = next(iter(promoted)) if len(promoted) == 1 else None
+        state = {0: "clone", 1: "promoted"}.get(len(promoted), "promoted-twice")
+        nodes = {run.node for run in current}
+        bars.append(Bar(instant(begin), instant(end), state, node, quantity=len(nodes)))
+    return _merge_adjacent(bars)
+
+
+def _merge_adjacent(bars: Sequence[Bar]) -> list[Bar]:
+    """Merge adjacent bars that differ only in time."""
+    merged: list[Bar] = []
+    for bar in bars:
+        if merged and merged[-1].end == bar.begin and merged[-1]._replace(begin=bar.begin, end=bar.end) == bar:
+            merged[-1] = merged[-1]._replace(end=bar.end)
+        else:
+            merged.append(bar)
+    return merged
+
+
+def outage_bars(data: ClusterData, lines: Lines, end_us: int) -> dict[str, list[Bar]]:
+    """Return when each resource ran nowhere, on two nodes at once, and possibly on a node, up to `end_us`."""
+    bars: dict[str, list[Bar]] = defaultdict(list)
+
+    def add(name: str, begin_us: int | None, until_us: int | None, state: str, **more: Any) -> None:
+        if begin_us is not None and begin_us < end_us:
+            bars[name].append(Bar(instant(begin_us), instant(min(until_us or end_us, end_us)), state, **more))
+
+    for name in outage_periods(data).keys() - multi_node_resources(data):
+        for outage in outage_periods(data)[name]:
+            add(name, outage.begin_us, outage.end_us, _outage_state(outage.fact))
+    for first, second in concurrent_runs(data):
+        until_us = min(first.end_us or end_us, second.end_us or end_us)
+        add(first.resource, second.begin_us, until_us, "twice", quantity=2, evidence=lines.get(second.source))
+    for period in possibly_running_periods(data):
+        add(
+            period.resource,
+            period.begin_us,
+            period.end_us,
+            "possibly",
+            node=period.node,
+            evidence=lines.get(period.source),
+        )
+    return bars
+
+
+def _outage_state(outage: Fact) -> str:
+    if outage.how in INTENDED_DOWNTIME:
+        return str(outage.how)
+    return "down" if outage.kind is FactKind.DOWN else "unsure"
+
+
+def subtract_bars(bars: Iterable[Bar], covers: Sequence[Bar]) -> list[Bar]:
+    """Return the parts of `bars` that no bar of `covers` overlaps."""
+    covers = sorted(covers, key=lambda cover: cover.begin)
+    begins, latest_ends = [cover.begin for cover in covers], list(accumulate((cover.end for cover in covers), max))
+    remaining: list[Bar] = []
+    for bar in bars:
+        parts = [bar]
+        for cover in covers[bisect_right(latest_ends, bar.begin) : bisect_left(begins, bar.end)]:
+            parts[-1:] = _subtract_bar(parts[-1], cover) if parts else ()  # the others end before this cover
+        remaining += parts
+    return remaining
+
+
+def _subtract_bar(bar: Bar, cover: Bar) -> Iterator[Bar]:
+    """Yield the parts of a bar before and after another one, unless the two are of different nodes."""
+    is_elsewhere = None not in (bar.node, cover.node) and bar.node != cover.node
+    if is_elsewhere or bar.begin >= cover.end or bar.end <= cover.begin:
+        yield bar
+        return
+    if bar.begin < cover.begin:
+        yield bar._replace(end=cover.begin)
+    if bar.end > cover.end:
+        yield bar._replace(begin=cover.end)

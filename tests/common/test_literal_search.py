@@ -1,0 +1,37 @@
+"""Literals are found alike with and without ahocorasick_rs."""
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from ha_report.common import literal_search
+
+WORDS = st.lists(st.text("ab.", min_size=1, max_size=5), min_size=1, max_size=9, unique=True)
+
+
+def both(make, words, text):
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(literal_search, "ahocorasick_rs", None)
+        plain = make(words)
+    return sorted(plain(text)), sorted(make(words)(text))
+
+
+@given(WORDS, st.text("ab.", max_size=40))
+def test_of_two_that_overlap_the_first_is_found_and_then_the_longest(words, text):
+    plain, fast = both(literal_search.literal_finder, [word.encode() for word in words], text.encode())
+    assert plain == fast
+
+
+@given(WORDS, st.text("ab.", max_size=40))
+def test_in_a_text_those_that_overlap_are_found_too(words, text):
+    plain, fast = both(literal_search.text_finder, words, text)
+    assert plain == fast
+
+
+def test_a_literal_of_any_length_is_found():
+    key = bytes(range(256)) * 20
+    assert both(literal_search.literal_finder, [key, key[:-1] + b"x"], b"xx" + key)[0] == [(0, 2, 2 + len(key))]
+
+
+def test_without_literals_nothing_is_found():
+    assert both(literal_search.literal_finder, [], b"ab") == ([], [])
