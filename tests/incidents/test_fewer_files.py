@@ -11,6 +11,7 @@ from tests.incidents.bundle_forms import COMPLETE_FORMS, SKEW_S, forms_of
 from tests.support.all_cases import FIELD, sampled_cases
 from tests.support.cluster_data import data_of, unpack_archives
 from tests.support.known_failures import listed_in
+from tests.support.outside import LISTED
 
 BUNDLES = [name for name, folder in FIELD.items() if (folder / "bundle.tar.xz").exists()]
 KNOWN = [line.split() for line in listed_in("known_disagreements.txt")]
@@ -35,3 +36,7 @@ def test_no_form_of_a_bundle_contradicts_the_whole(case):
         [bundle] = (folder / "bundle").iterdir()
         faults = dict(faults_of_forms(listing_of(case.data), bundle, Path(scratch)))
     assert faults.keys() == {(form, fault) for name, form, fault in KNOWN if name == case.name}, faults
+
+
+def test_each_known_disagreement_names_a_bundle():
+    assert {name for name, _form, _fault in KNOWN} <= {*BUNDLES, *LISTED}

@@ -1,13 +1,58 @@
-"""A plugin that splits the suite into parts by markers.  Each test is in exactly one part."""
+"""A plugin that splits the suite into parts by markers.  Each test is in exactly one part.
+
+A costly check is in the part "cases" if the run's sample has its case, and otherwise in "sweeps".
+"""
+
+import shlex
 
 import pytest
 from hypothesis import is_hypothesis_test
 
 from tests.support.parts import PARTS, part_with
+from tests.support.sample import default_sample
+
+SAMPLE = pytest.StashKey[int]()
 
 
 def pytest_addoption(parser):
     parser.addoption("--part", action="append", choices=PARTS, help="run only this part of the suite; may be repeated")
+    parser.addoption(
+        "--sample", type=int, metavar="NUMBER", help="the sample of the costly checks; by default that of the commit"
+    )
+
+
+def pytest_configure(config):
+    config.addinivalue_line("markers", "sampled(turn): a costly check of a case, which only some samples have")
+    if hasattr(config, "workerinput"):
+        config.stash[SAMPLE] = config.workerinput["sample"]
+    else:
+        asked = config.getoption("sample")
+        config.stash[SAMPLE] = default_sample(config.rootpath) if asked is None else asked
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_configure_node(node):
+    """Pass the sample on to a worker of pytest-xdist, which might otherwise see a later commit."""
+    node.workerinput["sample"] = node.config.stash[SAMPLE]
+
+
+def pytest_report_header(config):
+    return f"sample of the costly checks: {config.stash[SAMPLE]} (repeat it with --sample={config.stash[SAMPLE]})"
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item):
+    """Say beside a failure how to repeat it: the next commit is unlikely to run the same check."""
+    report = yield
+    if report.failed and item.get_closest_marker("sampled"):
+        test = f"{item.parent.nodeid}::{item.name}"  # pytest-xdist appends its group to the item's own id
+        advice = (
+            "This check runs only in some samples, so an earlier commit may have broken it.\n"
+            f"Repeat the check:  pytest {shlex.quote(test)}\n"
+            f"Repeat the sample: make test PARTS={part_of(item)} ARGS=--sample={item.config.stash[SAMPLE]}"
+        )
+        report.sections.append(("how to repeat it", advice))
+    return report
 
 
 def part_of(item):
@@ -19,7 +64,10 @@ def part_of(item):
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config, items):
-    """Come before Hypothesis, which parses all our modules for constants if it sees one of its tests."""
+    """Come before `-m`, and before Hypothesis, which parses all our modules for constants if it sees one of its tests."""
+    for item in items:
+        if (sampled := item.get_closest_marker("sampled")) and not sampled.args[0].is_in(config.stash[SAMPLE]):
+            item.add_marker("sweeps")
     if parts := config.getoption("part"):
         others = {item for item in items if part_of(item) not in parts}
         items[:] = [item for item in items if item not in others]

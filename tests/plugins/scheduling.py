@@ -45,9 +45,14 @@ def is_build(item):
 
 
 def turn_of(item):
-    """Return what sorts the longest groups to the front, and the tests of each diagnosed case together at the end."""
+    """Return what sorts the longest groups to the front, and the tests of each diagnosed case together at the end.
+
+    A sampled check comes last for its case.  It does not count for the sentence check, so it must not be the one that
+    diagnoses the case for the others.
+    """
+    is_sampled = item.get_closest_marker("sampled") is not None
     cluster, long, browser = (item.get_closest_marker(slow) is None for slow in ("cluster", "long", "browser"))
-    return case_name_of(item), cluster, not is_build(item), browser, long
+    return case_name_of(item), is_sampled, cluster, not is_build(item), browser, long
 
 
 @pytest.hookimpl(wrapper=True)

@@ -12,8 +12,8 @@ from tests.sentences.recording.template_recorder import PACKAGES, VARIABLE, star
 from tests.support.parts import PARTS
 
 RECORDING = Path(__file__).with_name("recording")
-# What these tests emit depends on timing, or on the examples that a version of Hypothesis draws.
-UNREPEATABLE = ("cluster", "hypothesis")
+# What these tests emit depends on timing, on the examples that a version of Hypothesis draws, or on the commit's sample.
+UNREPEATABLE = ("cluster", "hypothesis", "sampled")
 # `.ci/run` leaves these out, and must reach the same verdict as `make release-check`.
 RELEASE_ONLY = ("sweeps", "installers")
 COUNTED_PARTS = set(PARTS).difference(RELEASE_ONLY)

@@ -103,6 +103,13 @@ def test_a_test_that_ci_leaves_out_does_not_count(run, marker):
     assert (done.returncode, listed(done.stdout)) == (1, UNEMITTED)
 
 
+@pytest.mark.parametrize("sample", [0, 1])
+def test_a_sampled_check_does_not_count_in_any_sample(run, sample):
+    marked = "from tests.support.sample import Turn\n@Turn(0, 2).mark"
+    done = run("--complete", f"--sample={sample}", tests=f"{TESTS}{marked}{THE_REST}")
+    assert (done.returncode, listed(done.stdout)) == (1, UNEMITTED)
+
+
 def test_a_complete_run_passes_if_all_templates_are_emitted(run):
     assert run("--complete", tests=TESTS + THE_REST).returncode == 0
 

@@ -8,7 +8,7 @@ import json
 from contextlib import ExitStack, contextmanager
 from copy import copy
 from dataclasses import replace
-from functools import cached_property
+from functools import cache, cached_property
 from unittest import mock
 
 import pytest
@@ -22,8 +22,8 @@ from tests.support import small_cases
 from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.outputs_agree import full_report
 from tests.support.outside import LISTED, outside_cases, outside_files
-from tests.support.parts import sample_of
 from tests.support.paths import SHARED
+from tests.support.sample import turns_of
 
 FIELD = {f"field/{name}": case / "in" for name, case in cases_in(INCLUDED).items()}
 FIELD |= {path.parent.relative_to(SHARED).as_posix(): path for path in outside_files("field", "in")}
@@ -48,10 +48,23 @@ def each_case(names):
     return pytest.mark.parametrize("case", [case_parameter(name) for name in names], indirect=True)
 
 
+@cache
+def size_of(name):
+    """Return the bytes that a case takes as it is stored."""
+    if name in small_cases.PASTES:
+        return sum(map(len, small_cases.PASTES[name].files.values()))
+    folder = FOLDERS.get(name) or small_cases.FOLDERS[name]
+    return sum(path.stat().st_size for path in (folder, *folder.rglob("*")) if path.is_file())
+
+
+def turns_of_cases(names):
+    return turns_of({name: size_of(name) for name in names})
+
+
 def sampled_cases(names, always=()):
-    """Like `each_case`, for a costly check: the cases outside a fixed sample go to the part "sweeps"."""
-    sample = sample_of(names).union(always)
-    parameters = [case_parameter(name, marks=[] if name in sample else [pytest.mark.sweeps]) for name in names]
+    """Like `each_case`, for a costly check: the cases outside the run's sample go to the part "sweeps"."""
+    turns = turns_of_cases(name for name in names if name not in always)
+    parameters = [case_parameter(name, marks=[turns[name].mark] if name in turns else []) for name in names]
     return pytest.mark.parametrize("case", parameters, indirect=True)
 
 

@@ -15,10 +15,11 @@ from tests.diagnosis.invariants.distributions import DISTRIBUTIONS, reworded, re
 from tests.diagnosis.invariants.other_zones import in_zone
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES
 from tests.incidents.agreement import SLACK_S, disagreement, is_vague, listing_of
-from tests.support.all_cases import Diagnosed, case_parameter
+from tests.support.all_cases import Diagnosed, case_parameter, turns_of_cases
 from tests.support.cluster_data import data_of, set_date, unpack_archives
 from tests.support.known_failures import listed_in
-from tests.support.parts import checksum, sample_of
+from tests.support.outside import LISTED
+from tests.support.sample import checksum
 
 KNOWN = listed_in("known_distribution_differences.txt")
 # The abbreviation of the first is ambiguous, and its offset is no whole hour.
@@ -30,14 +31,13 @@ JOB = re.compile(r'(?:after|while) (?:\S+\.service|"[^"]+") (?:started|was runni
 
 
 def parameters():
-    """Yield each bundle in each distribution, east and west in turn.  CI takes one distribution of each sampled bundle."""
-    sample = sample_of(LAB_BUNDLES)
-    for name in LAB_BUNDLES:
-        turn = checksum(name[::-1])  # independent of the sample
-        for number, distribution in enumerate(DISTRIBUTIONS):
-            is_sampled = name in sample and turn % len(DISTRIBUTIONS) == number
-            zone = ZONES[(turn + number) % len(ZONES)]
-            row = case_parameter(name, distribution, zone, marks=[] if is_sampled else [pytest.mark.sweeps])
+    """Yield each bundle in each distribution, east and west in turn.  A sample has one distribution of its bundles."""
+    for name, turn in turns_of_cases(LAB_BUNDLES).items():
+        turns = turn.split(len(DISTRIBUTIONS))
+        first = checksum(name[::-1])  # the zone must not depend on the sample, or the known differences would
+        for place, distribution in enumerate(DISTRIBUTIONS, first):
+            zone = ZONES[place % len(ZONES)]
+            row = case_parameter(name, distribution, zone, marks=[turns[place % len(turns)].mark])
             yield row._replace(id=f"{name}-{distribution}")
 
 
@@ -113,8 +113,10 @@ def test_another_distribution_gives_the_same_conclusions(case, distribution, zon
     assert not found, "\n".join(found)
 
 
-def test_each_known_difference_names_a_distribution():
-    assert {line.split()[1] for line in KNOWN} <= DISTRIBUTIONS.keys()
+def test_each_known_difference_names_a_bundle_and_a_distribution():
+    names, distributions = zip(*map(str.split, KNOWN), strict=True)
+    assert set(names) <= {*LAB_BUNDLES, *LISTED}
+    assert set(distributions) <= DISTRIBUTIONS.keys()
 
 
 def test_a_line_gets_the_wording_and_the_zone_of_another_system():
