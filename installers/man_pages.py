@@ -8,7 +8,8 @@ from pathlib import Path
 import click
 
 from ha_report import __version__
-from ha_report.commands.main import main
+from ha_report.commands.help_groups import HelpRow, option_groups
+from ha_report.commands.main import COMMAND_GROUPS, main
 
 HELP = runpy.run_path(str(Path(__file__).resolve().parents[1] / "tools/commands_page.py"))
 
@@ -36,14 +37,15 @@ def _page(name: str, context: click.Context, names: list[str]) -> str:
     ]  # fmt: skip
     if description:
         lines += [".SH DESCRIPTION", *_paragraphs(description)]
-    if isinstance(command, click.Group):
+    if command is main:
+        lines += [".SH COMMANDS", *_groups({heading: [*rows.items()] for heading, rows in COMMAND_GROUPS.items()})]
+    elif isinstance(command, click.Group):
         below = [(found, command.get_command(context, found)) for found in command.list_commands(context)]
         lines += [
             ".SH COMMANDS",
             *_list([(found, child.get_short_help_str(200)) for found, child in below if child and not child.hidden]),
         ]
-    records = [parameter.get_help_record(context) for parameter in command.get_params(context)]
-    lines += [".SH OPTIONS", *_list([record for record in records if record and record[1]])]
+    lines += [".SH OPTIONS", *_groups(option_groups(command.get_params(context), context))]
     if command.epilog:
         lines += [".SH EXIT STATUS", *_paragraphs(command.epilog.replace("Exit status:\n", ""))]
     others = [f".BR {escaped(other)} (1)" for other in names if other != name]
@@ -61,6 +63,15 @@ def _paragraphs(text: str) -> list[str]:
             lines += [".nf", *map(escaped, inside), ".fi"]
         else:
             lines += [escaped(line.strip()) for line in inside]
+    return lines
+
+
+def _groups(groups: dict[str, list[HelpRow]]) -> list[str]:
+    lines = []
+    for heading, rows in groups.items():
+        if heading:
+            lines.append(f'.SS "{escaped(heading)}"')
+        lines += _list(rows)
     return lines
 
 

@@ -247,6 +247,8 @@ def explain_failure(errors: str, status: int, node: str, access: Access | None =
     login = access or Access()
     if node in login.lost_nodes and _SIGNS_OF_ABSENCE.search(errors):
         return LOST_NODE_MESSAGE
+    if access and _sudo_hides_agent() and re.search(r"Permission denied \(.*publickey", errors):
+        return _hidden_agent_message(login, node)
     # ssh prints this command with the file that it used.
     keygen = re.search(r"ssh-keygen -f .* -R .*", errors)
     commands = {
@@ -260,6 +262,20 @@ def explain_failure(errors: str, status: int, node: str, access: Access | None =
             return f"{what}; {remedy.format(**commands)}"
     last = next((line.strip() for line in reversed(errors.splitlines()) if line.strip()), "")
     return last or f"the session ended with exit status {status}"
+
+
+def _sudo_hides_agent() -> bool:
+    """Return whether sudo started this process, and did not pass on an agent's socket, as is its default."""
+    return os.environ.get("SUDO_USER", "root") != "root" and not os.environ.get("SSH_AUTH_SOCK")
+
+
+def _hidden_agent_message(access: Access, node: str) -> str:
+    as_user = "" if access.user else f" -u {shlex.quote(os.environ['SUDO_USER'])} --sudo"
+    return (
+        "ssh cannot log in without a password, and sudo hides your ssh agent and your keys; to use the agent, run: "
+        f"sudo --preserve-env=SSH_AUTH_SOCK ha-report ...{as_user}; "
+        f"or set up a key for root with sudo ssh-copy-id {_ssh_copy_id_arguments(access, node)}, or add --ask-password"
+    )
 
 
 def _ssh_copy_id_arguments(access: Access, node: str) -> str:

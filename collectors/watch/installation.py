@@ -35,10 +35,12 @@ def switch_on(
     then: Path | None = None,
     *,
     vendor_traces: bool = True,
+    asked: str | None = None,
 ) -> Mapping[str, str]:
     """Install the agent on all nodes, then add the alert to the CIB; return the errors by node.
 
-    If any node fails, the CIB is not changed.  Raises UserError if the cluster rejects the change.
+    The CIB is changed on the node `asked`, by default this machine, and only if no node fails.  Raises UserError if the
+    cluster rejects the change.
     """
     settings = {"program": program, "keep": str(keep), "alert": (HERE / "alert.sh").read_text("utf-8").rstrip("\n")}
     options = ["--then", str(then)] if then else []
@@ -47,7 +49,7 @@ def switch_on(
     settings["options"] = shlex.join(options)
     problems = _run_on_nodes(access, nodes, _program("install_watch", settings))
     if not problems:
-        _change_cib(ADD_ALERT)
+        _change_cib(access, asked, ADD_ALERT)
     return problems
 
 
@@ -63,9 +65,9 @@ def nodes_without_pressure(access: ssh.Access, nodes: Iterable[str]) -> list[str
     return [node for node, problem in _run_on_nodes(access, nodes, program).items() if problem == answer]
 
 
-def switch_off(access: ssh.Access, nodes: Iterable[str]) -> Mapping[str, str]:
+def switch_off(access: ssh.Access, nodes: Iterable[str], *, asked: str | None = None) -> Mapping[str, str]:
     """Remove the alert from the CIB, then the agent and the recorder from all nodes; return the errors by node."""
-    _change_cib(REMOVE_ALERT)
+    _change_cib(access, asked, REMOVE_ALERT)
     return _run_on_nodes(access, nodes, _program("remove_watch", {}))
 
 
@@ -90,12 +92,12 @@ def _run_on_nodes(access: ssh.Access, nodes: Iterable[str], program: str) -> dic
     return problems
 
 
-def _change_cib(command: str) -> None:
-    session = ssh.start(ssh.Access(), None)
+def _change_cib(access: ssh.Access, node: str | None, command: str) -> None:
+    session = ssh.start(access, node)
     session.feed(f"{command}\n")
     status, errors = session.end(NODE_LIMIT_S)
     if status:
         raise UserError(
             f"The configuration of the cluster could not be changed: {escape_controls(errors.strip()) or status}.\n"
-            "The cluster must be running on this node, with Pacemaker 1.1.15 or later."
+            f"The cluster must be running on {node or 'this node'}, with Pacemaker 1.1.15 or later."
         )

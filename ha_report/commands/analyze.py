@@ -31,6 +31,16 @@ if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
 
 ARCHIVE_SUFFIXES = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar", ".zip")
+_FILE_SUFFIXES = (
+    ".html",
+    ".htm",
+    ".md",
+    ".json",
+    ".csv",
+    ".txt",
+    ".pdf",
+    *ARCHIVE_SUFFIXES,
+)  # not expected of a directory
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -126,6 +136,8 @@ def write_report(
         failures, nodes = len(data.failed_operations), len(data.nodes)
         click.echo(page_contents_text(logs, is_masked=redact))
         click.echo(f"Wrote {page}: {count_text(failures, 'failed operation')}, {count_text(nodes, 'node')}.")
+        if dest.suffix.lower() in _FILE_SUFFIXES:
+            click.echo(f"{dest} is a directory, as a report has several files. The page is {page}.")
     print_problems(mask.warnings)
     if pseudonyms:
         problems += _write_map(pseudonyms, _pseudonym_map_path(dest), quiet=quiet)

@@ -13,8 +13,10 @@ from ha_report.audit.audit import audit_of, names_of_checks
 from ha_report.audit.fence_trial_plan import power_queries
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
+from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.login_options import Login, with_login
 from ha_report.common.phrases import shortened
 from ha_report.common.translation import Phrase
 from ha_report.errors import CHECK_FAILED, DestinationExists, NotANode
@@ -31,7 +33,7 @@ _COLLECT_ARGUMENTS = ("--service-config", "readable", "--no-vendor-traces", "--i
 _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a service that runs"
 
 
-@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("sources", type=options.ANY_PATH, nargs=-1, metavar="[SOURCE]...")
 @options.form
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="PAGE",
@@ -44,17 +46,13 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
 @click.option("--check", is_flag=True, help="Exit with status 4 if a failover will fail.")
 @click.option("--try-fencing", is_flag=True,
               help="Without SOURCE: ask each fence device for the power state of its nodes. No node is fenced.")  # fmt: skip
-@click.option("-u", "--user", metavar="USER", help="Without SOURCE: log in to the other nodes as USER.")
-@click.option(
-    "-F", "--ssh-config", type=options.ANY_PATH, metavar="FILE", help="Without SOURCE: configuration file for ssh."
-)
-@click.option("--sudo", is_flag=True, help="Without SOURCE: become root on the nodes with sudo.")
 @options.timezone(options.FROM_FILES)
 @options.cluster
 @options.language
 @options.unpack_limit
 @options.redact
 @options.pager
+@with_login
 @with_knowledge
 def audit(
     sources: tuple[str, ...],
@@ -65,9 +63,7 @@ def audit(
     accept: Path | None,
     check: bool,
     try_fencing: bool,
-    user: str | None,
-    ssh_config: str | None,
-    sudo: bool,
+    login: Login,
     zone: tzinfo | None,
     cluster: str | None,
     language: str,
@@ -88,19 +84,19 @@ def audit(
     cibadmin --query | ha-report audit -
     ha-report audit --check --accept /etc/ha-report/accepted.toml
     """  # noqa: D301 - click needs a literal backspace
-    access = _access_arguments(user, ssh_config, sudo=sudo)
-    if sources and access:
-        raise click.UsageError("--user, --ssh-config and --sudo are for gathering: leave them out, or give no SOURCE.")
+    if sources:
+        login.refuse_with_files()
     options.refuse_check_with_nagios(form, check=check)
     if sources and try_fencing:
         raise click.UsageError("--try-fencing needs the running cluster: run it on a node, and give no SOURCE.")
     page = _writable_page_path(dest, force=force) if dest else None
     deviations = read_deviations(accept, names_of_checks()) if accept else []
     with (
-        _sources_or_fresh_bundle(sources, access) as (paths, missing),
+        login.with_password() as ready,
+        _sources_or_fresh_bundle(sources, ready) as (paths, missing),
         read_cluster_data(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (data, unread),
     ):
-        trials = _query_fence_devices(data, user, ssh_config, sudo=sudo) if try_fencing else []
+        trials = _query_fence_devices(data, ready) if try_fencing else []
         mask = Mask(data, secrets=redact)
         result = mask(audit_of(data, deviations, trials))
     print_problems(mask.warnings)
@@ -126,7 +122,7 @@ def audit(
 
 
 @contextmanager
-def _sources_or_fresh_bundle(sources: Sequence[str], access: list[str]) -> Iterator[tuple[Sequence[str], list[str]]]:
+def _sources_or_fresh_bundle(sources: Sequence[str], login: Login) -> Iterator[tuple[Sequence[str], list[str]]]:
     """Yield `sources`, or else a temporary bundle of this cluster, together with what could not be collected."""
     if sources:
         yield sources, []
@@ -135,31 +131,28 @@ def _sources_or_fresh_bundle(sources: Sequence[str], access: list[str]) -> Itera
 
     with temporary_folder() as folder:
         try:
-            manifest = gather_quickly(folder / "cluster", [*_COLLECT_ARGUMENTS, *access])
+            manifest = gather_quickly(folder / "cluster", login, [*_COLLECT_ARGUMENTS])
         except NotANode as error:
             raise NotANode(
-                "This machine is not a node of a cluster.\n"
+                f"{login.from_node or 'This machine'} is not a node of a cluster.\n"
                 "Run the audit on a node, or give a SOURCE: a bundle of `ha-report collect`, a sosreport or a CIB."
             ) from error
         yield [str(folder / "cluster")], [*manifest.missing()]
 
 
-def _query_fence_devices(
-    data: ClusterData, user: str | None, ssh_config: str | None, *, sudo: bool
-) -> list[FenceTrial]:
+def _query_fence_devices(data: ClusterData, login: Login) -> list[FenceTrial]:
     """Query the fence devices one at a time, since many allow only one login."""
     from collectors import fence_trial  # noqa: PLC0415 - only an audit on a node needs the collector
     from collectors.collect import this_node  # noqa: PLC0415
-    from collectors.node.ssh import Access  # noqa: PLC0415
 
-    access, trials = Access(config=ssh_config, user=user, sudo=sudo), []
+    access, trials = login.access, []
     answers = {
         fence_trial.ON: FenceTrialResult.ON,
         fence_trial.OFF: FenceTrialResult.OFF,
         None: FenceTrialResult.NOT_ASKED,
     }
     for device, agent, target, node, plug, parameters, timeout_s in power_queries(data):
-        remote_node = None if node == this_node() else node
+        remote_node = None if node == this_node() and not login.from_node else node
         status, output = fence_trial.ask(
             access, remote_node, device, agent, target, plug=plug, parameters=parameters, timeout_s=timeout_s
         )
@@ -168,18 +161,6 @@ def _query_fence_devices(
         failure_detail = "" if answer in (FenceTrialResult.ON, FenceTrialResult.OFF) else detail
         trials.append(FenceTrial(device, target, node, answer, failure_detail))
     return trials
-
-
-def _access_arguments(user: str | None, ssh_config: str | None, *, sudo: bool) -> list[str]:
-    """Return the options that tell `collect` how to reach the nodes."""
-    access = []
-    if user:
-        access += ["--user", user]
-    if ssh_config:
-        access += ["--ssh-config", ssh_config]
-    if sudo:
-        access.append("--sudo")
-    return access
 
 
 def _writable_page_path(dest: Path, *, force: bool) -> Path:

@@ -2,8 +2,7 @@
 
 import shlex
 import sys
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -15,7 +14,7 @@ from collectors.archives import destination
 from collectors.collect import CollectionRun
 from collectors.description import description
 from collectors.node.program import program
-from collectors.node.ssh import Access, askpass_environment
+from collectors.node.ssh import Access
 from collectors.node.stream import StreamLimits
 from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.mask_file import Redactor
@@ -25,19 +24,21 @@ from ha_report.commands.collect_differences_and_description import write_configu
 from ha_report.commands.collect_job import CollectJob, fresh_job, retry_job
 from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.collect_progress import ProgressDisplay
+from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.login_options import Login
 from ha_report.commands.redact import pseudonym_map_path
 from ha_report.errors import PARTIAL, UserError
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import Manifest
-from ha_report.files.destination import temporary_folder, write_private
+from ha_report.files.destination import write_private
 from ha_report.files.interrupts import on_interrupt
 
 UNMASKED_WARNING = "ha-report: secrets are not masked: check the bundle before you share it."
 
 
-@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
 @collect_options.options
 @with_knowledge
 def collect(**options: Any) -> None:
@@ -61,22 +62,21 @@ def parse_options(arguments: list[str]) -> CollectOptions:
         return CollectOptions(**{name: context.params[name] for name in CollectOptions._fields})
 
 
-def gather_quickly(dest: Path, arguments: list[str]) -> Manifest:
+def gather_quickly(dest: Path, login: Login, arguments: list[str]) -> Manifest:
     """Gather the state and the last hour of all nodes into a directory, without a report; `arguments` are further options."""
     quick_arguments = ["--from", "1H", "--quick", "--no-compress", "--no-report", "--quiet", *arguments, str(dest)]
-    options = parse_options(quick_arguments)
-    with _ssh_access(options) as access:
-        return _gather(options, fresh_job(options, access), access)
+    options = parse_options([*login.arguments(), *quick_arguments])
+    return _gather(options, fresh_job(options, login.access), login.access)
 
 
 def _collect(options: CollectOptions) -> None:
     """Run a collection: choose the nodes, gather and report, then list what is missing."""
-    with _ssh_access(options) as access:
-        job = retry_job(options) if options.retry else fresh_job(options, access)
+    with options.login.with_password() as login:
+        job = retry_job(options) if options.retry else fresh_job(options, login.access)
         if options.dry_run:
             _print_plan(job)
             return
-        manifest = _gather(options, job, access)
+        manifest = _gather(options, job, login.access)
     for line in (*manifest.missing(), *manifest.skipped_item_messages()):
         click.echo(f"ha-report: {line}", err=True)
     if not options.quiet:
@@ -100,38 +100,8 @@ def _print_next_step(options: CollectOptions, dest: Path, manifest: Manifest) ->
 
 def _retry_command(options: CollectOptions, dest: Path) -> str:
     """Return the command that completes the bundle, with the options for ssh that were given."""
-    words = ["ha-report", "collect", "--retry", str(dest)]
-    login_options = {"-u": options.user, "-F": options.ssh_config}
-    words += [word for name, value in login_options.items() if value for word in (name, value)]
-    words += [word for option in options.ssh_options for word in ("-X", option)]
-    if options.ssh_command != "ssh":
-        words += ["--ssh-command", options.ssh_command]
-    if options.ssh_timeout != Access.timeout_s:
-        words += ["--ssh-timeout", str(options.ssh_timeout)]
-    if options.sudo:
-        words.append("--sudo")
-    if options.ask_password:
-        words.append("--ask-password")
-    return shlex.join(words)
-
-
-@contextmanager
-def _ssh_access(options: CollectOptions) -> Iterator[Access]:
-    """Yield the ssh settings; with --ask-password, the askpass script exists only within the context."""
-    access = Access(
-        command=options.ssh_command,
-        config=options.ssh_config,
-        user=options.user,
-        options=options.ssh_options,
-        timeout_s=options.ssh_timeout,
-        sudo=options.sudo,
-    )
-    if not options.ask_password:
-        yield access
-        return
-    with temporary_folder() as folder:
-        password = click.prompt("Password for the nodes", hide_input=True, err=True)
-        yield replace(access, environment=askpass_environment(password, str(folder)))
+    login = options.login._replace(from_node=None)  # the bundle lists the nodes
+    return shlex.join(["ha-report", "collect", "--retry", str(dest), *login.arguments()])
 
 
 def _print_plan(job: CollectJob) -> None:

@@ -9,7 +9,8 @@ import click
 from collectors.node import collected_items
 from collectors.node.machine_items import SERVICE_CONFIG
 from collectors.node.program import ITEM_TIMEOUT_S
-from collectors.node.ssh import IDLE_TIMEOUT_FACTOR
+from ha_report.commands.help_groups import in_group
+from ha_report.commands.login_options import LOGIN_FIELDS, Login, login_options
 from ha_report.commands.options import ANY_PATH, combined, language, logs, note_months, quiet, timezone
 
 WAIT_S = 60
@@ -57,6 +58,11 @@ class CollectOptions(NamedTuple):
     quiet: bool
 
     @property
+    def login(self) -> Login:
+        """The options for ssh."""
+        return Login(**{name: getattr(self, name) for name in LOGIN_FIELDS})
+
+    @property
     def archive(self) -> str | None:
         """The archive's compression suffix, such as "xz"; None if no archive is wanted."""
         return self.ending if self.compress else None
@@ -84,59 +90,75 @@ def list_items(context: click.Context, _: click.Parameter, wanted: bool) -> None
     context.exit()
 
 
-options = combined(
-    click.argument("dest", required=False, type=click.Path(path_type=Path)),
+_times = in_group(
+    "Time window",
     click.option("-f", "--from", "--since", "begin", callback=note_months, default="12H", show_default=True, metavar="TIME",
-                 help='Start of the window: 14:00, 2pm, "2007/9/5 12:30", 2d, 75H or 10min ago, ISO 8601.'),
+                 help='Start of the window: 14:00, 2pm, "2007/9/5 12:30", yesterday, "1 hour ago", 2d, 75H, 10min, ISO 8601.'),
     click.option("-t", "--to", "--until", "end", callback=note_months, default="now", show_default=True, metavar="TIME", help="End of the window."),
     timezone("yours"),
+    click.option("--wait", is_flag=False, flag_value=WAIT_S, type=click.IntRange(1, 3600), metavar="[SECONDS]",
+                 help=f"First wait up to this long for the cluster to become idle. [default: {WAIT_S}]"),
+)  # fmt: skip
+_nodes = in_group(
+    "Which nodes",
     click.option("-n", "--nodes", "nodes", multiple=True, metavar='"NODE ..."',
                  help="Gather from these nodes; can be repeated. [default: all nodes of the cluster]"),
-    click.option("--from-node", metavar="NODE", help="Get the list of nodes from NODE instead of this machine."),
     click.option("-S", "--single-node", "single", is_flag=True, help="Gather from this machine only, without ssh."),
-    click.option("--cluster", metavar="NAME", help="Name of the cluster in the bundle. [default: as configured]"),
-    click.option("-u", "--user", metavar="USER", help="Log in to the nodes as USER."),
-    click.option("-X", "--ssh-options", multiple=True, metavar="OPTIONS", help='Additional options for ssh, such as "-p 2222".'),
-    click.option("-F", "--ssh-config", type=ANY_PATH, metavar="FILE", help="Configuration file for ssh, instead of ~/.ssh/config."),
-    click.option("--ssh-command", default="ssh", show_default=True, metavar="COMMAND", help="Run this command instead of ssh."),
-    click.option("--ssh-timeout", default=6, show_default=True, type=click.IntRange(1, 600), metavar="SECONDS",
-                 help=f"Give up on a node that does not connect within this time, or later makes no progress for {IDLE_TIMEOUT_FACTOR} times as long."),
-    click.option("--item-timeout", default=ITEM_TIMEOUT_S, show_default=True, type=click.IntRange(1, 3600), metavar="SECONDS",
-                 help="Abort a command that hangs on a node for this long; the limits in --list-items scale with it."),
-    click.option("--sudo", is_flag=True, help="Become root on the nodes with sudo, which must not need a password."),
-    click.option("--ask-password", is_flag=True, help="Ask once for the nodes' ssh password."),
+    click.option("--retry", type=click.Path(path_type=Path, exists=True, file_okay=False), metavar="BUNDLE",
+                 help="Gather what is missing from BUNDLE, and add it."),
+)  # fmt: skip
+_contents = in_group(
+    "What to collect",
     click.option("-l", "--ha-log", "ha_logs", type=ANY_PATH, multiple=True, metavar="FILE", help="The cluster's log file, if it is not found automatically."),
     click.option("-E", "--extra-log", "extra_logs", type=ANY_PATH, multiple=True, metavar="FILE", help="Absolute path of an additional log file to gather; can be repeated."),
-    click.option("--log-limit", default=200, show_default=True, type=click.IntRange(1), metavar="MB",
-                 help="Gather at most this much from the end of each log."),
-    click.option("--node-limit", default=4096, show_default=True, type=click.IntRange(1), metavar="MB",
-                 help="Gather at most this much from each node, uncompressed."),
     click.option("--service-config", type=click.Choice(list(SERVICE_CONFIG)), default="failed", show_default=True,
                  help="Which service configuration files to gather: the world-readable ones of failed resources and replicated"
                  " databases, those of all resources, protected files too, or none. Keys are never gathered."),
     click.option("--vendor-traces/--no-vendor-traces", default=True,
                  help="Gather the traces of SAP, HANA, Oracle and Db2 for resources that failed (the default). They can hold business data."),
     click.option("-Q", "--quick", is_flag=True, help="Skip slow items: package verification, backtraces, blackbox."),
-    click.option("--wait", is_flag=False, flag_value=WAIT_S, type=click.IntRange(1, 3600), metavar="[SECONDS]",
-                 help=f"First wait up to this long for the cluster to become idle. [default: {WAIT_S}]"),
+    click.option("--list-items", is_flag=True, is_eager=True, expose_value=False, callback=list_items,
+                 help="Print what is gathered from a node, and exit."),
+    click.option("--dry-run", is_flag=True, help="Print the nodes and the program that would run on them, and exit."),
+)  # fmt: skip
+_privacy = in_group(
+    "Secrets and names",
     click.option("-p", "--secret", "secrets", multiple=True, metavar="PATTERN",
                  help="Also mask the values of names that match PATTERN; can be repeated. Always masked: passw.*, secret, token, ..."),
     click.option("-s", "--redact/--no-redact", "--sanitize/--no-sanitize", "sanitize", default=True,
                  help="Mask secrets before anything is written. [default: yes]"),
     click.option("--anonymize", is_flag=True,
                  help="Replace hosts, users, IP and MAC addresses with pseudonyms, and list them in DEST.map.json."),
+)  # fmt: skip
+_output = in_group(
+    "Output",
+    click.option("-Z", "--force", is_flag=True, help="Replace an existing bundle in DEST."),
     click.option("-d", "--no-compress", "compress", flag_value=False, default=True, help="Write only the directory, without an archive."),
     click.option("--archive", "ending", type=click.Choice(["xz", "gz", "zst"]), default="xz", show_default=True,
                  help="Compression format."),
-    click.option("-Z", "--force", is_flag=True, help="Replace an existing bundle in DEST."),
-    click.option("--retry", type=click.Path(path_type=Path, exists=True, file_okay=False), metavar="BUNDLE",
-                 help="Gather what is missing from BUNDLE, and add it."),
+    click.option("--cluster", metavar="NAME", help="Name of the cluster in the bundle. [default: as configured]"),
     click.option("--no-report", "report", flag_value=False, default=True, help="Gather only; do not write a report."),
     language,
     logs,
-    click.option("--dry-run", is_flag=True, help="Print the nodes and the program that would run on them, and exit."),
-    click.option("--list-items", is_flag=True, is_eager=True, expose_value=False, callback=list_items,
-                 help="Print what is gathered from a node, and exit."),
     click.option("-v", "--verbose", count=True, help="Print each item as it arrives."),
     quiet,
 )  # fmt: skip
+_limits = in_group(
+    "Limits",
+    click.option("--log-limit", default=200, show_default=True, type=click.IntRange(1), metavar="MB",
+                 help="Gather at most this much from the end of each log."),
+    click.option("--node-limit", default=4096, show_default=True, type=click.IntRange(1), metavar="MB",
+                 help="Gather at most this much from each node, uncompressed."),
+    click.option("--item-timeout", default=ITEM_TIMEOUT_S, show_default=True, type=click.IntRange(1, 3600), metavar="SECONDS",
+                 help="Abort a command that hangs on a node for this long; the limits in --list-items scale with it."),
+)  # fmt: skip
+options = combined(
+    click.argument("dest", required=False, type=click.Path(path_type=Path)),
+    _times,
+    _nodes,
+    login_options,
+    _contents,
+    _privacy,
+    _output,
+    _limits,
+)

@@ -1,5 +1,8 @@
 """The command `list`: one line for each incident, and the availability of each service."""
 
+import builtins
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 from datetime import tzinfo
 
 import click
@@ -7,15 +10,20 @@ import click
 from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.line_map import in_original_lines
+from ha_report.cluster.requested_window import AskedWindow
 from ha_report.cluster.time_tolerances import SHORTEST_AVAILABILITY_PERIOD
 from ha_report.commands import options, screen
+from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
+from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.copies.gaps import gaps_in_window, repaired_us
 from ha_report.diagnosis.engine import findings_of
+from ha_report.errors import NotANode
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.incidents.before_the_logs import is_bygone
@@ -30,14 +38,17 @@ from ha_report.views.incident_list.entries import incident_entries, planned_entr
 from ha_report.views.replication import gap_entries
 from reports.incident_list import list_output
 
+_LIVE_PERIOD = "12H"  # as `collect` has by default
 
-@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+
+@click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("sources", type=options.ANY_PATH, nargs=-1, metavar="[SOURCE]...")
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
               help="Output format.")  # fmt: skip
 @options.reading
 @options.redact
 @options.pager
+@with_login
 @with_knowledge
 def list(  # noqa: A001 - a command is found by its name
     sources: tuple[str, ...],
@@ -51,25 +62,34 @@ def list(  # noqa: A001 - a command is found by its name
     jobs: int | None,
     redact: bool,
     pager: bool,
+    login: Login,
 ) -> None:
     """List incidents, planned work and service availability.
 
-    A SOURCE is anything that analyze reads; the default is piped input. To report on one incident, give
-    its number to show or analyze with --incident.
+    A SOURCE is anything that analyze reads. Without one or piped input, it reads the logs of the running
+    cluster: those of the last 12 hours, or since --from. To report on one incident, give its number to show
+    or analyze with --incident.
 
     \b
+    ha-report list --since yesterday
     ha-report list last-week.tar.xz
     ha-report list --format json last-week.tar.xz
     """  # noqa: D301 - click needs a literal backspace
-    if not (sources or screen.has_piped_input()):
-        raise click.UsageError("Give a SOURCE, or pipe a log into the command.")
+    if sources:
+        login.refuse_with_files()
+    is_live = not sources and (bool(login.arguments()) or not screen.has_piped_input())
     window = options.window_of(begin, end, zone)
-    with (
-        progress_bar() as progress,
-        read_cluster_data(
-            sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
-        ) as (data, problems),
-    ):
+    if is_live:
+        window = _fixed_window(window)
+    with ExitStack() as stack:
+        if is_live:
+            data, problems = stack.enter_context(_running_cluster(login, window, cluster))
+        else:
+            progress = stack.enter_context(progress_bar())
+            reading = read_cluster_data(
+                sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
+            )  # fmt: skip
+            data, problems = stack.enter_context(reading)
         listing = _listing(data, window.for_logs(data.window_us, data.zone))
         mask = Mask(data, secrets=redact)
         listing = mask(in_original_lines(listing, data.line_maps))
@@ -77,14 +97,45 @@ def list(  # noqa: A001 - a command is found by its name
     if form == "json":
         click.echo(list_output.as_json(listing))
     else:
-        arguments = source_arguments(sources, cluster) or [STDIN]
-        # Incidents are numbered within the window.
-        arguments += (f"--{name}={time}" for name, time in (("from", begin), ("to", end)) if time)
+        if is_live:
+            command = ["status", *login.arguments(), f"--from={window.begin}"]
+        else:
+            command = ["show", *(source_arguments(sources, cluster) or [STDIN])]
+            # Incidents are numbered within the window.
+            command += (f"--{name}={time}" for name, time in (("from", begin), ("to", end)) if time)
         lines = list_output.lines(
-            listing, options.terminal(language), arguments, wraps=screen.terminal_width() is not None
+            listing, options.terminal(language), command, wraps=screen.terminal_width() is not None
         )
         screen.print_paged("\n".join(lines), pager=pager)
     exit_with_problems(problems)
+
+
+@contextmanager
+def _running_cluster(
+    login: Login, asked: AskedWindow, cluster: str | None
+) -> Iterator[tuple[ClusterData, builtins.list[str]]]:
+    from ha_report.commands.live_cluster import live_cluster_data  # noqa: PLC0415 - only without files
+    from ha_report.commands.status_scope import Scope  # noqa: PLC0415
+
+    options.refuse_cluster_without_files(cluster)
+    try:
+        with live_cluster_data(login, Scope(asked.begin, asked.end), asked.zone) as result:
+            yield result
+    except NotANode as error:
+        raise click.UsageError(
+            f"{login.from_node or 'This machine'} is not a node of a cluster. "
+            "Give a SOURCE, pipe a log into the command, or name a node with --from-node."
+        ) from error
+
+
+def _fixed_window(asked: AskedWindow) -> AskedWindow:
+    """Return the window with times that mean the same to the next command, since incidents are numbered within it."""
+    window = asked._replace(begin=asked.begin or _LIVE_PERIOD).today()
+    if window.is_reversed:
+        raise click.UsageError("The window is empty: give an earlier time with --from.")
+    moments = (None if time_us is None else instant(time_us).astimezone(asked.zone) for time_us in window)
+    begin, end = (moment.isoformat(timespec="seconds") if moment else None for moment in moments)
+    return asked._replace(begin=begin, end=end)
 
 
 def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:

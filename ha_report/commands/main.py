@@ -14,23 +14,34 @@ if TYPE_CHECKING:
     from click.shell_completion import CompletionItem
 
 # The summaries are repeated here because importing all commands would make --help ten times slower.
-COMMANDS = {
-    "analyze": "Write an incident report from bundles, logs and status output.",
-    "audit": "Check whether the next failover will work.",
-    "collect": "Gather a bundle from the nodes of a cluster, and report on it.",
-    "demo": "Write a report on one of the built-in sample incidents.",
-    "diff": "Show what changed between two bundles from the same cluster.",
-    "fleet": "Index bundles from many clusters and find what they have in common.",
-    "lines": "Print the logs of all nodes, merged in chronological order.",
-    "list": "List incidents, planned work and service availability.",
-    "mcp": "Let an AI assistant read and search bundles, with their secrets masked.",
-    "redact": "Copy a bundle or file, masking its secrets.",
-    "rules": "List, search or explain the known rules and symptoms.",
-    "show": "Print the report in the terminal, without writing files.",
-    "status": "Say what is wrong with this cluster now, why, and what to do.",
-    "watch": "Have the nodes gather a bundle automatically when something fails.",
-    "why": "Explain why a resource can or cannot run on a node.",
+COMMAND_GROUPS = {
+    "Start here": {
+        "status": "Say what is wrong with this cluster now, why, and what to do.",
+        "collect": "Gather a bundle from the nodes of a cluster, and report on it.",
+        "show": "Print the report in the terminal, without writing files.",
+    },
+    "Look closer": {
+        "why": "Explain why a resource can or cannot run on a node.",
+        "list": "List incidents, planned work and service availability.",
+        "lines": "Print the logs of all nodes, merged in chronological order.",
+        "diff": "Show what changed between two bundles from the same cluster.",
+    },
+    "Write and share a report": {
+        "analyze": "Write an incident report from bundles, logs and status output.",
+        "redact": "Copy a bundle or file, masking its secrets.",
+    },
+    "Prepare for the next failure": {
+        "audit": "Check whether the next failover will work.",
+        "watch": "Have the nodes gather a bundle automatically when something fails.",
+    },
+    "More": {
+        "demo": "Write a report on one of the built-in sample incidents.",
+        "rules": "List, search or explain the known rules and symptoms.",
+        "fleet": "Index bundles from many clusters and find what they have in common.",
+        "mcp": "Let an AI assistant read and search bundles, with their secrets masked.",
+    },
 }
+COMMANDS = {name: summary for group in COMMAND_GROUPS.values() for name, summary in group.items()}
 
 _EPILOG = """\b
 Exit status:
@@ -125,7 +136,9 @@ class _Commands(click.Group):
 
         if incomplete.startswith("-"):
             return super().shell_complete(context, incomplete)
-        commands = [CompletionItem(name, help=text) for name, text in COMMANDS.items() if name.startswith(incomplete)]
+        commands = [
+            CompletionItem(name, help=text) for name, text in sorted(COMMANDS.items()) if name.startswith(incomplete)
+        ]
         return commands or [CompletionItem(incomplete, type="file")]
 
     def list_commands(self, _context: click.Context) -> list[str]:
@@ -138,8 +151,14 @@ class _Commands(click.Group):
         return command
 
     def format_commands(self, _context: click.Context, formatter: click.HelpFormatter) -> None:
-        with formatter.section("Commands"):
-            formatter.write_dl(list(COMMANDS.items()))
+        from ha_report.commands.help_groups import write_groups  # noqa: PLC0415 - only for --help
+
+        width = max(map(len, COMMANDS))  # aligns the groups with each other
+        groups = {
+            heading: [(name.ljust(width), summary) for name, summary in commands.items()]
+            for heading, commands in COMMAND_GROUPS.items()
+        }
+        write_groups(formatter, "Commands", groups)
 
 
 @click.group(

@@ -76,7 +76,7 @@ def _parse_unpack_limit(
 
 def note_months(context: click.Context, _parameter: click.Parameter, text: str | None) -> str | None:
     """Pass a time on, and say once if it counts months: to most other programs, 30m are minutes."""
-    match = re.fullmatch(r"-?(\d+)\s*m", text.strip()) if text else None
+    match = re.fullmatch(r"-?(\d+)\s*m(?:\s+ago)?", text.strip()) if text else None
     if match and not context.resilient_parsing and not context.meta.get(_MONTHS_NOTED):
         context.meta[_MONTHS_NOTED] = True
         click.echo(
@@ -145,7 +145,7 @@ _from = click.option(
     "begin",
     callback=note_months,
     metavar="TIME",
-    help='Ignore events before TIME: 14:00, 2d, 75H, 30min, "2026-11-23 14:00", ISO 8601. A time without a date means the last day of the logs, unless they include today.',
+    help='Ignore events before TIME: 14:00, yesterday, "1 hour ago", 2d, 75H, 30min, "2026-11-23 14:00", ISO 8601. A time without a date means the last day of the logs, unless they include today.',
 )
 _to = click.option(
     "-t", "--to", "--until", "end", callback=note_months, metavar="TIME", help="Ignore events after TIME."
@@ -178,6 +178,12 @@ def refuse_check_with_nagios(form: str, *, check: bool) -> None:
     """Raise a usage error if --check is combined with --format nagios; both set the exit status."""
     if check and form == "nagios":
         raise click.UsageError("--format nagios has its own exit status: leave out --check.")
+
+
+def refuse_cluster_without_files(cluster: str | None) -> None:
+    """Raise a usage error if --cluster is given for the running cluster."""
+    if cluster is not None:
+        raise click.UsageError("--cluster chooses among files: leave it out, or give a SOURCE.")
 
 
 def terminal(language: str) -> "Terminal":

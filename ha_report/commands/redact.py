@@ -23,6 +23,7 @@ from reports.text.control_characters import one_line
 
 OUTPUT_SUFFIXES = (".tar.xz", ".tar.gz", ".tar.zst", ".tar.bz2", ".tar")
 ARCHIVE_SUFFIXES = (*OUTPUT_SUFFIXES, ".tgz", ".tbz", ".tbz2", ".txz", ".tzst")  # identify even a damaged archive
+_ARCHIVE_LIKE_SUFFIXES = (*ARCHIVE_SUFFIXES, ".zip", ".7z", ".rar", ".gz", ".bz2", ".xz", ".zst")
 MAP_SUFFIX = ".map.json"
 UNREAD_WARNING = "ha-report: secrets that only these files identify may remain in the other files. Check the copy before you share it."
 MAX_LISTED, MAX_LISTED_IN_ERROR = 100, 5  # files that were left out
@@ -186,6 +187,8 @@ def _print_summary(cleaner: BundleCleaner, out: Path, *, quiet: bool) -> None:
         lost = sum(why != EARLIER_REPORT for why in cleaner.left_out.values())
         rest = f"; {lost} left out" if lost else ""
         click.echo(f"Wrote {out}: {masked} secrets masked in {len(cleaner.redacted)} files{rest}.")
+        if out.is_dir() and out.suffix.lower() in _ARCHIVE_LIKE_SUFFIXES:
+            click.echo(f"{out} is a directory. For an archive, end the name in one of: {', '.join(OUTPUT_SUFFIXES)}.")
         if cleaner.pseudonyms:
             click.echo(f"Wrote {pseudonym_map_path(out)}: the list of pseudonyms. Do not share it.")
     for line in _left_out_lines(cleaner.left_out):

@@ -5,40 +5,38 @@ from pathlib import Path
 
 import click
 
-from collectors import live_status
 from ha_report import __version__
-from ha_report.commands import options, screen
+from ha_report.commands import options
+from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.live_cluster import collected_logs, logs_scope, problems_without_logs
+from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.show import Printout, ViewOptions, answer_on, print_and_exit
 from ha_report.commands.status_first_line import has_changed, state_line
-from ha_report.commands.status_queries import LiveState, Login, live_state, state_of_quorate_peer
-from ha_report.commands.status_scope import Scope, has_absent_node, lost_nodes, scope_of
+from ha_report.commands.status_queries import LiveState, live_state, state_of_quorate_peer
+from ha_report.commands.status_scope import Scope
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
-from ha_report.errors import NothingToRead, UserError
+from ha_report.errors import UserError
 from ha_report.files.destination import temporary_folder
 from ha_report.incidents.choice import chosen_incident
 from ha_report.masking.mask import Mask
-from ha_report.reading.read_sources import read_cluster_data
 from ha_report.views.build_summary import build_summary
 from reports.terminal.brief_view import state_and_headline
 
 
-@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
 @click.option("-f", "--from", "--since", "begin", metavar="TIME", callback=options.note_months,
-              help="Read the logs of all nodes since TIME, even if nothing is wrong now: 2pm, 30min, 2d.")  # fmt: skip
+              help='Read the logs of all nodes since TIME, even if nothing is wrong now: 2pm, 30min, yesterday, "1 hour ago".')  # fmt: skip
 @options.length
 @options.incident
 @options.report_form
 @options.check
-@click.option("--from-node", metavar="NODE", help="Ask NODE over ssh instead of this machine.")
-@click.option("-u", "--user", metavar="USER", help="Log in to the nodes as USER.")
-@click.option("-F", "--ssh-config", type=options.ANY_PATH, metavar="FILE", help="Configuration file for ssh.")
-@click.option("--sudo", is_flag=True, help="Become root on the nodes with sudo, which must not need a password.")
 @options.language
 @options.pager
+@with_login
 @with_knowledge
 def status(
     begin: str | None,
@@ -47,10 +45,7 @@ def status(
     choice: str | None,
     form: str,
     check: bool,
-    from_node: str | None,
-    user: str | None,
-    ssh_config: str | None,
-    sudo: bool,
+    login: Login,
     language: str,
     pager: bool,
 ) -> None:
@@ -67,8 +62,8 @@ def status(
     view = ViewOptions(form, language, brief=brief, everything=everything, check=check, pager=pager)
     view.validate(has_choice=choice is not None)
     options.window_of(begin, None, None)
-    with temporary_folder() as folder:
-        answer, problems = _examine(folder, Login(from_node, user, ssh_config, sudo), begin, view, choice)
+    with login.with_password() as ready, temporary_folder() as folder:
+        answer, problems = _examine(folder, ready, begin, view, choice)
     print_and_exit(answer, view, problems)
 
 
@@ -105,17 +100,13 @@ def _explanation(
     folder: Path, login: Login, live: LiveState, begin: str | None, view: ViewOptions, choice: str | None
 ) -> tuple[Printout, list[str]]:
     """Return the answer from the logs.  If none can be had, it rests on the CIB."""
-    data = live.data
-    scope = Scope(begin, lost=lost_nodes(data))
-    if begin is None:
-        scope = scope_of(data, _last_fencings(folder, live.login) if has_absent_node(data) else {})
-    scope = scope._replace(lost=scope.lost - {login.node_among(scope.lost)})  # it has just answered
+    scope = logs_scope(folder, login, live, None if begin is None else Scope(begin))
     try:
         return _from_logs(folder, login, scope, live.cib, view, choice)
     except UserError as error:
         if choice is not None:
             raise
-        return answer_on(data, view), [*live.problems, "only the CIB was read", *error.message.splitlines()]
+        return answer_on(live.data, view), problems_without_logs(live, error)
 
 
 def _with_later_state(folder: Path, first: LiveState, answer: Printout, view: ViewOptions) -> Printout:
@@ -143,37 +134,16 @@ def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:
     return Printout("\n".join(state_and_headline(summary, options.terminal(view.language))), None)
 
 
-def _last_fencings(folder: Path, login: Login) -> dict[str, int]:
-    """Return when each node was last fenced: the CIB does not say when a node was lost."""
-    path = folder / "crm_mon.xml"
-    path.write_bytes(login.output_of(live_status.FENCING_QUERY) or b"")
-    try:
-        with read_cluster_data([str(path)], None, lambda _: None) as (data, _):
-            events = [event for snapshot in data.snapshots for event in snapshot.fencings]
-    except NothingToRead:
-        return {}
-    return dict(sorted((event.node, event.time_us) for event in events if event.node and event.time_us))
-
-
 def _from_logs(
     folder: Path, login: Login, scope: Scope, cib: bytes | None, view: ViewOptions, choice: str | None
 ) -> tuple[Printout, list[str]]:
-    from ha_report.commands.status_gathering import gather  # noqa: PLC0415 - a healthy node needs none of the collector
-
-    if screen.supports_escapes(errors=True):
-        click.echo("Reading the logs ...", err=True)
-    manifest = gather(folder / "cluster", scope, cib, login.arguments())
-    lacks = manifest.missing()
-    if any(node.denied_items() for node in manifest.nodes):
-        lacks.append("to read everything, run it as root or add --sudo")
-    with read_cluster_data([str(folder / "cluster")], None, lambda _: None) as (data, problems):
-        data.sources = [node.name for node in manifest.nodes]
+    with collected_logs(folder, login, scope, cib) as (data, problems, manifest):
         answer = answer_on(data, view, None if choice is None else chosen_incident(data, choice))
     if scope.end:
         answer = _with_note(answer, Phrase("Only the logs around the failure were read; --from reads up to now."), view)
     if stopped := manifest.stopped_nodes():
         answer = _with_note(answer, Phrase("Pacemaker is not running on {nodes}.", nodes=listed(stopped)), view)
-    return answer, [*lacks, *problems]
+    return answer, problems
 
 
 def _with_note(answer: Printout, note: str, view: ViewOptions) -> Printout:

@@ -1,4 +1,4 @@
-"""Gathers a temporary bundle for `status`, without the files that only people read."""
+"""Gathers a temporary bundle for the commands that read the running cluster, without the files that only people read."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -12,6 +12,7 @@ from ha_report.cluster.canonical_names import aliases_among
 from ha_report.commands.collect import parse_options
 from ha_report.commands.collect_job import CollectJob, fresh_job
 from ha_report.commands.collect_options import CollectOptions
+from ha_report.commands.login_options import Login
 from ha_report.commands.status_scope import Scope
 from ha_report.errors import NotANode, UserError
 from ha_report.files.bundle_format import UNREACHABLE, Manifest
@@ -25,11 +26,11 @@ _NOT_NEEDED = {
 _ITEMS = frozenset({*collected_items.ITEMS.keys() - _NOT_NEEDED, "logs", "pengine/"})
 
 
-def gather(dest: Path, scope: Scope, cib: bytes | None, login: list[str]) -> Manifest:
-    """Gather into `dest`; `login` are options of `collect`.  Raises UserError if no node sends anything."""
+def gather(dest: Path, scope: Scope, cib: bytes | None, login: Login) -> Manifest:
+    """Gather into `dest`.  Raises UserError if no node sends anything."""
     window = [f"{name}={time}" for name, time in (("--from", scope.begin), ("--to", scope.end)) if time]
-    options = parse_options([*window, *login, "--quick", "--quiet", str(dest)])
-    access = Access(config=options.ssh_config, user=options.user, sudo=options.sudo)
+    options = parse_options([*window, *login.arguments(), "--quick", "--quiet", str(dest)])
+    access = login.access
     job = _job(options, access, scope, cib)
     manifest = job.manifest
     access = replace(access, addresses=manifest.asked.get("addresses", {}), lost_nodes=scope.lost)

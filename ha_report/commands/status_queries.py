@@ -1,49 +1,41 @@
 """Asks a node for the state of its cluster, and its peers if that node is cut off or has not joined."""
 
-import os
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
 from collectors import live_status
-from ha_report.cluster.canonical_names import aliases_among
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.commands.login_options import Login
 from ha_report.common.times import SECOND
-from ha_report.errors import UserError
+from ha_report.errors import NothingToRead, UserError
 from ha_report.reading.read_sources import read_cluster_data
 
 
-class Login(NamedTuple):
-    """Which node is asked, and how the nodes are reached."""
+def output_of(login: Login, command: tuple[str, ...], *, is_doubtful: bool = False) -> bytes | None:
+    """Return what a command prints on the node that is asked; None if it fails.
 
-    from_node: str | None
-    user: str | None
-    ssh_config: str | None
-    sudo: bool
-    is_doubtful: bool = False  # the node may be down, so it gets only a short time to answer
+    A node that `is_doubtful` may be down, so it gets only a short time to answer.
+    """
+    if login.from_node is None:
+        return live_status.local_output(("sudo", "-n", *command) if login.sudo else command)
+    lost = frozenset([login.from_node] if is_doubtful else [])
+    return live_status.remote_output(command, login.from_node, replace(login.access, lost_nodes=lost))
 
-    def node_among(self, names: Iterable[str]) -> str:
-        """Return the node that is asked, by the name that it has among `names`."""
-        host = self.from_node or os.uname().nodename
-        return aliases_among([host], list(names)).get(host, host)
 
-    def output_of(self, command: tuple[str, ...]) -> bytes | None:
-        """Return what a command prints on the node that is asked; None if it fails."""
-        if self.from_node is None:
-            return live_status.local_output(("sudo", "-n", *command) if self.sudo else command)
-        from collectors.node.ssh import Access  # noqa: PLC0415 - a healthy node needs none of the collector
-
-        lost = frozenset([self.from_node] if self.is_doubtful else [])
-        access = Access(config=self.ssh_config, user=self.user, sudo=self.sudo, lost_nodes=lost)
-        return live_status.remote_output(command, self.from_node, access)
-
-    def arguments(self) -> list[str]:
-        """Return the same as options of `collect`."""
-        values = {"--from-node": self.from_node, "--user": self.user, "--ssh-config": self.ssh_config}
-        words = [f"{name}={value}" for name, value in values.items() if value]
-        return [*words, "--sudo"] if self.sudo else words
+def last_fencings(folder: Path, login: Login) -> dict[str, int]:
+    """Return when each node was last fenced: the CIB does not say when a node was lost."""
+    path = folder / "crm_mon.xml"
+    path.write_bytes(output_of(login, live_status.FENCING_QUERY) or b"")
+    try:
+        with read_cluster_data([str(path)], None, lambda _: None) as (data, _):
+            events = [event for snapshot in data.snapshots for event in snapshot.fencings]
+    except NothingToRead:
+        return {}
+    return dict(sorted((event.node, event.time_us) for event in events if event.node and event.time_us))
 
 
 class LiveState(NamedTuple):
@@ -70,7 +62,7 @@ class LiveState(NamedTuple):
 @contextmanager
 def live_state(folder: Path, login: Login) -> Iterator[LiveState | None]:
     """Yield the state that a node reports; None if Pacemaker does not answer there."""
-    if cib := login.output_of(live_status.CIB_QUERY):
+    if cib := output_of(login, live_status.CIB_QUERY):
         with _read(folder, login, cib) as live:
             yield live
     else:
@@ -94,12 +86,12 @@ def _cibs_of_peers(own: LiveState) -> list[tuple[Login, bytes]]:
 
     def cib_of(login: Login) -> bytes | None:
         with suppress(UserError):  # the gathering of the logs names the nodes that cannot be reached
-            return login.output_of(live_status.CIB_QUERY)
+            return output_of(login, live_status.CIB_QUERY, is_doubtful=True)
         return None
 
     has_partition = own.data.cluster.dc is not None
     logins = [
-        own.login._replace(from_node=node.name, is_doubtful=True)
+        own.login._replace(from_node=node.name)
         for node in own.data.nodes
         if node.name != own.node and {"remote", "guest"}.isdisjoint(node.roles)
         if not (has_partition and node.is_active)
@@ -114,6 +106,6 @@ def _read(folder: Path, login: Login, cib: bytes) -> Iterator[LiveState]:
     path.parent.mkdir()
     path.write_bytes(cib)
     time_us = round(time.time() * SECOND)
-    with read_cluster_data([str(path)], None, lambda _: None) as (data, problems):
+    with read_cluster_data([str(path.parent)], None, lambda _: None) as (data, problems):  # cited as cib.xml
         data.sources = ["cibadmin --query"]
         yield LiveState(login, cib, data, problems, time_us)

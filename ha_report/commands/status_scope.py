@@ -55,6 +55,12 @@ def scope_of(data: ClusterData, fenced_us: Mapping[str, int]) -> Scope:
     )
 
 
+def scope_since(time_us: int) -> Scope:
+    """Return the scope that explains the state at a time, or at present if that is earlier."""
+    time_s = min(time_us // SECOND, int(time.time()))
+    return Scope(begin=f"@{max(time_s - _MARGIN_S, 0)}")
+
+
 def _nodes_concerned(data: ClusterData) -> frozenset[str] | None:
     """Return the nodes where resources failed, those where they run now, and the DC."""
     failed = {base_name(failure.resource) for failure in data.failed_operations}

@@ -16,6 +16,8 @@ from collectors import cluster_members
 from collectors.node.ssh import Access
 from collectors.watch import installation, one_bundle_per_incident, recorder_service, site_program
 from ha_report.commands.collect import collect
+from ha_report.commands.help_groups import GroupedCommand
+from ha_report.commands.login_options import Login, with_login
 from ha_report.errors import PARTIAL, UserError
 
 DEFAULT_BUNDLES_KEPT = 5
@@ -29,7 +31,6 @@ _vendor_traces = click.option(
     default=True,
     help="Gather the traces of SAP and of databases (the default). They can hold business data.",
 )
-_ssh_options = click.option("-X", "--ssh-options", multiple=True, metavar="OPTIONS", help='Additional options for ssh, such as "-p 2222".')  # fmt: skip
 
 
 @click.group(context_settings={"help_option_names": ["-h", "--help"]})
@@ -40,7 +41,7 @@ def watch() -> None:
     """
 
 
-@watch.command()
+@watch.command(cls=GroupedCommand)
 @click.option("--keep", type=click.IntRange(1, 1000), default=DEFAULT_BUNDLES_KEPT, show_default=True, metavar="N",
               help="Keep the last N bundles on each node.")  # fmt: skip
 @click.option("--then", type=click.Path(path_type=Path, readable=False), metavar="PROGRAM",
@@ -48,23 +49,29 @@ def watch() -> None:
 @click.option("--record", is_flag=True,
               help="Also install a small service on each node that records what slow operations wait for, and the node's load.")  # fmt: skip
 @_vendor_traces
-@_ssh_options
-def on(keep: int, then: Path | None, ssh_options: tuple[str, ...], *, record: bool, vendor_traces: bool) -> None:
+@with_login
+def on(keep: int, then: Path | None, login: Login, *, record: bool, vendor_traces: bool) -> None:
     """Enable automatic collection on all nodes of the cluster.
 
     Installs an alert agent on each node over ssh, and adds it to the cluster's configuration. At the
     first failure of an incident, a node gathers its own logs and status into /var/lib/ha-report/bundles.
     """
-    access = Access(options=ssh_options)
-    members = _members(access)
+    login = click.get_current_context().with_resource(login.with_password())
+    access, members = login.access, _members(login)
     problems = installation.switch_on(
-        access, members, _ha_report_path(), keep, then and then.absolute(), vendor_traces=vendor_traces
+        access,
+        members,
+        _ha_report_path(),
+        keep,
+        then and then.absolute(),
+        vendor_traces=vendor_traces,
+        asked=login.from_node,
     )
     for node, problem in problems.items():
         click.echo(f"ha-report: {node}: {problem}", err=True)
     if problems:
         options = _options_of_on(keep, then, record=record, vendor_traces=vendor_traces)
-        raise _not_enabled_error([node for node in members if node not in problems], options, ssh_options)
+        raise _not_enabled_error([node for node in members if node not in problems], options, login)
     click.echo(
         f"Automatic collection is on. After a failure, {', '.join(members)} will gather a bundle into {installation.HOME / BUNDLES_FOLDER}."
     )
@@ -83,9 +90,9 @@ def _options_of_on(keep: int, then: Path | None, *, record: bool, vendor_traces:
     return options
 
 
-def _not_enabled_error(installed_on: list[str], options: list[str], ssh_options: tuple[str, ...]) -> UserError:
+def _not_enabled_error(installed_on: list[str], options: list[str], login: Login) -> UserError:
     """Say how to retry, and which files remain.  They are not removed, as an earlier `watch on` may need them."""
-    ssh_words = [word for option in ssh_options for word in ("-X", option)]
+    ssh_words = login.arguments()
     lines = [
         "Automatic collection was not enabled, because all nodes need it.",
         f"Fix the errors above, then run: ha-report watch {shlex.join(['on', *options, *ssh_words])}",
@@ -126,19 +133,18 @@ def run_recorder() -> None:
     os.execv(command[0], command)  # noqa: S606 - our own interpreter
 
 
-@watch.command()
-@_ssh_options
-def off(ssh_options: tuple[str, ...]) -> None:
+@watch.command(cls=GroupedCommand)
+@with_login
+def off(login: Login) -> None:
     """Disable automatic collection, and remove its files, the bundles, the recorder and its records."""
-    access = Access(options=ssh_options)
-    members = _members(access)
-    problems = installation.switch_off(access, members)
+    with login.with_password() as ready:
+        members = _members(ready)
+        problems = installation.switch_off(ready.access, members, asked=login.from_node)
     for node, problem in problems.items():
         click.echo(f"ha-report: {node}: {installation.HOME} is still there: {problem}", err=True)
     if problems:
-        click.echo(
-            "Automatic collection is off. When these nodes are back, run this again: ha-report watch off", err=True
-        )
+        command = shlex.join(["ha-report", "watch", "off", *login.arguments()])
+        click.echo(f"Automatic collection is off. When these nodes are back, run this again: {command}", err=True)
         sys.exit(PARTIAL)
     click.echo(f"Automatic collection is off, and its files were removed from {', '.join(members)}.")
 
@@ -224,13 +230,13 @@ def _run_site_program(bundle: Path, program: Path) -> str | None:
     return site_program.run(program, verdict.getvalue().strip(), bundle)
 
 
-def _members(access: Access) -> tuple[str, ...]:
-    """Return the nodes of this machine's cluster; remote nodes run no alert agents."""
-    if os.geteuid():
+def _members(login: Login) -> tuple[str, ...]:
+    """Return the nodes of the cluster; remote nodes run no alert agents."""
+    if os.geteuid() and not (login.sudo or login.from_node):
         raise UserError("This command needs root.\nRun it with sudo on a node of the cluster.")
-    cluster = cluster_members.discover(access, None)
+    cluster = cluster_members.discover(login.access, login.from_node)
     if not cluster.is_member:
-        raise UserError("No cluster runs on this machine.\nRun it on a node of the cluster.")
+        raise UserError(f"No cluster runs on {login.from_node or 'this machine'}.\nRun it on a node of the cluster.")
     return cluster.members
 
 

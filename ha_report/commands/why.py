@@ -1,5 +1,8 @@
 """The command `why`: says why a resource runs on a node, may run there, or may not."""
 
+import os
+import re
+from contextlib import ExitStack
 from datetime import tzinfo
 from itertools import pairwise
 from typing import Any, NamedTuple
@@ -11,8 +14,10 @@ from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import INPUT_SAVED
 from ha_report.commands import options, screen
+from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.why_json import answers_as_data, as_json, moves_as_data
 from ha_report.commands.why_text import WhyText
@@ -48,14 +53,16 @@ from ha_report.reading.read_sources import read_cluster_data
 from reports.terminal.style import Terminal
 
 _MAX_NAMED = 20
+_RESOURCE_NAME = r"\w[\w.:-]*"
+_FILE_SUFFIXES = (".xml", ".log", ".txt", ".tar", ".tgz", ".gz", ".bz2", ".xz", ".zst", ".zip")  # of a mistyped SOURCE
 _NEEDS_CIB = (
     "They contain no CIB with the cluster's status. Give a bundle with cib.xml or scheduler inputs (pe-input-*.bz2),"
     " or the output of `cibadmin --query`."
 )
 
 
-@click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("source", type=options.ANY_PATH)
+@click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
+@click.argument("source", type=options.ANY_PATH, required=False)
 @click.argument("resource", required=False)
 @click.argument("node", required=False)
 @click.option(
@@ -74,9 +81,10 @@ _NEEDS_CIB = (
 @options.unpack_limit
 @options.redact
 @options.pager
+@with_login
 @with_knowledge
 def why(
-    source: str,
+    source: str | None,
     resource: str | None,
     node: str | None,
     at: str | None,
@@ -89,6 +97,7 @@ def why(
     limits: UnpackLimits | None,
     redact: bool,
     pager: bool,
+    login: Login,
 ) -> None:
     """Explain why a resource can or cannot run on a node.
 
@@ -96,7 +105,12 @@ def why(
     the default is every resource that is down. With NODE, each reason is traced to its root. With
     --incident, it explains the decision that kept that incident's service down longest, or with --moves its moves.
 
+    Without SOURCE, it reads the running cluster; --moves and --incident then cover the last 12 hours. A first
+    argument that names an existing file is a SOURCE, unless --from-node is given.
+
     \b
+    ha-report why r_ip
+    ha-report why r_ip node02
     ha-report why incident.tar.xz
     ha-report why incident.tar.xz r_ip
     ha-report why incident.tar.xz r_ip node02
@@ -108,15 +122,21 @@ def why(
         raise click.UsageError("Give --at or --incident, not both.")
     if at is not None:
         options.parse_time_option("--at", at, zone)
-    with (
-        progress_bar() as progress,
-        read_cluster_data(
-            [source], zone, progress.opening, limits=limits, cluster=cluster, on_read=progress.reading
-        ) as (
-            data,
-            problems,
-        ),
-    ):
+    with ExitStack() as stack:
+        if source is None or _is_resource(source, node, login):
+            from ha_report.commands.why_live import running_cluster  # noqa: PLC0415 - only without files
+
+            options.refuse_cluster_without_files(cluster)
+            resource, node = source, resource
+            needs_history = moves or choice is not None
+            reading = running_cluster(login, resource, at, zone, needs_history=needs_history)
+        else:
+            login.refuse_with_files()
+            progress = stack.enter_context(progress_bar())
+            reading = read_cluster_data(
+                [source], zone, progress.opening, limits=limits, cluster=cluster, on_read=progress.reading
+            )
+        data, problems = stack.enter_context(reading)
         mask = Mask(data, secrets=redact)
         chosen = None if choice is None else chosen_incident(data, choice, zone)
         text = why_answer(
@@ -125,6 +145,13 @@ def why(
     screen.print_paged(text, pager=pager and form == "text")
     print_problems(mask.warnings)
     exit_with_problems(problems)
+
+
+def _is_resource(first: str, third: str | None, login: Login) -> bool:
+    """Return whether the first argument names a resource of the running cluster, rather than a SOURCE."""
+    if third is not None or not re.fullmatch(_RESOURCE_NAME, first):
+        return False
+    return bool(login.from_node) or not (os.path.lexists(first) or first.endswith(_FILE_SUFFIXES))
 
 
 def why_answer(

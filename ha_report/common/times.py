@@ -3,6 +3,8 @@
     14:00   2pm   "2007/9/5 12:30"   "09sep07 2:00"   1:00      a time in the user's zone
     2d   75H   10M   1m   1Y                                    days, hours, Minutes, months or Years ago
     30min                                                       the same as 30M
+    "1 hour ago"   "2 weeks ago"   "30min ago"                  the same, in words
+    yesterday   today   "yesterday 14:00"                       a day's midnight, or a time on that day
     2026-11-23T01:23:20+09:00   @1795410056   now               ISO 8601, seconds since 1970, now
 
 Source: hb_report(8) and crm(8), "report".
@@ -22,7 +24,9 @@ if TYPE_CHECKING:
     from typing_extensions import Self
 
 # Not compiled here, since only --from and --to need them.
-_AGO = r"-?(?P<number>\d+)\s*(?P<unit>min|[YymdHhMS])"
+_AGO = r"-?(?P<number>\d+)\s*(?P<unit>min|[YymdHhMS])(?:\s+ago)?"
+_AGO_IN_WORDS = r"(?i)(?P<number>\d+|an?\b)\s*(?P<unit>[a-z]+)\s+ago"
+_NAMED_DAY = r"(?i)(?P<day>yesterday|today)(?:\s+(?:at\s+)?(?P<time>.+))?"
 _TIME_OF_DAY = r"(?i)\d{1,2}(?::\d\d){1,2}(?:\.\d+)?\s*(?:[ap]\.?m\.?)?|\d{1,2}\s*[ap]\.?m\.?"
 _AMBIGUOUS_DATE = r"(?<!\d)(?P<one>\d{1,2})[/.-](?P<other>\d{1,2})[/.-](?:\d{4}|\d\d)(?!\d)"
 _UNITS = {
@@ -35,6 +39,15 @@ _UNITS = {
     "M": "minutes",
     "min": "minutes",
     "S": "seconds",
+}
+_UNIT_WORDS = {
+    **dict.fromkeys(("s", "sec", "secs", "second", "seconds"), "seconds"),
+    **dict.fromkeys(("min", "mins", "minute", "minutes"), "minutes"),
+    **dict.fromkeys(("h", "hr", "hrs", "hour", "hours"), "hours"),
+    **dict.fromkeys(("d", "day", "days"), "days"),
+    **dict.fromkeys(("w", "week", "weeks"), "weeks"),
+    **dict.fromkeys(("month", "months"), "months"),
+    **dict.fromkeys(("year", "years"), "years"),
 }
 MONTHS = 12
 # Not calendar.month_abbr, which follows the locale.
@@ -51,7 +64,12 @@ def parse_time(text: str, now: datetime, zone: tzinfo) -> datetime:
     if text in ("now", "0"):
         return local
     if match := re.fullmatch(_AGO, text):
-        return _time_ago(local, int(match["number"]), match["unit"], text)
+        return _time_ago(local, int(match["number"]), _UNITS[match["unit"]], text)
+    if (match := re.fullmatch(_AGO_IN_WORDS, text)) and (unit := _UNIT_WORDS.get(match["unit"].lower())):
+        return _time_ago(local, int(match["number"]) if match["number"].isdigit() else 1, unit, text)
+    if (match := re.fullmatch(_NAMED_DAY, text)) and is_time_of_day(clock := match["time"] or "0:00"):
+        day = local - timedelta(days=1) if match["day"].lower() == "yesterday" else local
+        return _parse_absolute(clock, day.replace(hour=23, minute=59, second=59, microsecond=999_999))
     if text.startswith("@") and text[1:].isdigit():
         return datetime.fromtimestamp(int(text[1:]), timezone.utc).astimezone(zone)
     if text.startswith("cts:"):
@@ -69,9 +87,9 @@ def _time_ago(now: datetime, number: int, unit: str, text: str) -> datetime:
     from dateutil.relativedelta import relativedelta  # noqa: PLC0415 - only for --from and --to
 
     try:
-        if _UNITS[unit] in ("hours", "minutes", "seconds"):
-            return (now.astimezone(timezone.utc) - timedelta(**{_UNITS[unit]: number})).astimezone(now.tzinfo)
-        return now - relativedelta(**{_UNITS[unit]: number})  # type: ignore[arg-type]
+        if unit in ("hours", "minutes", "seconds"):
+            return (now.astimezone(timezone.utc) - timedelta(**{unit: number})).astimezone(now.tzinfo)
+        return now - relativedelta(**{unit: number})  # type: ignore[arg-type]
     except (OverflowError, ValueError) as error:
         raise ValueError(f"{text!r} is too long ago") from error
 
@@ -89,7 +107,7 @@ def _parse_absolute(text: str, now: datetime) -> datetime:
         moment = parser.parse(text, default=midnight)
     except (ValueError, OverflowError) as error:
         raise ValueError(
-            f'{text!r} is not a time; use a form such as 14:00, 2pm, "2007/9/5 12:30", 2d (days ago) or 10M (minutes ago)'
+            f'{text!r} is not a time; use a form such as 14:00, 2pm, "2007/9/5 12:30", yesterday, "1 hour ago", 2d (days ago) or 10M (minutes ago)'
         ) from error
     if is_time_of_day(text) and moment > now:
         moment = (moment.replace(tzinfo=None) - timedelta(days=1)).replace(tzinfo=now.tzinfo)

@@ -237,5 +237,5 @@ def _open_pipe(source: str) -> BinaryIO:
 
 def _error_message(problem: OSError) -> str:
     if isinstance(problem, FileNotFoundError):
-        return "no such file or folder; give the path of a bundle, a node's folder or a log"
+        return "no such file or directory"
     return (problem.strerror or str(problem)).lower()

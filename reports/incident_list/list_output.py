@@ -68,7 +68,7 @@ def _service_entry(row: ServiceAvailability) -> dict[str, object]:
 
 
 def lines(listing: IncidentList, terminal: Terminal, arguments: Sequence[str], *, wraps: bool) -> Iterator[str]:
-    """Yield the tables, and the next command with `arguments`.  With `wraps`, a last column that does not fit goes below its row."""
+    """Yield the tables, and the next command, which begins with `arguments`.  With `wraps`, a last column that does not fit goes below its row."""
     listing = in_zone(listing, listing.zone)
     sections = [
         list(_incident_lines(listing, terminal, wraps=wraps)),
@@ -162,7 +162,7 @@ def _note_lines(listing: IncidentList, terminal: Terminal) -> Iterator[str]:
 
 
 def _next_command(listing: IncidentList, terminal: Terminal, arguments: Sequence[str]) -> Iterator[str]:
-    words = ["ha-report", "show", *arguments]
+    words = ["ha-report", *arguments]
     if listing.incidents:
         yield from terminal.heading(terminal.say("To explain the latest incident"))
         words += "--incident", str(listing.incidents[-1].number)

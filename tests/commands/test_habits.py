@@ -1,5 +1,6 @@
 """What people type because other tools have taught them to."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -63,3 +64,42 @@ def test_why_keeps_to_the_chosen_incident():
     assert "failed too often" in moves
     assert "is lost" not in moves
     assert run("why", MORNING, "--incident", 1, "--at", "14:00").exit_code == 2
+
+
+def headings_and_first_terms(help_text):
+    return re.findall(r"^  (\w[\w ]+) -{5,}\n  ([\w-]+)", help_text, re.MULTILINE)
+
+
+def test_the_help_lists_the_commands_by_task():
+    text = run("--help").stdout
+    assert headings_and_first_terms(text)[0] == ("Start here", "status")
+    listed = re.findall(r"^  ([a-z]+)  ", text, re.MULTILINE)
+    assert listed[:3] == ["status", "collect", "show"]
+    assert sorted(listed) == sorted(COMMANDS)
+
+
+def test_the_help_of_collect_has_each_option_once_under_a_heading():
+    text = run("collect", "--help").stdout
+    groups = headings_and_first_terms(text)
+    assert (groups[0], groups[2]) == (("Time window", "-f"), ("Reaching the nodes", "--from-node"))
+    options = [option for option in main.get_command(None, "collect").params if option.opts[0].startswith("-")]
+    assert len(re.findall(r"^  -", text, re.MULTILINE)) == len(options) + 1  # and --help
+
+
+@pytest.mark.parametrize(
+    ("arguments", "is_misleading"),
+    [
+        (["analyze", CIB, "-o", "x.html"], True),
+        (["analyze", CIB, "-o", "node01.example.com"], False),
+        (["redact", CIB.parent, "clean.zip"], True),
+        (["redact", CIB.parent, "clean"], False),
+        (["redact", CIB, "clean.gz"], False),
+    ],
+)
+def test_a_directory_with_the_name_of_a_file_is_pointed_out(arguments, is_misleading, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    assert (f"{arguments[-1]} is a directory" in run(*arguments).stdout) == is_misleading
+
+
+def test_a_missing_path_gets_its_advice_once():
+    assert run("show", "nowhere").stderr.lower().count("give") == 1

@@ -91,3 +91,30 @@ def test_the_zone_of_the_machine_has_summer_time_where_its_clocks_change(rule, h
     finally:
         time.tzset()
     assert offsets == [timedelta(hours=number) for number in hours]
+
+
+@pytest.mark.parametrize(
+    ("text", "meant"),
+    [
+        ("yesterday", "2026-10-24T00:00:00+02:00"),
+        ("Today", "2026-10-25T00:00:00+02:00"),
+        ("yesterday 14:00", "2026-10-24T14:00:00+02:00"),
+        ("yesterday at 11pm", "2026-10-24T23:00:00+02:00"),
+        ("1 hour ago", "2026-10-25T08:30:00+01:00"),
+        ("an hour ago", "2026-10-25T08:30:00+01:00"),
+        ("10 hours ago", "2026-10-25T00:30:00+02:00"),
+        ("45 minutes ago", "2026-10-25T08:45:00+01:00"),
+        ("45min ago", "2026-10-25T08:45:00+01:00"),
+        ("2 days ago", "2026-10-23T09:30:00+02:00"),
+        ("1 week ago", "2026-10-18T09:30:00+02:00"),
+    ],
+)
+def test_times_in_words_hold_across_the_end_of_summer_time(text, meant):
+    berlin = named_zone("Europe/Berlin")
+    assert parse_time(text, datetime(2026, 10, 25, 9, 30, tzinfo=berlin), berlin).isoformat() == meant
+
+
+@pytest.mark.parametrize("text", ["yesterday evening", "3 fortnights ago", "yesterday 25:00", "99999999999 weeks ago"])
+def test_other_words_are_refused(text):
+    with pytest.raises(ValueError, match=r"is not a time|too long ago"):
+        parse_time(text, datetime(2026, 10, 25, tzinfo=timezone.utc), timezone.utc)

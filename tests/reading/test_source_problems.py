@@ -77,7 +77,7 @@ def test_archives_inside_one_another_are_unpacked_three_deep(write):
 @pytest.mark.parametrize(
     ("files", "source", "problem"),
     [
-        ({}, "gone", "gone: no such file or folder; give the path of a bundle, a node's folder or a log"),
+        ({}, "gone", "gone: no such file or directory"),
         ({}, "ha-log/below", "ha-log/below: not a directory"),
         ({"letter": b"Dear colleague,\nall is well.\n"}, "letter", f"letter: {NOTHING}"),
         ({"mail/letter": b"Dear colleague,\nall is well.\n"}, "mail", f"mail: {NOTHING}"),

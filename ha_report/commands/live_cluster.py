@@ -1,0 +1,80 @@
+"""Reads the running cluster for `why` and `list`, as `status` does."""
+
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from datetime import tzinfo
+from pathlib import Path
+
+import click
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.commands import screen
+from ha_report.commands.login_options import Login
+from ha_report.commands.status_queries import LiveState, last_fencings, live_state, state_of_quorate_peer
+from ha_report.commands.status_scope import Scope, has_absent_node, lost_nodes, scope_of
+from ha_report.errors import UserError
+from ha_report.files.bundle_format import Manifest
+from ha_report.files.destination import temporary_folder
+from ha_report.reading.read_sources import read_cluster_data
+
+
+def logs_scope(folder: Path, login: Login, live: LiveState, asked: Scope | None) -> Scope:
+    """Return which logs to read: those of the times that are `asked`, or else those that explain the CIB."""
+    data = live.data
+    if asked is None:
+        asked = scope_of(data, last_fencings(folder, live.login) if has_absent_node(data) else {})
+    lost = lost_nodes(data)
+    return asked._replace(lost=lost - {login.node_among(lost)})  # it has just answered
+
+
+@contextmanager
+def collected_logs(
+    folder: Path, login: Login, scope: Scope, cib: bytes | None, zone: tzinfo | None = None
+) -> Iterator[tuple[ClusterData, list[str], Manifest]]:
+    """Collect a temporary bundle; yield its data, what it lacks, and its manifest."""
+    from ha_report.commands.status_gathering import gather  # noqa: PLC0415 - a healthy node needs none of the collector
+
+    if screen.supports_escapes(errors=True):
+        click.echo("Reading the logs ...", err=True)
+    manifest = gather(folder / "cluster", scope, cib, login)
+    lacks = manifest.missing()
+    if any(node.denied_items() for node in manifest.nodes):
+        lacks.append("to read everything, run it as root or add --sudo")
+    with read_cluster_data([str(folder / "cluster")], zone, lambda _: None) as (data, problems):
+        data.sources = [node.name for node in manifest.nodes]
+        yield data, [*lacks, *problems], manifest
+
+
+def problems_without_logs(live: LiveState, error: UserError) -> list[str]:
+    """Return what an answer lacks that rests on the CIB, since no logs could be had."""
+    return [*live.problems, "only the CIB was read", *error.message.splitlines()]
+
+
+@contextmanager
+def live_cluster_data(
+    login: Login, asked: Scope | None, zone: tzinfo | None
+) -> Iterator[tuple[ClusterData, list[str]]]:
+    """Yield the data of the running cluster, and what it lacks; raises NotANode.
+
+    The logs are those of the times that are `asked`.  Otherwise they are read only if they may explain the CIB.
+    """
+    with ExitStack() as stack:
+        login = stack.enter_context(login.with_password())
+        folder = stack.enter_context(temporary_folder())
+        live = stack.enter_context(live_state(folder, login))
+        if live is None:
+            data, problems, _ = stack.enter_context(collected_logs(folder, login, asked or Scope(), None, zone))
+            yield data, problems
+            return
+        if live.is_own_view:
+            live = stack.enter_context(state_of_quorate_peer(folder, live)) or live
+        data, problems = live.data, live.problems
+        if asked or data.failed_operations or has_absent_node(data):
+            scope = logs_scope(folder, login, live, asked)
+            try:
+                data, problems, _ = stack.enter_context(collected_logs(folder, login, scope, live.cib, zone))
+            except UserError as error:
+                if asked:
+                    raise
+                problems = problems_without_logs(live, error)
+        yield data, problems

@@ -1,0 +1,125 @@
+"""The options of all commands that reach nodes over ssh."""
+
+from __future__ import annotations
+
+import os
+import shlex
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from functools import wraps
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import click
+
+from ha_report.cluster.canonical_names import aliases_among
+from ha_report.commands.help_groups import in_group
+from ha_report.commands.options import ANY_PATH
+from ha_report.files.destination import temporary_folder
+
+if TYPE_CHECKING:
+    from collectors.node.ssh import Access
+
+_SSH, _TIMEOUT_S = "ssh", 6
+
+
+class Login(NamedTuple):
+    """Which node is asked, and how the nodes are reached."""
+
+    from_node: str | None = None
+    user: str | None = None
+    ssh_options: tuple[str, ...] = ()
+    ssh_config: str | None = None
+    ssh_command: str = _SSH
+    ssh_timeout: int = _TIMEOUT_S
+    sudo: bool = False
+    ask_password: bool = False
+    environment: tuple[tuple[str, str], ...] = ()  # from which ssh gets the password
+
+    @property
+    def access(self) -> Access:
+        """The settings for ssh."""
+        from collectors.node.ssh import Access  # noqa: PLC0415 - a healthy node needs none of the collector
+
+        return Access(
+            command=self.ssh_command,
+            config=self.ssh_config,
+            user=self.user,
+            options=self.ssh_options,
+            timeout_s=self.ssh_timeout,
+            sudo=self.sudo,
+            environment=dict(self.environment),
+        )
+
+    @contextmanager
+    def with_password(self) -> Iterator[Login]:
+        """Yield the login for use; with --ask-password, the askpass script exists only within the context."""
+        if not self.ask_password:
+            yield self
+            return
+        from collectors.node.ssh import askpass_environment  # noqa: PLC0415 - as above
+
+        with temporary_folder() as folder:
+            password = click.prompt("Password for the nodes", hide_input=True, err=True)
+            yield self._replace(environment=tuple(askpass_environment(password, str(folder)).items()))
+
+    def node_among(self, names: Iterable[str]) -> str:
+        """Return the node that is asked, by the name that it has among `names`."""
+        host = self.from_node or os.uname().nodename
+        return aliases_among([host], list(names)).get(host, host)
+
+    def arguments(self) -> list[str]:
+        """Return the options that were given, for another command line."""
+        values = [
+            ("--from-node", self.from_node),
+            ("-u", self.user),
+            ("-F", self.ssh_config),
+            *(("-X", option) for option in self.ssh_options),
+            ("--ssh-command", self.ssh_command if self.ssh_command != _SSH else None),
+            ("--ssh-timeout", str(self.ssh_timeout) if self.ssh_timeout != _TIMEOUT_S else None),
+        ]
+        flags = {"--sudo": self.sudo, "--ask-password": self.ask_password}
+        words = [word for name, value in values if value for word in (name, value)]
+        return [*words, *(flag for flag, is_set in flags.items() if is_set)]
+
+    def refuse_with_files(self) -> None:
+        """Raise a usage error if any of the options was given, since the command reads files."""
+        if given := self.arguments():
+            raise click.UsageError(f"{given[0]} is for the running cluster: leave it out, or give no SOURCE.")
+
+
+def _check_quotes(_context: click.Context, _parameter: click.Parameter, value: str | tuple[str, ...]) -> Any:
+    for text in [value] if isinstance(value, str) else value:
+        try:
+            shlex.split(text)
+        except ValueError as error:
+            raise click.BadParameter(f"{text!r} cannot be split into words: {str(error).lower()}.") from error
+    return value
+
+
+LOGIN_FIELDS = tuple(name for name in Login._fields if name != "environment")  # each is an option
+login_options = in_group(
+    "Reaching the nodes",
+    click.option("--from-node", metavar="NODE", help="Ask NODE about the cluster over ssh, instead of this machine."),
+    click.option("-u", "--user", metavar="USER", help="Log in to the nodes as USER."),
+    click.option("--sudo", is_flag=True, help="Become root on the nodes with sudo, which must not need a password."),
+    click.option("--ask-password", is_flag=True, help="Ask once for the nodes' ssh password."),
+    click.option("-X", "--ssh-options", multiple=True, callback=_check_quotes, metavar="OPTIONS",
+                 help='Additional options for ssh, such as "-p 2222".'),
+    click.option("-F", "--ssh-config", type=ANY_PATH, metavar="FILE", help="Configuration file for ssh, instead of ~/.ssh/config."),
+    click.option("--ssh-command", default=_SSH, show_default=True, callback=_check_quotes, metavar="COMMAND",
+                 help="Run this command instead of ssh."),
+    click.option("--ssh-timeout", default=_TIMEOUT_S, show_default=True, type=click.IntRange(1, 600), metavar="SECONDS",
+                 help="Give up on a node that does not connect within this time, or later makes no progress for 15 times as long."),
+)  # fmt: skip
+
+
+def with_login(command: Callable[..., None]) -> Callable[..., None]:
+    """Add the options to a command, which gets them as `login`."""
+
+    @login_options
+    @wraps(command)
+    def run(**arguments: Any) -> None:
+        login = Login(**{name: arguments.pop(name) for name in LOGIN_FIELDS})
+        command(login=login, **arguments)
+
+    return run
