@@ -252,7 +252,8 @@ def _incident_row(entry: IncidentEntry) -> dict[str, object]:
 
 def _fact_row(fact: Fact, text: str) -> dict[str, object]:
     bounds = map(utc, (*fact.begin, *(fact.end or (None, None))))
-    words = {"kind": fact.kind.value, "detail": fact.detail and str(fact.detail), "text": str(text)}
+    words = {name: word and str(word) for name, word in fact.exported_columns().items()}
+    words |= {"kind": fact.kind.value, "text": str(text)}
     derived = {"lasts": fact.lasts, "count": fact.occurrences}
     return _as_dict(fact) | dict(zip(_TIME_BOUNDS, bounds, strict=True)) | words | derived
 

@@ -178,7 +178,7 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
 
 def _is_mere_gap(fact: Fact) -> bool:
     """Say whether the files only lose sight of a resource, as when it moves to a node whose log is missing."""
-    return fact.kind is FactKind.UNSEEN and fact.follows is None and fact.how is None
+    return fact.kind is FactKind.UNSEEN and fact.follows is None and fact.stop_cause is None
 
 
 def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:

@@ -162,7 +162,7 @@ class _Candidates:
     def possible_causes_of(self, unexplained: Incident) -> Iterator[Subject]:
         """The errors outside all incidents.  For a mere state, such as a stopped resource, a lesser finding will do."""
         yield from self.errors_outside_incidents()
-        if all(fact.how == Onset.UNKNOWN.value for fact in unexplained.troubles):
+        if all(fact.onset is Onset.UNKNOWN for fact in unexplained.troubles):
             lesser = chain(self.other_present_troubles(), self.notices())
             yield from (subject for subject in lesser if subject.incident is None)
 
@@ -218,7 +218,7 @@ def _is_only_in_doubt(incident: Incident) -> bool:
 
 def _is_loss(trouble: Fact) -> bool:
     """Say whether a node was lost.  One that is simply offline may have been shut down long ago."""
-    return trouble.kind in _LOSSES and trouble.how != Onset.UNKNOWN.value
+    return trouble.kind in _LOSSES and trouble.onset is not Onset.UNKNOWN
 
 
 def _may_be_harmless(subject: Subject) -> bool:

@@ -88,7 +88,7 @@ def _gaps_in(data: ClusterData, resource: str, lapse: _Lapse) -> Iterator[Replic
 def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: Fact) -> ReplicationGap | None:
     """Return the gap, unless it only belongs to a start, a stop or planned work."""
     copy, last_us = lapse.first, data.window_us[1] or END_OF_TIME
-    started_us = max((order_of(fact) for fact in (run, promotion) if fact.how == "started"), default=START_OF_TIME)
+    started_us = max((order_of(fact) for fact in (run, promotion) if fact.was_started), default=START_OF_TIME)
     if started_us > last_us + ONE_GATHERING:  # a CIB is newer than all logs, and does not say when it was saved
         last_us = END_OF_TIME
     stops = [fact.end.earliest_us or order_of(fact) for fact in (run, promotion) if fact.end]

@@ -146,7 +146,7 @@ def _run_that_ended_early(data: ClusterData, resource: str, promotion: Fact, for
 def _restart_from_snapshot(data: ClusterData, resource: str, promotion: Fact, former: Fact) -> Setback | None:
     node, time_us, served_us = str(promotion.node), order_of(promotion), _served_until(former)
     runs = runs_during(data, resource, (time_us, time_us), FactKind.RAN)
-    if not any(run.node == node and run.how == "started" and order_of(run) > former.span[1] for run in runs):
+    if not any(run.node == node and run.was_started and order_of(run) > former.span[1] for run in runs):
         return None
     restart = last_restart(data, node, Window(served_us, time_us))
     may_lack_writes = not restart.is_complete if restart else _has_crashed(data, resource, node, former)

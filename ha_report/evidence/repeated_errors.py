@@ -58,7 +58,7 @@ def gathered_us(data: ClusterData) -> int | None:
 def _start_of(data: ClusterData, run: RunInterval) -> int:
     """Return when a run began; 0 if the files only find the service running, as its start precedes them."""
     runs = [each.fact for each in runs_of(data, FactKind.RAN).get(run.resource, ()) if each.fact.node == run.node]
-    return 0 if [fact.how for fact in runs] == ["found"] else run.begin_us
+    return 0 if len(runs) == 1 and not runs[0].was_started else run.begin_us
 
 
 def _long_pause(repeats: Sequence[LogMessage]) -> int:

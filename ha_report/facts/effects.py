@@ -17,7 +17,7 @@ from ha_report.facts.all_facts import facts_during, facts_following, facts_of, f
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.of_fencing import request_facts, result_facts
-from ha_report.history.model import PeriodCause
+from ha_report.facts.specifics import Operation, StopCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.operations.fenced_for_failure import decision_to_fence
 from ha_report.history.stop_causes import shutdown_request_us, was_decided_before
@@ -26,8 +26,7 @@ from ha_report.history.waiting_resources import waiting_for
 OUTAGES = (FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
 TRANSFERS = (FactKind.MOVED, FactKind.RESTARTED)
 FENCING_RESULTS = (FactKind.FENCED, FactKind.FENCING_FAILED, FactKind.FENCING_CONFIRMED)
-INTENDED_DOWNTIME = ("disabled", "removed")  # values of `how` for intended downtime
-_SCHEDULER_CAUSES = (PeriodCause.DEPENDENCY.value, PeriodCause.PLACEMENT.value, None)
+_SCHEDULER_CAUSES = (StopCause.DEPENDENCY, StopCause.PLACEMENT, None)
 
 
 def with_effects(data: ClusterData, causes: Iterable[Fact]) -> list[Fact]:
@@ -66,7 +65,7 @@ def _effects_of_failure(data: ClusterData, failure: Fact) -> Iterator[Fact]:
     )
     if failure.resource:
         for outage in _outages_of(data, failure.resource).overlapping(*failure.span):
-            if outage.how not in INTENDED_DOWNTIME and (failure.time_us is not None or outage.lasts):
+            if not outage.is_intended and (failure.time_us is not None or outage.lasts):
                 yield outage
     if failure.time_us and (_is_unblocked_stop(data, failure) or failure.id in _blamed_for_fencing(data)):
         span = failure.time_us, failure.span[1] + FENCE_DEVICE_TO_RESULT
@@ -77,9 +76,9 @@ def _effects_of_failure(data: ClusterData, failure: Fact) -> Iterator[Fact]:
 def _effects_of_outage(data: ClusterData, outage: Fact) -> Iterator[Fact]:
     """Yield how an outage ended and, if its resource failed, the outages of the resources that need it."""
     yield from facts_following(data, outage, *TRANSFERS, FactKind.HELD)
-    if outage.lasts and outage.how != PeriodCause.DEPENDENCY.value:
+    if outage.lasts and outage.stop_cause is not StopCause.DEPENDENCY:
         yield from _outages_of_dependents(data, outage)
-    if outage.how != PeriodCause.FAILURE.value:
+    if outage.stop_cause is not StopCause.FAILURE:
         return
     needed = outage.resource if constraint_edges(data) else None
     if dependents := _dependent_outages(data).get(needed):
@@ -91,7 +90,7 @@ def _outages_of_dependents(data: ClusterData, fact: Fact) -> Iterator[Fact]:
         return
     for edge in waiting_for(data, fact.resource):
         last = facts_of_resource(data, edge.dependent, FactKind.DOWN)[-1:]
-        yield from (outage for outage in last if outage.lasts and outage.how not in INTENDED_DOWNTIME)
+        yield from (outage for outage in last if outage.lasts and not outage.is_intended)
 
 
 @per_cluster
@@ -102,12 +101,12 @@ def _dependent_outages(data: ClusterData) -> dict[str | None, TimeIndex[Fact]]:
     """
     by_dependency: dict[str | None, list[Fact]] = {}
     for outage in facts_of(data, *OUTAGES):
-        if outage.resource is None or outage.follows is not None or outage.how not in _SCHEDULER_CAUSES:
+        if outage.resource is None or outage.follows is not None or outage.stop_cause not in _SCHEDULER_CAUSES:
             continue
         if constraint_edges(data):
             for needed in _dependencies_of(data, outage.resource):
                 by_dependency.setdefault(needed, []).append(outage)
-        elif outage.how == PeriodCause.DEPENDENCY.value:
+        elif outage.stop_cause is StopCause.DEPENDENCY:
             by_dependency.setdefault(None, []).append(outage)
     return {
         needed: TimeIndex(facts, lambda fact: (order_of(fact), order_of(fact)))
@@ -118,12 +117,12 @@ def _dependent_outages(data: ClusterData) -> dict[str | None, TimeIndex[Fact]]:
 def _effects_of_absence(data: ClusterData, absence: Fact) -> Iterator[Fact]:
     yield from facts_following(data, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED)
     yield from _facts_begun_during(data, absence, FactKind.NO_QUORUM)
-    if absence.how != Onset.REQUEST.value:  # a node that shuts down stops its resources first
+    if absence.onset is not Onset.REQUEST:  # a node that shuts down stops its resources first
         yield from _facts_begun_during(data, absence, FactKind.RAN_TWICE)
-    if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
+    if absence.onset in (Onset.REQUEST, Onset.LEFT) and absence.time_us is not None:
         stopped = _outages_begun_between(data, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
         last_stops = {outage.resource: outage for outage in stopped if outage.node == absence.node}
-        requested = (outage for outage in last_stops.values() if outage.how == PeriodCause.REQUEST.value)
+        requested = (outage for outage in last_stops.values() if outage.stop_cause is StopCause.REQUEST)
         asked_us = shutdown_request_us(data, str(absence.node), absence.time_us)
         yield from (each for each in requested if not was_decided_before(data, each.resource, order_of(each), asked_us))
 
@@ -144,7 +143,7 @@ def _effects_of_split(data: ClusterData, split: Fact) -> Iterator[Fact]:
     if split.begin.earliest_us is None and (ended := bisect_left(ends, order_of(split))):
         split = split._replace(begin=split.begin._replace(earliest_us=ends[ended - 1]))
     yield from _facts_begun_during(data, split, FactKind.NO_QUORUM, FactKind.RAN_TWICE, FactKind.FENCING_REQUESTED)
-    yield from (fact for fact in _facts_begun_during(data, split, FactKind.ABSENT) if fact.how == Onset.CUT_OFF.value)
+    yield from (fact for fact in _facts_begun_during(data, split, FactKind.ABSENT) if fact.onset is Onset.CUT_OFF)
 
 
 def _effects_of_link(data: ClusterData, link: Fact) -> Iterator[Fact]:
@@ -175,7 +174,7 @@ def _outages_begun_between(data: ClusterData, first_us: int, last_us: int) -> li
 
 def _is_unblocked_stop(data: ClusterData, failure: Fact) -> bool:
     """Say whether a stop failed without on-fail=block, so that the cluster fences its node."""
-    return failure.detail == "stop" and not facts_following(data, failure, FactKind.HELD)
+    return failure.operation is Operation.STOP and not facts_following(data, failure, FactKind.HELD)
 
 
 @per_cluster

@@ -19,6 +19,7 @@ from ha_report.facts.of_daemons import death_facts
 from ha_report.facts.of_fencing import request_facts, result_facts
 from ha_report.facts.of_nodes import absent_facts
 from ha_report.facts.of_stalls import stall_before, stall_of_reporter
+from ha_report.facts.specifics import NodeExit, Operation
 from ha_report.history.nodes.absences import Absence, Onset, absence_at, absences
 from ha_report.history.nodes.boots import Boot
 from ha_report.history.nodes.daemon_deaths import causing_death
@@ -57,7 +58,7 @@ class Episode(NamedTuple):
     @property
     def onset(self) -> Onset:
         """How it began."""
-        return Onset(self.fact.how)
+        return self.fact.specifics_as(NodeExit).onset
 
     @property
     def fenced(self) -> Fencing | None:
@@ -102,7 +103,7 @@ def _fact_without_absence(data: ClusterData, departure: Departure) -> Fact:
         begin = within(in_ring_until(data, departure), silent_since(data, departure))
     end = None if departure.back_us is None else at(departure.back_us)
     observers = tuple(sorted({report.writer for report in departure.reports if report.writer}))
-    return Fact(FactKind.ABSENT, begin, end, node=departure.node, others=observers, how=onset.value)
+    return Fact(FactKind.ABSENT, begin, end, node=departure.node, others=observers, specifics=NodeExit(onset))
 
 
 def episodes_during(data: ClusterData, span: tuple[int, int]) -> list[Episode]:
@@ -154,7 +155,7 @@ def is_fenced_for_failure(data: ClusterData, episode: Episode) -> bool:
 
 @per_cluster
 def _effect_ids_of_failed_stops(data: ClusterData) -> set[str]:
-    stops = (fact for fact in facts_of(data, FactKind.FAILED) if fact.detail in ("stop", "demote"))
+    stops = (fact for fact in facts_of(data, FactKind.FAILED) if fact.operation in (Operation.STOP, Operation.DEMOTE))
     return {fact.id for fact in with_effects(data, stops)}
 
 

@@ -2,14 +2,32 @@
 
 from collections.abc import Iterable, Mapping
 from enum import Enum
-from typing import NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from ha_report.cluster.clocks.steps import STEADY, Stopwatch
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import Event, Source
+from ha_report.facts.specifics import (
+    ChangeSummary,
+    FailureMode,
+    HoldCause,
+    ModeCause,
+    NodeBan,
+    NodeExit,
+    Operation,
+    OperationFailure,
+    Run,
+    Specifics,
+    StopCause,
+    how_and_detail,
+)
+from ha_report.history.model import BanCause
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds
 
 _Key = TypeVar("_Key")
+_Specifics = TypeVar("_Specifics", bound=Specifics)
+_INTENDED = (StopCause.DISABLED, StopCause.REMOVED, HoldCause.DISABLED, HoldCause.REMOVED)
 
 
 class FactKind(Enum):
@@ -66,8 +84,7 @@ class Fact(NamedTuple):
     node: str | None = None
     others: tuple[str, ...] = ()  # nodes: where it moved from, who fenced or lost the node, who had no quorum
     sides: tuple[tuple[str, ...], ...] = ()  # of a split
-    how: str | None = None  # one of a few words for each kind
-    detail: str | None = None  # the operation, device, link, constraint, ticket or job
+    specifics: Specifics | None = None  # what only facts of its kind have
     reason: str | None = None  # in the words of the log
     occurrences: int = 1  # how often it happened between `begin` and `end`
     follows: str | None = None  # the id of the failure, absence or other fact that it belongs to
@@ -102,6 +119,82 @@ class Fact(NamedTuple):
         shortest_us = None if last_begin is None or first_end is None else watch.least_us(last_begin, first_end)
         longest_us = None if first_begin is None or last_end is None else watch.most_us(first_begin, last_end)
         return Bounds(shortest_us, longest_us)
+
+    def specifics_as(self, expected: type[_Specifics]) -> _Specifics:
+        """Return the specifics of a fact whose kind the caller knows."""
+        if not isinstance(self.specifics, expected):
+            raise TypeError(f"a fact of the kind {self.kind.value} has no {expected.__name__}")
+        return self.specifics
+
+    # The following serve lists of mixed kinds.  Each is None or False for a fact of another kind.
+
+    @property
+    def was_started(self) -> bool:
+        """Whether it is a run whose start or promotion is logged."""
+        return isinstance(self.specifics, Run) and self.specifics.was_started
+
+    @property
+    def operation(self) -> Operation | None:
+        """The operation that failed."""
+        return self.specifics.operation if isinstance(self.specifics, OperationFailure) else None
+
+    @property
+    def failure_mode(self) -> FailureMode | None:
+        """How an operation failed."""
+        return self.specifics.mode if isinstance(self.specifics, OperationFailure) else None
+
+    @property
+    def stop_cause(self) -> StopCause | None:
+        """Why an outage began."""
+        return self.specifics if isinstance(self.specifics, StopCause) else None
+
+    @property
+    def hold_cause(self) -> HoldCause | None:
+        """Why the cluster did not start or recover a resource."""
+        return self.specifics if isinstance(self.specifics, HoldCause) else None
+
+    @property
+    def is_intended(self) -> bool:
+        """Whether it is an outage or a hold of a resource that somebody disabled or deleted."""
+        return self.specifics in _INTENDED
+
+    @property
+    def ban_cause(self) -> BanCause | None:
+        """Why a resource was banned."""
+        return self.specifics.cause if isinstance(self.specifics, NodeBan) else None
+
+    @property
+    def constraint(self) -> str | None:
+        """The id of the constraint that banned a resource."""
+        return self.specifics.constraint if isinstance(self.specifics, NodeBan) else None
+
+    @property
+    def onset(self) -> Onset | None:
+        """How an absence began."""
+        return self.specifics.onset if isinstance(self.specifics, NodeExit) else None
+
+    @property
+    def mode_cause(self) -> ModeCause | None:
+        """What put a node in standby or maintenance mode."""
+        return self.specifics if isinstance(self.specifics, ModeCause) else None
+
+    @property
+    def change_kind(self) -> str | None:
+        """The `kind` of a change."""
+        return self.specifics.kind if isinstance(self.specifics, ChangeSummary) else None
+
+    def with_onset(self, onset: Onset) -> "Fact":
+        """Return an absence as if it had begun in another way."""
+        return self._replace(specifics=self.specifics_as(NodeExit)._replace(onset=onset))
+
+    def exported_columns(self) -> dict[str, str | None]:
+        """Return `how` and `detail`, as report.json and the table of facts have them."""
+        how, detail = how_and_detail(self.specifics)
+        return {"how": how, "detail": detail}
+
+    if not TYPE_CHECKING:  # type: ignore[misc]  # for notebooks that read `fact_rows`; mypy keeps our own code off them
+        how = property(lambda self: self.exported_columns()["how"])
+        detail = property(lambda self: self.exported_columns()["detail"])
 
 
 def sorted_with_ids(facts: Iterable[Fact]) -> list[Fact]:

@@ -14,6 +14,7 @@ from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import episodes, episodes_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_cluster import split_facts
+from ha_report.facts.specifics import BrokenLink
 from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.nodes.partitions import Partition
 
@@ -30,13 +31,13 @@ class Silence(NamedTuple):
 def fact_of_partition(data: ClusterData, partition: Partition) -> Fact:
     """Return the split; if the files name only one side, the loss of the other."""
     loss = episodes(data)[partition.departures[0]].fact
-    return split_facts(data).get(partition) or loss._replace(how=Onset.LOST.value)
+    return split_facts(data).get(partition) or loss.with_onset(Onset.LOST)
 
 
 def links_of_split(data: ClusterData, partition: Partition) -> list[Fact]:
     """Return one fact for each link that was down when the cluster split."""
     down = facts_during(data, (partition.begin_us, partition.begin_us), FactKind.LINK_DOWN)
-    return [link_facts[0] for link_facts in grouped(down, lambda fact: fact.detail).values()]
+    return [link_facts[0] for link_facts in grouped(down, lambda fact: fact.specifics_as(BrokenLink).number).values()]
 
 
 def is_part_of_departure(data: ClusterData, link: Fact) -> bool:

@@ -20,6 +20,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids, with_ids_by_key
 from ha_report.facts.of_nodes import all_absence_facts
+from ha_report.facts.specifics import BrokenLink, Ticket
 from ha_report.history.changes.tickets_and_dates import ticket_changes
 from ha_report.history.final_status import last_status, members_of
 from ha_report.history.mode_switches import (
@@ -54,7 +55,7 @@ def links_down(data: ClusterData) -> list[Fact]:
     """Return when a link between two nodes was down while both were up, merging the reports of its two ends."""
     one_sided = (fact for fact in _links_by_writer(data) if not _is_due_to_absence(data, fact))
     merged: list[Fact] = []
-    for link_facts in grouped(one_sided, lambda fact: (frozenset((fact.node, *fact.others)), fact.detail)).values():
+    for link_facts in grouped(one_sided, lambda fact: (frozenset((fact.node, *fact.others)), fact.specifics)).values():
         ordered = sorted(link_facts, key=untimed_first)
         merged += map(_merge_link_reports, in_runs(ordered, _is_peer_report))
     return sorted_with_ids(merged)
@@ -78,7 +79,7 @@ def _links_by_writer(data: ClusterData) -> Iterator[Fact]:
                 None,
                 node=event.writer,
                 others=peers,
-                detail=link[1],
+                specifics=BrokenLink(link[1]),
             )
             down_links.setdefault(link, fact._replace(sources=distinct_sources(event)))
         elif (
@@ -347,7 +348,7 @@ def tickets(data: ClusterData) -> list[Fact]:
                 switch_in_status(data.window_us[1], ticket.source, is_on=ticket.is_granted)
             )
     return sorted_with_ids(
-        Fact(FactKind.TICKET, period.begin, period.end, detail=name, sources=period.sources)
+        Fact(FactKind.TICKET, period.begin, period.end, specifics=Ticket(name), sources=period.sources)
         for name, observations in by_ticket.items()
         for period in switched_on_periods(observations)
     )

@@ -9,6 +9,7 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import CONSEQUENCE_REPORTED, MAX_FENCING_RETRY_GAP, POWER_CYCLE, ROUNDING
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, with_ids_by_key
 from ha_report.facts.of_fencing import result_facts
+from ha_report.facts.specifics import DaemonDeath, DaemonEnding, FencingSurvival
 from ha_report.history.nodes.boots import Boot, next_boot
 from ha_report.history.nodes.daemon_deaths import COROSYNC, corosync_stops_under_pacemaker, daemon_deaths
 from ha_report.history.nodes.fencing import Fencing, fencings_while_away
@@ -43,7 +44,7 @@ def death_facts(data: ClusterData) -> dict[Event, Fact]:
     """Return the fact for each event of `daemon_deaths` and `corosync_stops_under_pacemaker`."""
     died = {event: _death_fact(event)._replace(occurrences=_death_count(data, event)) for event in daemon_deaths(data)}
     stopped = {
-        event: _death_fact(event)._replace(how="stopped", detail=COROSYNC, reason=None)
+        event: _death_fact(event)._replace(specifics=DaemonDeath(COROSYNC, DaemonEnding.STOPPED), reason=None)
         for event in corosync_stops_under_pacemaker(data)
     }
     return with_ids_by_key(died | stopped)
@@ -68,8 +69,7 @@ def _death_fact(event: Event) -> Fact:
         time,
         time,
         node=event.writer,
-        how="signal" if signal else None,
-        detail=event.value and event.value.rpartition("/")[2],
+        specifics=DaemonDeath(event.value and event.value.rpartition("/")[2], DaemonEnding.SIGNAL if signal else None),
         reason=signal,
         sources=distinct_sources(event),
     )
@@ -82,7 +82,7 @@ def corosync_stop_before(data: ClusterData, failure: Failure) -> Fact | None:
         return None
     for fact in reversed(death_facts(data).values()):
         if (
-            fact.how == "stopped"
+            fact.specifics_as(DaemonDeath).ending is DaemonEnding.STOPPED
             and fact.node == failure.node
             and 0 <= failed_us - order_of(fact) <= CONSEQUENCE_REPORTED
         ):
@@ -131,17 +131,17 @@ def _last_fencing_activity(data: ClusterData, notice: TimedEvent) -> Event | Non
 
 
 def _notice_fact(data: ClusterData, notice: FencingNotice) -> Fact:
-    line, how = notice.line, None
+    line, survival = notice.line, None
     if notice.boot:
-        how = "after boot"
+        survival = FencingSurvival.AFTER_BOOT
     elif notice.activity:
-        how = "kept running"
+        survival = FencingSurvival.KEPT_RUNNING
     return Fact(
         FactKind.FENCING_NOTIFIED,
         at(line.time_us),
         at(line.time_us),
         node=line.writer,
-        how=how,
+        specifics=survival,
         follows=result_facts(data)[notice.fencing][-1].id if notice.fencing else None,
         sources=distinct_sources(line),
     )

@@ -12,6 +12,7 @@ from ha_report.cluster.time_order import follows_within
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
 from ha_report.common.times import microseconds
 from ha_report.facts.model import Fact, FactKind, distinct_sources, ids_of, sorted_with_ids
+from ha_report.facts.specifics import FailureMode, NodeBan, Operation, OperationFailure
 from ha_report.history.changes.earlier_settings import meta_at, resource_at, was_fencing_off
 from ha_report.history.final_status import last_status
 from ha_report.history.mode_switches import (
@@ -21,7 +22,7 @@ from ha_report.history.mode_switches import (
     switch_in_status,
     switched_on_periods,
 )
-from ha_report.history.model import ANY_NODE, Membership
+from ha_report.history.model import ANY_NODE, BanCause, Membership
 from ha_report.history.nodes.absences import Onset, absences_of
 from ha_report.history.operations.folded_failures import failures, failures_at, sources_of
 from ha_report.history.operations.model import Failure
@@ -54,12 +55,12 @@ def all_failure_facts(data: ClusterData) -> list[Fact]:
     return list(failed_facts(data).values())
 
 
-def _how_it_failed(failure: Failure) -> str:
+def _failure_mode(failure: Failure) -> FailureMode:
     if not failure.has_result:
-        return "reported"
+        return FailureMode.REPORTED
     if failure.timed_out:
-        return "timed out"
-    return "not running" if failure.rc == OcfRc.NOT_RUNNING else "error"
+        return FailureMode.TIMED_OUT
+    return FailureMode.NOT_RUNNING if failure.rc == OcfRc.NOT_RUNNING else FailureMode.ERROR
 
 
 def _failure_fact(failure: Failure) -> Fact:
@@ -67,15 +68,14 @@ def _failure_fact(failure: Failure) -> Fact:
     last_us = microseconds(last.time) if last.time else failure.time_us
     operation = failure.operation if failure.knows_operation else None
     if failure.is_probe:
-        operation = "probe"
+        operation = Operation.PROBE.value
     return Fact(
         FactKind.FAILED,
         at(failure.time_us),
         at(last_us),
         resource=failure.resource,
         node=failure.node,
-        how=_how_it_failed(failure),
-        detail=operation,
+        specifics=OperationFailure(operation, _failure_mode(failure)),
         reason=failure.reason or None,
         occurrences=failure.count,
         sources=tuple(sources_of(failure)[:1]),
@@ -243,7 +243,7 @@ def bans_by_failures(data: ClusterData) -> Iterator[Fact]:
                 ban.end,
                 resource,
                 node or None,
-                how=ban.how,
+                specifics=NodeBan(ban.ban_cause),
                 follows=failure and failure.id,
                 sources=distinct_sources(_scheduler_ban_event(data, (resource, node), ban), *ban.sources),
             )
@@ -271,12 +271,12 @@ def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailC
     observations = list(_bans_from_fail_counts(data, resource, events, threshold))
     if not observations or threshold is None:  # fail counts are preferred: the scheduler can repeat a stale ban
         observations += _bans_from_scheduler(events)
-    error = "hard error" if node else "fatal error"
+    error = BanCause.HARD_ERROR if node else BanCause.FATAL_ERROR
     observations += (_ban_observation(event, error) for event in events if event.kind == "restart-prevented")
     status, failed_on = last_status(data), node or _node_with_fatal_error(data, resource) or ""
     if status and any(_reaches_threshold(count, threshold) for count in counts):
         observations.append(
-            switch_in_status(status.time_us and status.order_us, status.source, is_on=True, how="failures")
+            switch_in_status(status.time_us and status.order_us, status.source, is_on=True, ban_cause=BanCause.FAILURES)
         )
     if not any(observation.is_on for observation in observations):
         return []
@@ -293,11 +293,11 @@ def _is_renewed_at_once(run: list[SwitchedOnPeriod], ban: SwitchedOnPeriod) -> b
     end_us = run[-1].end and run[-1].end.earliest_us
     if end_us is None or ban.begin.latest_us is None:
         return False
-    return ban.how == run[-1].how and ban.begin.latest_us - end_us < ROUNDING // 2
+    return ban.ban_cause is run[-1].ban_cause and ban.begin.latest_us - end_us < ROUNDING // 2
 
 
-def _ban_observation(event: Event, how: str) -> SwitchObservation:
-    return SwitchObservation(is_on=True, time=at(event.time_us), source=Source(event.file, event.line), how=how)
+def _ban_observation(event: Event, cause: BanCause) -> SwitchObservation:
+    return SwitchObservation(is_on=True, time=at(event.time_us), source=Source(event.file, event.line), ban_cause=cause)
 
 
 def _bans_from_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
@@ -307,9 +307,9 @@ def _bans_from_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
         if event.kind == "fail-count":
             last_count = event
         elif event.kind == "banned-by-failures" and last_count and last_count.value not in _CLEARED_COUNT_VALUES:
-            yield _ban_observation(event, "failures")._replace(time=within(last_count.time_us, event.time_us))
+            yield _ban_observation(event, BanCause.FAILURES)._replace(time=within(last_count.time_us, event.time_us))
         elif event.kind == "banned-by-failures" and not (last_count and follows_within(last_count, event, ROUNDING)):
-            yield _ban_observation(event, "failures")
+            yield _ban_observation(event, BanCause.FAILURES)
 
 
 def _migration_threshold(data: ClusterData, resource: str, counts: list[FailCount]) -> int | None:
@@ -349,7 +349,7 @@ def _bans_from_fail_counts(
             counts[event.operation, event.interval_ms] = _parse_count(event.value_text)
             threshold = _threshold_at(data, resource, event.time_us, latest)
             if threshold != 0 and _parse_count(event.value_text) and sum(counts.values()) >= (threshold or INFINITY):
-                yield _ban_observation(event, "failures")._replace(time=_time_of_count(data, event))
+                yield _ban_observation(event, BanCause.FAILURES)._replace(time=_time_of_count(data, event))
         elif event.kind == "resource-cleaned":
             counts.clear()
 

@@ -12,6 +12,7 @@ from ha_report.cluster.time_tolerances import FENCE_DEVICE_TO_RESULT, NEW_MEMBER
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.of_nodes import absent_facts, id_of_absence
+from ha_report.facts.specifics import DeviceAnswer, FencingError, FencingRequester
 from ha_report.history.final_status import last_status
 from ha_report.history.nodes.absences import Onset, absence_at, absences
 from ha_report.history.nodes.fencing import (
@@ -51,8 +52,7 @@ def _request_fact(data: ClusterData, request: FenceRequest) -> Fact:
         at(request.time_us),
         at(request.last_us),
         node=request.node,
-        how="client" if request.client else "cluster",
-        detail=request.client,
+        specifics=FencingRequester(request.client),
         reason=request.decision and request.decision.reason,
         follows=cause_id,
         sources=distinct_sources(request.line, request.decision),
@@ -72,10 +72,7 @@ def devices_tried(data: ClusterData) -> list[Fact]:
     for (node, device, has_worked), events in grouped(
         originals, lambda event: (event.node, event.value, device_worked(event))
     ).items():
-        if has_worked:
-            how, runs = "succeeded", [[event] for event in events]
-        else:
-            how, runs = "failed", in_runs(events, partial(_is_retry, data))
+        runs = [[event] for event in events] if has_worked else in_runs(events, partial(_is_retry, data))
         for run in runs:
             first = run[0]
             fact = Fact(
@@ -83,8 +80,7 @@ def devices_tried(data: ClusterData) -> list[Fact]:
                 at(first.time_us),
                 at(run[-1].time_us),
                 node=node,
-                how=how,
-                detail=device,
+                specifics=DeviceAnswer(device, has_worked),
                 occurrences=len(run),
             )
             facts.append(
@@ -135,20 +131,23 @@ def result_facts(data: ClusterData) -> dict[Fencing, list[Fact]]:
     return by_fencing
 
 
-def _how_it_failed(fencing: Fencing) -> str | None:
+def _error_of(fencing: Fencing) -> FencingError | None:
     if fencing.no_device:
-        return "no device"
+        return FencingError.NO_DEVICE
     if fencing.timed_out:
-        return "timed out"
-    return None if fencing.is_from_status_only else "error"  # a status need not say why
+        return FencingError.TIMED_OUT
+    return None if fencing.is_from_status_only else FencingError.ERROR  # a status need not say why
 
 
 def _facts_of_fencing(data: ClusterData, fencing: Fencing) -> Iterator[Fact]:
     failed = [event for event in fencing.results if not fencing_succeeded(event)]
     if failed and (not fencing.succeeded or failed[-1].time_us < fencing.end_us):
-        how = _how_it_failed(fencing)
         fact = Fact(
-            FactKind.FENCING_FAILED, at(failed[-1].time_us), _end_of_wait(data, fencing), node=fencing.node, how=how
+            FactKind.FENCING_FAILED,
+            at(failed[-1].time_us),
+            _end_of_wait(data, fencing),
+            node=fencing.node,
+            specifics=_error_of(fencing),
         )
         yield fact._replace(occurrences=fencing.failed_tries, sources=distinct_sources(failed[-1]))
     if fencing.succeeded:

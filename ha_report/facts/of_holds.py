@@ -15,6 +15,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import bans_by_failures, failures_with_on_fail
 from ha_report.facts.of_outages import outages
+from ha_report.facts.specifics import HoldCause, NodeBan
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.final_status import last_status
 from ha_report.history.mode_switches import (
@@ -27,7 +28,7 @@ from ha_report.history.mode_switches import (
     switched_on_periods,
     switches_in_changes,
 )
-from ha_report.history.model import Span
+from ha_report.history.model import BanCause, Span
 from ha_report.history.nodes.outside_views import is_outside_view
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, within
@@ -68,8 +69,7 @@ def _bans_by_constraints(data: ClusterData) -> Iterator[Fact]:
                 period.end,
                 key[1],
                 key[2],
-                how="constraint",
-                detail=key[0],
+                specifics=NodeBan(BanCause.CONSTRAINT, key[0]),
                 sources=period.sources,
             )
 
@@ -97,7 +97,9 @@ def _disabled_or_removed_holds(data: ClusterData) -> Iterator[Fact]:
             ):  # the scheduler ran after the change
                 begin = Bounds(begin.earliest_us - CHANGE_TO_DECISION, begin_us)
             end = None if span.lasts else at(end_us)
-            yield Fact(FactKind.HELD, begin, end, name, how=span.what, sources=distinct_sources(span.source))
+            yield Fact(
+                FactKind.HELD, begin, end, name, specifics=HoldCause(span.what), sources=distinct_sources(span.source)
+            )
 
 
 def _is_real_hold(span: Span, status_files: set[str]) -> bool:
@@ -135,14 +137,14 @@ def _switches_by_resource(data: ClusterData, setting: str, on: Collection[str]) 
 def _unmanaged_facts(switches: dict[str, list[SwitchObservation]]) -> Iterator[Fact]:
     for name, observations in switches.items():
         yield from (
-            Fact(FactKind.HELD, period.begin, period.end, name, how="unmanaged", sources=period.sources)
+            Fact(FactKind.HELD, period.begin, period.end, name, specifics=HoldCause.UNMANAGED, sources=period.sources)
             for period in switched_on_periods(observations)
         )
 
 
 def _on_fail_holds(data: ClusterData) -> Iterator[Fact]:
     ongoing = set()
-    for on_fail, how in (("block", "blocked"), ("stop", "stopped by on-fail")):
+    for on_fail, cause in (("block", HoldCause.BLOCKED), ("stop", HoldCause.STOPPED_BY_ON_FAIL)):
         for failed, end in failures_with_on_fail(data, on_fail):
             if end is None:
                 ongoing.add((failed.resource, failed.node))
@@ -152,7 +154,7 @@ def _on_fail_holds(data: ClusterData) -> Iterator[Fact]:
                 end,
                 failed.resource,
                 failed.node,
-                how=how,
+                specifics=cause,
                 follows=failed.id,
                 sources=failed.sources,
             )
@@ -167,7 +169,7 @@ def _on_fail_holds(data: ClusterData) -> Iterator[Fact]:
                 None,
                 base_name(row.id),
                 row.node,
-                how="blocked",
+                specifics=HoldCause.BLOCKED,
                 sources=(status.source,),
             )
 
@@ -198,7 +200,7 @@ def _no_quorum_holds(data: ClusterData) -> Iterator[Fact]:
                     at(starts_in_outage[0].time_us),
                     end,
                     name,
-                    how="no quorum",
+                    specifics=HoldCause.NO_QUORUM,
                     follows=outage.id,
                     sources=distinct_sources(starts_in_outage[0]),
                 )

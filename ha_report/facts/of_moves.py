@@ -11,6 +11,7 @@ from ha_report.common.times import SECOND
 from ha_report.facts.model import Fact, FactKind, sorted_with_ids
 from ha_report.facts.of_outages import outages, run_end_us
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of
+from ha_report.facts.specifics import Move, StopCause
 from ha_report.history.model import PeriodCause
 from ha_report.history.time_bounds import Bounds, first_bounds, is_later, is_same_or_later
 from ha_report.history.unobserved_runs import may_have_run_until
@@ -58,20 +59,20 @@ def _move_or_restart_fact(
     if (
         source is None
         or target is None
-        or (gap and gap.node is None and gap.how != PeriodCause.FAILURE.value)
-        or (gap and gap.how == "disabled")
+        or (gap and gap.node is None and gap.stop_cause is not StopCause.FAILURE)
+        or (gap and gap.stop_cause is StopCause.DISABLED)
     ):
         return None
     fact = fact._replace(follows=gap and gap.id)
     gap_span = run_end_us(before), after.fact.begin.earliest_us or START_OF_TIME
-    is_fully_logged = after.fact.how == "started" and (
+    is_fully_logged = after.fact.was_started and (
         is_clone or not may_have_run_until(data, after.first.resource, *gap_span)
     )
     is_fully_logged = is_fully_logged and not killed_starts(data, after.first.resource).touches(*gap_span)
     if source != target:
-        return fact._replace(others=(source,), how="started" if is_fully_logged else "found")
+        return fact._replace(others=(source,), specifics=Move(is_fully_logged))
     has_failed = before.ended_by is not None and before.ended_by.cause == PeriodCause.FAILURE
-    may_have_run_elsewhere = gap is not None and gap.kind is FactKind.UNSEEN and gap.how == PeriodCause.REQUEST.value
+    may_have_run_elsewhere = gap is not None and gap.kind is FactKind.UNSEEN and gap.stop_cause is StopCause.REQUEST
     if is_fully_logged and (has_failed or not (is_clone or may_have_run_elsewhere)):
         return fact._replace(kind=FactKind.RESTARTED)
     return None

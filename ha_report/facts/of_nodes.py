@@ -10,6 +10,7 @@ from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_n
 from ha_report.cluster.time_tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failures_with_on_fail
+from ha_report.facts.specifics import BootedKernel, MachineShutdown, ModeCause, NodeExit
 from ha_report.history.mode_switches import (
     changes_of_setting,
     cluster_maintenance,
@@ -56,15 +57,14 @@ def _absence_fact(absence: Absence) -> Fact:
         proof += end.sources[-1:]
     shutdown = None
     if end and end.request:
-        shutdown = "reboot" if end.request.is_reboot else "power-off"
+        shutdown = MachineShutdown.REBOOT if end.request.is_reboot else MachineShutdown.POWER_OFF
     return Fact(
         FactKind.ABSENT,
         absence.begin,
         absence.end,
         node=absence.node,
         others=absence.observers,
-        how=absence.onset.value,
-        detail=shutdown,
+        specifics=NodeExit(absence.onset, shutdown),
         sources=distinct_sources(*proof),
     )
 
@@ -142,7 +142,7 @@ def boots(data: ClusterData) -> list[Fact]:
             at(boot.time_us),
             at(boot.time_us),
             node=boot.node,
-            detail=boot.kernel,
+            specifics=BootedKernel(boot.kernel),
             sources=(boot.source,),
             follows=id_of_absence(data, boot.node, boot.time_us),
         )
@@ -191,7 +191,7 @@ def standbys(data: ClusterData) -> list[Fact]:
             failed.begin,
             end,
             node=failed.node,
-            how="on-fail",
+            specifics=ModeCause.ON_FAIL,
             follows=failed.id,
             sources=failed.sources[:1],
         )
@@ -223,7 +223,7 @@ def _mode_facts(data: ClusterData, kind: FactKind, mode: str) -> Iterator[Fact]:
             for time_us, seen_mode, source in observed.get(node, ())
         ]
         for period in switched_on_periods([*observations, *switches_in_changes(changes.get(node, ()))]):
-            yield Fact(kind, period.begin, period.end, node=node, how="request", sources=period.sources)
+            yield Fact(kind, period.begin, period.end, node=node, specifics=ModeCause.REQUEST, sources=period.sources)
 
 
 @per_cluster

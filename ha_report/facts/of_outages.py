@@ -15,6 +15,7 @@ from ha_report.facts.of_failures import last_failure
 from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us, unanswered_start_us
 from ha_report.facts.runs_before_logs import with_run_before_logs
+from ha_report.facts.specifics import StopCause
 from ha_report.facts.unseen_before_loss import split_at_loss
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.final_status import last_status
@@ -79,11 +80,7 @@ def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: i
     end_us = fact.end.earliest_us if fact.end else _last_state_us(data)
     until_us = None
     status = last_status(data)
-    is_unconfirmed = (
-        fact.lasts
-        and fact.how not in ("disabled", "removed")
-        and (status is None or is_later(stopped_us, status.order_us))
-    )
+    is_unconfirmed = fact.lasts and not fact.is_intended and (status is None or is_later(stopped_us, status.order_us))
     if is_unconfirmed:
         end_us = data.window_us[1]
     if fact.kind is FactKind.DOWN and stopped_us and end_us and stopped_us <= end_us:
@@ -96,11 +93,11 @@ def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: i
         yield fact._replace(kind=FactKind.UNSEEN)
     else:
         begin = within(fact.begin.earliest_us, until_us)
-        if fact.how in ("disabled", "removed"):
+        if fact.is_intended:
             yield fact._replace(begin=begin, node=None)
         else:
             yield fact._replace(kind=FactKind.UNSEEN, end=at(until_us))
-            yield fact._replace(begin=begin, node=None, how=None, follows=None)
+            yield fact._replace(begin=begin, node=None, specifics=None, follows=None)
 
 
 def _split_at_unanswered_start(data: ClusterData, name: str, fact: Fact) -> Iterator[Fact]:
@@ -133,7 +130,7 @@ def _outages_ended_by_status(data: ClusterData, name: str) -> Iterator[Fact]:
         if logged_us and logged_us < found_us:
             down_until_us = min(requested_us or logged_us, found_us)
             kind = FactKind.DOWN if is_observed(data, name, begin.latest_us, down_until_us) else FactKind.UNSEEN
-            fact = Fact(kind, begin, Bounds(down_until_us, found_us), name, how=stop.cause and stop.cause.value)
+            fact = Fact(kind, begin, Bounds(down_until_us, found_us), name, specifics=_stop_cause(stop.cause))
             yield _with_cause(data, fact, before)
 
 
@@ -145,7 +142,7 @@ def _split_at_killed_starts(data: ClusterData, name: str, fact: Fact) -> Iterato
             yield fact._replace(end=within(requested_us, killed_us))
             failure = last_failure(data, start.resource, start.node, start.begin_us)
             fact = fact._replace(begin=at(killed_us), node=start.node, sources=distinct_sources(start.source))
-            fact = fact._replace(how=PeriodCause.FAILURE.value, follows=failure and failure.id)
+            fact = fact._replace(specifics=StopCause.FAILURE, follows=failure and failure.id)
     yield fact
 
 
@@ -205,16 +202,18 @@ def _fact_of_gap(data: ClusterData, gap: RunGap, runs: _RunIndex, *, continues: 
         begin = within(begin.earliest_us, _last_state_us(data))
     has_stopped = gap.kind != UNSURE if end is None else end.earliest_us is not None  # else it may never have stopped
     is_certainly_down = has_stopped and begin.latest_us is not None and (begin.latest_us <= (gap.end_us or END_OF_TIME))
-    how: str | None = gap.kind
-    if gap.kind in (DOWN, UNSURE):
-        how = gap.cause.value if gap.cause else None
+    cause = _stop_cause(gap.cause) if gap.kind in (DOWN, UNSURE) else StopCause(gap.kind)
     kind = FactKind.DOWN if is_certainly_down else FactKind.UNSEEN
-    fact = Fact(kind, begin, end, gap.resource, how=how, sources=distinct_sources(gap.ended_by))
+    fact = Fact(kind, begin, end, gap.resource, specifics=cause, sources=distinct_sources(gap.ended_by))
     if ended:
         return _with_cause(data, fact, ended[0])
     if gap.cause == PeriodCause.FAILURE:
         return _with_first_failure(data, gap.resource, fact)
     return fact
+
+
+def _stop_cause(cause: PeriodCause | None) -> StopCause | None:
+    return StopCause(cause.value) if cause else None
 
 
 def _first_stopped_us(data: ClusterData, gap: RunGap) -> int | None:
@@ -230,13 +229,13 @@ def _with_cause(data: ClusterData, fact: Fact, run: BoundedRun) -> Fact:
     """Return an outage with the node on which the resource last ran, and the failure or absence that it belongs to."""
     node, ended_by = run.first.node, run.ended_by
     fact = fact._replace(node=node or None, sources=distinct_sources(run.after and run.after.source, *fact.sources))
-    if ended_by is None or fact.how in ("disabled", "removed"):
+    if ended_by is None or fact.is_intended:
         return fact
     if ended_by.cause == PeriodCause.FAILURE:
         failure = last_failure(data, run.first.resource, node, _failed_us(data, run))
-        return fact._replace(how=PeriodCause.FAILURE.value, follows=failure and failure.id)
+        return fact._replace(specifics=StopCause.FAILURE, follows=failure and failure.id)
     if run.was_killed:
-        return fact._replace(how=PeriodCause.FAILURE.value)
+        return fact._replace(specifics=StopCause.FAILURE)
     if ended_by.cause == PeriodCause.LOST_NODE:
         return fact._replace(follows=id_of_absence(data, node, ended_by.begin_us))
     time_us = ended_by.begin_us or START_OF_TIME
@@ -246,7 +245,7 @@ def _with_cause(data: ClusterData, fact: Fact, run: BoundedRun) -> Fact:
         if node in loss.others or _is_stopped_for_quorum(data, fact)
     ]
     if quorum_losses and ended_by.cause != PeriodCause.REQUEST:
-        return fact._replace(how="no quorum", follows=quorum_losses[0].id)
+        return fact._replace(specifics=StopCause.NO_QUORUM, follows=quorum_losses[0].id)
     unplanned = _unplanned_absences(data).overlapping(time_us, fact.span[1])
     # The begin of a later absence may be so uncertain that it reaches back into this outage.
     noticed_by_us = fact.span[1] if ended_by.cause == PeriodCause.REQUEST else fact.span[1] + LOSS_REPORTED
@@ -283,9 +282,9 @@ def _final_outage(data: ClusterData, name: str, runs: _RunIndex, *, is_down: boo
     begin = within(stopped.earliest_us, first_of(stopped.latest_us, _last_state_us(data)))
     if not is_down:
         begin = at(begin.earliest_us)
-    how, sources = history_of(data).disabled_or_removed(name), resource_location(data, name).sources[:1]
+    intent, sources = history_of(data).disabled_or_removed(name), resource_location(data, name).sources[:1]
     kind = FactKind.DOWN if is_down else FactKind.UNSEEN
-    fact = Fact(kind, begin, None, name, how=how, sources=sources)
+    fact = Fact(kind, begin, None, name, specifics=StopCause(intent) if intent else None, sources=sources)
     return _with_cause(data, fact, last_run) if last_run else fact
 
 
@@ -303,9 +302,7 @@ def _quorum_losses(data: ClusterData) -> TimeIndex[Fact]:
 def _unplanned_absences(data: ClusterData) -> TimeIndex[Fact]:
     """Return the unplanned absences, indexed by the bounds of their start."""
     unplanned = (
-        fact
-        for fact in all_absence_facts(data)
-        if fact.how not in (Onset.REQUEST.value, Onset.LEFT.value, Onset.UNKNOWN.value)
+        fact for fact in all_absence_facts(data) if fact.onset not in (Onset.REQUEST, Onset.LEFT, Onset.UNKNOWN)
     )
     return TimeIndex(
         unplanned, lambda fact: (fact.begin.earliest_us or fact.time_us or START_OF_TIME, fact.time_us or START_OF_TIME)
@@ -371,7 +368,7 @@ def _is_gap_before(data: ClusterData, run: BoundedRun, demoted_us: int | None) -
     promoted_us = run.fact.time_us
     if not demoted_us or promoted_us is None:
         return False
-    if run.fact.how != "started" and (run.fact.begin.earliest_us or START_OF_TIME) <= demoted_us:
+    if not run.fact.was_started and (run.fact.begin.earliest_us or START_OF_TIME) <= demoted_us:
         return False
     return demoted_us <= promoted_us and is_observed(data, run.first.resource, demoted_us, promoted_us)
 

@@ -9,6 +9,7 @@ from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
+from ha_report.facts.specifics import PingLoss
 from ha_report.history.final_status import last_status
 from ha_report.history.nodes.absences import absences_of
 from ha_report.history.nodes.ping_attributes import nodes_without_ping, ping_attributes
@@ -36,7 +37,9 @@ def _losses_from_status(data: ClusterData) -> Iterator[Fact]:
     sources = distinct_sources(status and status.source)
     for name, nodes, _ in nodes_without_ping(data):
         for node in nodes:
-            yield Fact(FactKind.PING_LOST, begin, None, node=node, how="found", detail=name, sources=sources)
+            yield Fact(
+                FactKind.PING_LOST, begin, None, node=node, specifics=PingLoss(name, is_logged=False), sources=sources
+            )
 
 
 def _losses_from_log(data: ClusterData, changes: list[Event]) -> Iterator[Fact]:
@@ -55,8 +58,7 @@ def _losses_from_log(data: ClusterData, changes: list[Event]) -> Iterator[Fact]:
                     at(event.time_us),
                     None,
                     node=node,
-                    how="fell",
-                    detail=event.reason,
+                    specifics=PingLoss(event.reason, is_logged=True),
                     sources=distinct_sources(event),
                 )
         if loss:
@@ -79,7 +81,8 @@ def _with_unlogged_end(data: ClusterData, loss: Fact) -> Fact:
     if loss.node is None:
         return loss
     status, attributes = last_status(data), data.attributes.get(loss.node, {})
-    is_connected = loss.detail in attributes and attributes[loss.detail] != "0"
+    name = loss.specifics_as(PingLoss).attribute
+    is_connected = name in attributes and attributes[name] != "0"
     if status and is_connected and is_after(status, order_of(loss) + ATTRIBUTE_TO_STOP):
         return loss._replace(end=Bounds(loss.time_us, status.order_us))
     has_left = any(is_later(absence.noticed_us, order_of(loss)) for absence in absences_of(data, loss.node))

@@ -19,6 +19,7 @@ from ha_report.cluster.model.core import CANCELLED, Event, OcfRc, Source
 from ha_report.cluster.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_MOMENT, ROUNDING
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
+from ha_report.facts.specifics import Run
 from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.mode_switches import cluster_maintenance
 from ha_report.history.model import (
@@ -96,7 +97,9 @@ def _observed_parts(data: ClusterData, run: BoundedRun) -> Iterator[Fact]:
     before, after = [time for time in times if time[0] < shown_us], [time for time in times if time[0] >= shown_us]
     if before:
         yield fact._replace(end=Bounds(_last_monitored_us(data, run.first, before[0][0]), None))
-        fact = fact._replace(begin=Bounds(None, min(before[-1][1], shown_us + ROUNDING)), how="found")
+        fact = fact._replace(
+            begin=Bounds(None, min(before[-1][1], shown_us + ROUNDING)), specifics=Run(was_started=False)
+        )
     if after:
         seen_us = last_of(fact.time_us, _last_monitored_us(data, run.first, after[0][0]))
         fact = fact._replace(end=Bounds(seen_us, fact.end and fact.end.latest_us))
@@ -127,14 +130,13 @@ def _bounded_runs(
         end = _widen_for_maintenance(data, begin, end)
         if end:
             end = within(last_of(end.earliest_us, begin.earliest_us), end.latest_us)
-        how = "started" if first.operation in _STARTING_OPERATIONS[kind] else "found"
         fact = Fact(
             kind,
             begin,
             end,
             first.resource,
             first.node or None,
-            how=how,
+            specifics=Run(was_started=first.operation in _STARTING_OPERATIONS[kind]),
             sources=distinct_sources(first.source, after and after.source),
         )
         yield BoundedRun(

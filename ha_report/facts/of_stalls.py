@@ -22,6 +22,7 @@ from ha_report.cluster.time_tolerances import (
 )
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids, with_ids_by_key
+from ha_report.facts.specifics import Stall, StallSign
 from ha_report.history.nodes.departures import Departure
 from ha_report.history.nodes.partitions import Partition
 from ha_report.history.nodes.signs_of_life import pause_ms
@@ -53,7 +54,7 @@ def stalls(data: ClusterData) -> list[Fact]:
 
 def stall_seconds(stall: Fact) -> float:
     """Return the length of a stall."""
-    return float(stall.detail or 0)
+    return stall.specifics_as(Stall).seconds
 
 
 def _is_stall(report: Event) -> bool:
@@ -66,16 +67,15 @@ def _is_stall(report: Event) -> bool:
 def _stall_fact(report: Event) -> Fact:
     length_ms, end_us = pause_ms(report), report.time_us
     if report.kind == "cpu-stuck":  # the kernel reports this while it lasts
-        how, end = "cpu stuck", Bounds(end_us, None)
+        sign, end = StallSign.CPU_STUCK, Bounds(end_us, None)
     else:
-        how, end = "paused", at(end_us)
+        sign, end = StallSign.PAUSED, at(end_us)
     return Fact(
         FactKind.STALLED,
         at(end_us and end_us - round(length_ms * MILLISECOND)),
         end,
         node=report.writer,
-        how=how,
-        detail=f"{round(length_ms / SECOND_MS, 1):g}",
+        specifics=Stall(sign, round(length_ms / SECOND_MS, 1)),
         sources=distinct_sources(report),
     )
 

@@ -2,7 +2,6 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.facts.all_facts import facts_of
-from ha_report.facts.effects import INTENDED_DOWNTIME
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds
 
@@ -17,6 +16,4 @@ def planned_stop_before(data: ClusterData, outage: Fact) -> Fact | None:
 @per_cluster
 def _stops_by_end(data: ClusterData) -> dict[tuple[str | None, Bounds], Fact]:
     outages = facts_of(data, FactKind.DOWN)
-    return {
-        (fact.resource, fact.end): fact for fact in outages if fact.how in INTENDED_DOWNTIME and fact.node and fact.end
-    }
+    return {(fact.resource, fact.end): fact for fact in outages if fact.is_intended and fact.node and fact.end}

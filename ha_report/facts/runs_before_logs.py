@@ -7,6 +7,7 @@ from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import events_about
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_runs import BoundedRun, end_bounds, runs_of
+from ha_report.facts.specifics import Run
 from ha_report.history.earlier_runs import ends_earlier_run
 from ha_report.history.model import PeriodCause, ResourcePeriod, State, begin_order
 from ha_report.history.periods import history_of
@@ -53,5 +54,5 @@ def _run_before(data: ClusterData, kind: FactKind, following: Sequence[ResourceP
     end = end_bounds(data, running, following, lambda period: kind is FactKind.RAN or period.role == "Promoted")
     may_have_survived = (ended_by.state, ended_by.cause) == (State.POSSIBLY_RUNNING, PeriodCause.FAILURE)
     after = following[1] if may_have_survived and len(following) > 1 else ended_by
-    fact = Fact(kind, UNKNOWN_TIME, end, running.resource, running.node, how="found")
+    fact = Fact(kind, UNKNOWN_TIME, end, running.resource, running.node, specifics=Run(was_started=False))
     return BoundedRun(fact, running, ended_by=ended_by, after=after, confirmed_us=None)

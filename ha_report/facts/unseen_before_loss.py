@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.model import Fact, FactKind, distinct_sources
 from ha_report.facts.of_nodes import id_of_absence
+from ha_report.facts.specifics import StopCause
 from ha_report.history.model import PeriodCause, ResourcePeriod, State
 from ha_report.history.nodes.absences import absence_at
 from ha_report.history.periods import history_of
@@ -28,7 +29,7 @@ def split_at_loss(data: ClusterData, fact: Fact) -> Iterator[Fact]:
     yield fact._replace(
         begin=at(lost_us),
         node=lost.node,
-        how=PeriodCause.LOST_NODE.value,
+        specifics=StopCause.LOST_NODE,
         follows=absence_id,
         sources=distinct_sources(lost.source),
     )

@@ -11,7 +11,7 @@ from ha_report.cluster.model.changes import DELETED, SETTING, Change
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
 from ha_report.history.changes.revisions import saved_configurations
-from ha_report.history.model import NodePeriod
+from ha_report.history.model import BanCause, NodePeriod
 from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, at, is_later, is_same_or_later, last_of, within
 
 
@@ -22,7 +22,7 @@ class SwitchObservation(NamedTuple):
     time: Bounds  # when it was switched; a status gives only an upper bound
     source: Source | None
     is_change: bool = False  # it shows that the switch was the other way before
-    how: str | None = None
+    ban_cause: BanCause | None = None  # only if the setting is a ban
 
 
 class SwitchedOnPeriod(NamedTuple):
@@ -31,14 +31,14 @@ class SwitchedOnPeriod(NamedTuple):
     begin: Bounds
     end: Bounds | None
     sources: tuple[Source, ...]
-    how: str | None = None
+    ban_cause: BanCause | None = None
 
 
 def switch_in_status(
-    time_us: int | None, source: Source | None, *, is_on: bool, how: str | None = None
+    time_us: int | None, source: Source | None, *, is_on: bool, ban_cause: BanCause | None = None
 ) -> SwitchObservation:
     """Return the observation of a setting in a status."""
-    return SwitchObservation(is_on, Bounds(None, time_us), source, how=how)
+    return SwitchObservation(is_on, Bounds(None, time_us), source, ban_cause=ban_cause)
 
 
 def switch_in_change(change: Change, *, is_on: bool) -> SwitchObservation:
@@ -60,7 +60,7 @@ def switched_on_periods(observations: Iterable[SwitchObservation]) -> list[Switc
         time = within(last_of(observation.time.earliest_us, last and last.time.latest_us), observation.time.latest_us)
         sources = (observation.source,) if observation.source else ()
         if observation.is_on and not is_on:
-            periods.append(SwitchedOnPeriod(time, None, sources, observation.how))
+            periods.append(SwitchedOnPeriod(time, None, sources, observation.ban_cause))
         elif is_on and not observation.is_on:
             periods[-1] = periods[-1]._replace(end=time, sources=(*periods[-1].sources, *sources))
         elif last is None and observation.is_change:

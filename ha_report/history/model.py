@@ -35,6 +35,15 @@ class PeriodCause(Enum):
     PLACEMENT = "placement"
 
 
+class BanCause(Enum):
+    """Why a resource is not allowed on a node."""
+
+    FAILURES = "failures"  # they reached the migration-threshold
+    HARD_ERROR = "hard error"
+    FATAL_ERROR = "fatal error"  # it bans the resource from all nodes
+    CONSTRAINT = "constraint"
+
+
 class Observation(NamedTuple):
     """What a line shows of a resource on a node."""
 

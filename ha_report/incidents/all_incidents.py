@@ -7,9 +7,11 @@ from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FAILURES_APART, PROMPT_START, QUICK_RECOVERY, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following
-from ha_report.facts.effects import FENCING_RESULTS, INTENDED_DOWNTIME, TRANSFERS
+from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.specifics import Operation, StopCause
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.operations.model import Failure
 from ha_report.history.time_bounds import Bounds, first_of, last_of, within
 from ha_report.history.transitions import decision_to_stop
@@ -32,7 +34,7 @@ from ha_report.incidents.service_downtime import service_outages
 from ha_report.incidents.trouble_pieces import TroublePiece, outage_piece, trouble_pieces
 
 _Link = tuple[int, int]  # the positions of two pieces
-_BY_SCHEDULER = ("placement", "dependency", None)  # how a resource stopped
+_BY_SCHEDULER = (StopCause.PLACEMENT, StopCause.DEPENDENCY, None)
 _RECOVERIES = (FactKind.CLEANED_UP, FactKind.BANNED)
 
 
@@ -124,7 +126,7 @@ def _links_by_rebalancing(
         lasts = any(piece.lasts for piece in group)
         if is_trouble and lasts:
             unsettled.update(positions)
-        if not is_trouble and not any(piece.shared[0].how not in _BY_SCHEDULER for piece in group):
+        if not is_trouble and not any(piece.shared[0].stop_cause not in _BY_SCHEDULER for piece in group):
             moves.append(positions)
             if not lasts:
                 continue
@@ -149,7 +151,7 @@ def _links_by_fact(pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
     holders: dict[str, int] = {}
     for position, piece in enumerate(pieces):
         for fact in piece.shared:
-            if fact.how not in INTENDED_DOWNTIME and holders.setdefault(fact.id, position) != position:
+            if not fact.is_intended and holders.setdefault(fact.id, position) != position:
                 yield holders[fact.id], position
 
 
@@ -165,7 +167,7 @@ def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
         elif first.follows is None and (repaired := _failure_under_repair(data, first)) in holders:
             yield holders[repaired], position
         for fact in piece.outage.facts:
-            if fact.how == "no quorum" and fact.follows:
+            if fact.stop_cause is StopCause.NO_QUORUM and fact.follows:
                 yield holders.setdefault(fact.follows, position), position
             elif fact.follows is None and (decision := decision_to_strand(data, fact)) and decision.aborts:
                 yield holders.setdefault(decision.aborts[0], position), position
@@ -175,7 +177,7 @@ def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterat
     """Link a failed start to the one before it, unless the resource was seen running in between."""
     latest: dict[str | None, int] = {}
     for position, piece in enumerate(pieces):
-        if piece.trouble is None or piece.trouble.detail != "start":
+        if piece.trouble is None or piece.trouble.operation is not Operation.START:
             continue
         resource = piece.trouble.resource
         before, latest[resource] = latest.get(resource), position
@@ -192,7 +194,7 @@ def _failure_under_repair(data: ClusterData, stop: Fact) -> str | None:
         return None
     family = family_of(data, change.resource)
     outages = facts_during(data, (order_of(change), order_of(change)), FactKind.DOWN)
-    failed = (fact for fact in outages if fact.how == "failure" and order_of(fact) < order_of(change))
+    failed = (fact for fact in outages if fact.stop_cause is StopCause.FAILURE and order_of(fact) < order_of(change))
     return next((fact.follows for fact in failed if family_of(data, str(fact.resource)) == family), None)
 
 
@@ -229,7 +231,7 @@ def _continues(data: ClusterData, piece: TroublePiece, end_us: int, *, is_troubl
 
 
 def _is_intended(piece: TroublePiece) -> bool:
-    return piece.outage is not None and piece.outage.facts[0].how in INTENDED_DOWNTIME
+    return piece.outage is not None and piece.outage.facts[0].is_intended
 
 
 def _request(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
@@ -242,10 +244,10 @@ def _first_stop(group: Sequence[TroublePiece]) -> Fact | None:
     """Return the stop of a healthy resource with which a group began: its outage, or else its failure."""
     outage = group[0].outage.facts[0] if group[0].outage else None
     first = min((piece.trouble for piece in group if piece.trouble), key=_cause_first, default=None)
-    was_healthy = outage is not None and (outage.follows is None or outage.how == "request")
+    was_healthy = outage is not None and (outage.follows is None or outage.stop_cause is StopCause.REQUEST)
     if outage and was_healthy and (first is None or order_of(outage) <= order_of(first)):
         return outage
-    if first is None or first.kind is not FactKind.FAILED or first.detail not in ("stop", "demote", "migrate_to"):
+    if first is None or first.operation not in (Operation.STOP, Operation.DEMOTE, Operation.MIGRATE_TO):
         return None
     return first._replace(begin=within(group[0].begin_us, first.time_us)) if first.time_us else None
 
@@ -257,7 +259,7 @@ def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
     if any(piece.trouble or piece.lasts for piece in group):
         return False
     request = _request(data, group)
-    if request is None and group[0].shared[0].how != "request":
+    if request is None and group[0].shared[0].stop_cause is not StopCause.REQUEST:
         return False
     return not _was_stranded(data, _incident(data, group, None, request))
 
@@ -301,7 +303,7 @@ def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | No
     outages = tuple(piece.outage for piece in group if piece.outage and not is_deletion(piece.shared[0]))
     facts = {fact.id: fact for piece in group for fact in piece.shared}
     if number and not troubles:  # orderly shutdowns may have cost the remaining nodes their quorum
-        losses = dict.fromkeys(fact.follows for fact in facts.values() if fact.how == "no quorum")
+        losses = dict.fromkeys(fact.follows for fact in facts.values() if fact.stop_cause is StopCause.NO_QUORUM)
         troubles = [fact_with_id(data, loss) for loss in losses if loss]
     for outage in outages:
         facts |= {move.id: move for fact in outage.facts for move in facts_following(data, fact, *TRANSFERS)}
@@ -321,11 +323,11 @@ def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | No
 
 def _cause_first(trouble: Fact) -> tuple[int, int]:
     """Order by time, and within a whole second by what causes what.  Fencing answers the troubles that lie close to it."""
-    if trouble.kind in (FactKind.FENCING_REQUESTED, *FENCING_RESULTS) or trouble.how == "fenced":
+    if trouble.kind in (FactKind.FENCING_REQUESTED, *FENCING_RESULTS) or trouble.onset is Onset.FENCED:
         return order_of(trouble) + CLOCK_SKEW, 2 + (trouble.kind is not FactKind.FENCING_REQUESTED)
     if trouble.kind is FactKind.DAEMON_DIED:
         return order_of(trouble), -1
-    return order_of(trouble), trouble.kind is FactKind.FAILED and trouble.detail != "monitor"
+    return order_of(trouble), trouble.kind is FactKind.FAILED and trouble.operation is not Operation.MONITOR
 
 
 def _begin(group: Iterable[TroublePiece]) -> Bounds:

@@ -53,7 +53,7 @@ def split_at_crash(data: ClusterData, group: list[TroublePiece]) -> list[list[Tr
 
 
 def _is_crash(trouble: Fact) -> bool:
-    return trouble.kind is FactKind.ABSENT and trouble.time_us is not None and Onset(trouble.how) in _CRASHES
+    return trouble.time_us is not None and trouble.onset in _CRASHES
 
 
 def _reaches_logs(data: ClusterData, fact: Fact) -> bool:

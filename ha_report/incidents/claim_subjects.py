@@ -62,7 +62,7 @@ def involves_node_loss(data: ClusterData, finding: Finding) -> bool:
 
 def _is_node_loss(fact: Fact) -> bool:
     if fact.kind is FactKind.ABSENT:
-        return fact.how not in (Onset.REQUEST.value, Onset.LEFT.value, Onset.UNKNOWN.value)
+        return fact.onset not in (Onset.REQUEST, Onset.LEFT, Onset.UNKNOWN)
     return fact.kind in (FactKind.FENCED, FactKind.FENCING_NOTIFIED, FactKind.SPLIT)
 
 

@@ -19,6 +19,7 @@ from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.specifics import FailureMode, Operation
 from ha_report.history.operations.monitor_durations import failed_run_us
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.client_services import family_of
@@ -207,7 +208,7 @@ def _monitor_settings(data: ClusterData, failure: Fact) -> Iterator[Statement]:
         length = duration_text(interval_ms / SECOND_MS)
         text = Phrase("{resource} was checked every {length}", resource=failure.resource, length=length)
         yield statement_of(text, [failure])
-    if failure.how == "timed out":
+    if failure.failure_mode is FailureMode.TIMED_OUT:
         yield statement_of(Phrase("The check hung, and counted as failed only at its timeout"), [failure])
     elif (run_us := failed_run_us(data, str(failure.resource), failure.node, order_of(failure))) >= QUICK_RECOVERY:
         text = Phrase("The check that failed took {length}", length=duration_text(run_us / SECOND))
@@ -235,7 +236,7 @@ def _ending(
     obstacles = obstacles_during(data, outage, (wait.begin_us, wait.end_us))
     lifted = next((fact for fact in obstacles if fact.span[1] <= wait.end_us + CLOCK_SKEW), None)
     if lifted and lifted.follows is None:
-        change = change_at(data, lifted.span[1], lifted.detail)
+        change = change_at(data, lifted.span[1], lifted.constraint)
         if change:
             return describe_start([change], clock)
         return describe_end([lifted], clock)
@@ -248,13 +249,13 @@ def _ending(
 
 def _failed_to_start_after(incident: Incident, outage: ServiceOutage, time_us: int) -> bool:
     ends_us = {fact.resource: fact.span[1] for fact in outage.facts}
-    starts = (fact for fact in incident.troubles if fact.detail == "start")
+    starts = (fact for fact in incident.troubles if fact.operation is Operation.START)
     return any(time_us < fact.span[1] < ends_us.get(fact.resource, 0) for fact in starts)
 
 
 def _may_release(data: ClusterData, action: Fact, service: str) -> bool:
     if action.resource and family_of(data, action.resource) != family_of(data, service):
         return False
-    if action.how == COMMAND:
+    if action.change_kind == COMMAND:
         return _REPAIR_COMMAND.search(change_of(data, action).command_text) is not None
-    return action.kind is FactKind.CLEANED_UP or action.how in (*CONFIGURATION_KINDS, TICKET)
+    return action.kind is FactKind.CLEANED_UP or action.change_kind in (*CONFIGURATION_KINDS, TICKET)

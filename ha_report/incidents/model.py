@@ -7,6 +7,7 @@ from ha_report.cluster.clocks.steps import STEADY, Stopwatch
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.facts.model import Fact
+from ha_report.facts.specifics import StopCause
 from ha_report.history.time_bounds import Bounds
 
 
@@ -44,7 +45,7 @@ class Incident(NamedTuple):
     @property
     def may_be_planned(self) -> bool:
         """Whether services stopped and came back for no visible reason: a system log lacks most requests."""
-        is_explained = self.troubles or self.request or any(fact.how == "failure" for fact in self.facts)
+        is_explained = self.troubles or self.request or any(fact.stop_cause is StopCause.FAILURE for fact in self.facts)
         return not (self.is_planned or self.lasts or is_explained)
 
     @property
@@ -70,7 +71,7 @@ class Incident(NamedTuple):
 
 def is_deletion(outage: Fact) -> bool:
     """Say whether a resource was deleted for good.  What no longer exists has no downtime."""
-    return outage.how == "removed" and outage.lasts
+    return outage.stop_cause is StopCause.REMOVED and outage.lasts
 
 
 def total_length(lengths: Iterable[Bounds]) -> Bounds:

@@ -14,6 +14,8 @@ from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.lasting_facts import facts_at_end
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_changes_and_jobs import change_facts, change_of
+from ha_report.facts.specifics import Operation, StopCause
+from ha_report.history.model import BanCause
 from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.planned_work import request_before
 from ha_report.incidents.trouble_pieces import onset_us
@@ -49,7 +51,8 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> l
     left, obstacles = set(known_nodes(data)), []
     is_now = outage.end is None and time_us == data.window_us[1]
     for fact in facts_at_end(data, *kinds) if is_now else facts_during(data, (time_us, time_us), *kinds):
-        is_old_ban = fact.how == "constraint" and fact.time_us is None and not fact.lasts  # only its removal is logged
+        # Of an old ban, only the removal is logged.
+        is_old_ban = fact.ban_cause is BanCause.CONSTRAINT and fact.time_us is None and not fact.lasts
         if (order_of(fact) > time_us and not (is_old_ban or is_now)) or (fact.resource and fact.resource not in names):
             continue
         if fact.kind is FactKind.NO_QUORUM:
@@ -67,7 +70,7 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> l
 def change_at(data: ClusterData, time_us: int | None, constraint: str | None = None) -> Fact | None:
     """Return the change of the configuration at the very time at which a standby or a ban began or ended."""
     changes = facts_during(data, (time_us, time_us), FactKind.CHANGED) if time_us else []
-    exact = [fact for fact in changes if fact.how in CONFIGURATION_KINDS and fact.time_us == time_us]
+    exact = [fact for fact in changes if fact.change_kind in CONFIGURATION_KINDS and fact.time_us == time_us]
     if len(exact) > 1:  # one command can clear several bans
         exact = [fact for fact in exact if change_of(data, fact).subject == constraint]
     return exact[0] if len(exact) == 1 else None
@@ -83,20 +86,20 @@ def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) ->
         return state
     if fact.kind is FactKind.ABSENT:
         return statement_of(Phrase("{node} was out of the cluster", node=fact.node), [fact])
-    if fact.kind is FactKind.BANNED and fact.how == "failures":
+    if fact.ban_cause is BanCause.FAILURES:
         return statement_of(_failure_ban_text(data, fact), [fact])
-    if fact.kind is FactKind.BANNED and fact.how == "fatal error":
+    if fact.ban_cause is BanCause.FATAL_ERROR:
         text = Phrase(
             "The cluster treated the error of {resource} as fatal, and tried no other node", resource=fact.resource
         )
         return statement_of(text, [fact])
-    if fact.follows is None and (change := change_at(data, fact.time_us, fact.detail)):
+    if fact.follows is None and (change := change_at(data, fact.time_us, fact.constraint)):
         made = describe_start([change], time_formatter(data))
     else:
         made = describe_start([fact], time_formatter(data))
     if fact.kind is FactKind.STANDBY and not fact.lasts and fact.id not in made.facts:
         return made._replace(text=Phrase("{node} was still in standby ({why})", node=fact.node, why=made.text))
-    if fact.detail and fact.detail.startswith("cli-ban-"):
+    if fact.constraint and fact.constraint.startswith("cli-ban-"):
         return made._replace(
             text=Phrase("{what}; a manual move or ban stays in force until it is cleared", what=made.text)
         )
@@ -105,7 +108,7 @@ def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) ->
 
 def _failure_ban_text(data: ClusterData, ban: Fact) -> Phrase:
     words = {"resource": ban.resource, "node": ban.node}
-    if ban.follows and fact_with_id(data, ban.follows).detail == "start":
+    if ban.follows and fact_with_id(data, ban.follows).operation is Operation.START:
         return Phrase("After its failed start, {resource} was barred from {node}", **words)
     return Phrase("{resource} had reached its limit of failures (migration-threshold) on {node}", **words)
 
@@ -142,7 +145,7 @@ def _reasons_in_logs(data: ClusterData, outage: ServiceOutage, span: _Span) -> I
     request = request_before(data, outage.facts[0])
     if request is None or request.kind is not FactKind.CHANGED:
         return
-    if first.kind is not FactKind.DOWN or first.follows or first.how not in ("placement", None):
+    if first.kind is not FactKind.DOWN or first.follows or first.stop_cause not in (StopCause.PLACEMENT, None):
         return
     lines = between(events_of(data, "transition-calculated", "transition-ended"), span[0], time_us)
     if lines and lines[-1].text.endswith("Complete") and "Incomplete=0," in lines[-1].text:

@@ -12,6 +12,7 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, ONE_S
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import Operation
 from ha_report.history.log_times import merge_spans
 from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.time_bounds import Bounds, first_of, last_of
@@ -104,8 +105,8 @@ def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> l
 def _had_to_be_noticed(trouble: Fact, outage: ServiceOutage) -> bool:
     """Say whether an outage began behind the cluster's back, rather than with a stop or a fencing that it ordered."""
     if trouble.kind is FactKind.FAILED:
-        return trouble.detail in (None, "monitor")
-    is_ordered = trouble.how in (Onset.FENCED.value, Onset.REQUEST.value)
+        return trouble.operation in (None, Operation.MONITOR)
+    is_ordered = trouble.onset in (Onset.FENCED, Onset.REQUEST)
     return not is_ordered and trouble.span[0] <= last_of(order_of(outage.facts[0]), outage.begin.latest_us) + ROUNDING
 
 
@@ -157,7 +158,7 @@ def noticed_trouble(incident: Incident, outage: ServiceOutage) -> Fact | None:
             return fact
         if fact.kind is FactKind.FAILED and since_us <= order_of(fact) <= begin_us:
             return fact
-        is_cause = fact.detail == "monitor" and fact.id == outage.facts[0].follows
+        is_cause = fact.operation is Operation.MONITOR and fact.id == outage.facts[0].follows
         if is_cause and since_us <= fact.span[1] and order_of(fact) < outage.facts[0].span[1]:
             return fact  # one of repeated failures, or one after an exit that systemd had logged
     return None
@@ -166,7 +167,7 @@ def noticed_trouble(incident: Incident, outage: ServiceOutage) -> Fact | None:
 def maintenance_before(data: ClusterData, failure: Fact, outage: ServiceOutage) -> Fact | None:
     """Return the maintenance mode whose end let a monitor find that a service had failed."""
     since_us, failed_us = outage.begin.earliest_us, order_of(failure)
-    if failure.detail != "monitor" or since_us is None:
+    if failure.operation is not Operation.MONITOR or since_us is None:
         return None
     periods = facts_during(data, (max(since_us, failed_us - SETTLED), failed_us), FactKind.MAINTENANCE)
     ended = (fact for fact in reversed(periods) if since_us < fact.span[1] <= failed_us + ROUNDING)
@@ -189,7 +190,7 @@ def _later_losses(data: ClusterData, outage: ServiceOutage) -> Iterator[PhaseStr
     """Yield the time that it took to miss a node that crashed with further parts of a service."""
     for fact_id in dict.fromkeys(fact.follows for fact in outage.facts if fact.follows):
         cause = fact_with_id(data, fact_id)
-        if cause.how == Onset.ABRUPT.value and fact_id != outage.facts[0].follows:
+        if cause.onset is Onset.ABRUPT and fact_id != outage.facts[0].follows:
             yield PhaseStretch(PhaseKind.DETECTION, order_of(cause), _noticed_us(data, cause, (), order_of(cause)))
 
 

@@ -9,8 +9,10 @@ from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.changes import CONFIGURATION_KINDS, RULE
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ORDERLY_STOP, ROUNDING, SETTLED
 from ha_report.facts.all_facts import facts_during, facts_of
-from ha_report.facts.effects import INTENDED_DOWNTIME, with_effects
+from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import HoldCause, ModeCause
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.client_services import family_of, service_of
 from ha_report.incidents.model import ServiceOutage
@@ -22,22 +24,28 @@ from ha_report.incidents.trouble_pieces import onset_us
 def planned_periods(data: ClusterData) -> list[Fact]:
     """Return the times of maintenance mode, and the standbys and shutdowns on request, whose begin the files show."""
     periods = facts_of(data, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.ABSENT)
-    return [
-        fact
-        for fact in periods
-        if fact.begin.earliest_us and (fact.kind is FactKind.MAINTENANCE or fact.how == "request")
-    ]
+    return [fact for fact in periods if fact.begin.earliest_us and _is_requested(fact)]
+
+
+def _is_requested(period: Fact) -> bool:
+    return (
+        period.kind is FactKind.MAINTENANCE or period.mode_cause is ModeCause.REQUEST or period.onset is Onset.REQUEST
+    )
 
 
 def unmanaged_periods(data: ClusterData) -> list[list[Fact]]:
     """Return the holds of each request that took resources out of the cluster's hands, if the files show its time."""
-    holds = (fact for fact in facts_of(data, FactKind.HELD) if fact.how == "unmanaged" and fact.begin.earliest_us)
+    holds = (
+        fact
+        for fact in facts_of(data, FactKind.HELD)
+        if fact.hold_cause is HoldCause.UNMANAGED and fact.begin.earliest_us
+    )
     return list(grouped(holds, lambda fact: fact.begin).values())
 
 
 def unmanaged_services(data: ClusterData, facts: Iterable[Fact]) -> list[str]:
     """Return the services that `facts` show as unmanaged, so that somebody may have stopped them by hand."""
-    services = (service_of(data, str(fact.resource)) for fact in facts if fact.how == "unmanaged")
+    services = (service_of(data, str(fact.resource)) for fact in facts if fact.hold_cause is HoldCause.UNMANAGED)
     return list(dict.fromkeys(service.name for service in services if service))
 
 
@@ -59,7 +67,7 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
     """
     if shutdown := _shutdowns_by_outage(data).get(stop.id):
         return _standby_behind(data, stop) or shutdown
-    if stop.how not in INTENDED_DOWNTIME and aborting_failure(data, stop):
+    if not stop.is_intended and aborting_failure(data, stop):
         return None
     if change := aborting_change(data, stop):
         first_us = last_us = order_of(change)
@@ -88,7 +96,12 @@ def _standby_behind(data: ClusterData, stop: Fact) -> Fact | None:
     decided_us = _decided_us(data, stop)
     standbys = facts_during(data, (decided_us, decided_us + ROUNDING), FactKind.STANDBY)
     return next(
-        (fact for fact in standbys if fact.node == stop.node and fact.how == "request" and fact.begin.earliest_us), None
+        (
+            fact
+            for fact in standbys
+            if fact.node == stop.node and fact.mode_cause is ModeCause.REQUEST and fact.begin.earliest_us
+        ),
+        None,
     )
 
 
@@ -108,14 +121,12 @@ def return_before(data: ClusterData, stop: Fact) -> Fact | None:
 
 def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | None, time_us: int) -> bool:
     """Say whether a service was down by a schedule, with a resource that was disabled, or with the whole cluster."""
-    if request and request.how == RULE:
+    if request and request.change_kind == RULE:
         return True
     moment, family = (time_us, time_us), family_of(data, outage.service)
-    held = [fact for fact in facts_during(data, moment, FactKind.HELD) if fact.how != "no quorum"]
+    held = [fact for fact in facts_during(data, moment, FactKind.HELD) if fact.hold_cause is not HoldCause.NO_QUORUM]
     if request:  # the service had been running without what was disabled earlier
-        held = [
-            fact for fact in held if fact.how not in INTENDED_DOWNTIME or order_of(fact) >= request.span[0] - SETTLED
-        ]
+        held = [fact for fact in held if not fact.is_intended or order_of(fact) >= request.span[0] - SETTLED]
     if any(fact.resource and family_of(data, fact.resource) == family for fact in held):
         return True
     if any(fact.node is None for fact in facts_during(data, moment, FactKind.MAINTENANCE)):
@@ -140,7 +151,7 @@ def _shutdowns_by_outage(data: ClusterData) -> dict[str, Fact]:
 @per_cluster
 def _requests(data: ClusterData) -> TimeIndex[tuple[int, Fact]]:
     """Return the requests with their times.  A period stands for the changes that began and ended it."""
-    changes = [fact for fact in facts_of(data, FactKind.CHANGED) if fact.how in (*CONFIGURATION_KINDS, RULE)]
+    changes = [fact for fact in facts_of(data, FactKind.CHANGED) if fact.change_kind in (*CONFIGURATION_KINDS, RULE)]
     timed = [(order_of(fact), fact) for fact in (*facts_of(data, FactKind.CLEANED_UP), *changes)]
     for period in planned_periods(data):
         timed.append((order_of(period), period))

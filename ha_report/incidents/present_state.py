@@ -9,9 +9,9 @@ from ha_report.cluster.config.lookups import group_of, multi_node_resources, pri
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.common.times import microseconds
 from ha_report.copies.gaps import lasting_gaps
-from ha_report.facts.effects import INTENDED_DOWNTIME
 from ha_report.facts.lasting_facts import ongoing_facts_of_services
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import StopCause
 from ha_report.history.down_resources import collapse_groups, down_resources
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import current_away_periods, is_down_now, resource_location
@@ -24,8 +24,8 @@ from ha_report.incidents.resource_downtime import OutagePeriod, outage_periods
 from ha_report.incidents.service_state import service_state
 from ha_report.placement.intended_stops import stopped_as_configured
 
-_CAUSES: dict[str | None, PeriodCause] = {cause.value: cause for cause in PeriodCause}
-_CAUSES["no quorum"] = PeriodCause.PLACEMENT
+_CAUSES: dict[StopCause | None, PeriodCause] = {StopCause(cause.value): cause for cause in PeriodCause}
+_CAUSES[StopCause.NO_QUORUM] = PeriodCause.PLACEMENT
 
 
 def present_state(data: ClusterData) -> ServiceState:
@@ -53,7 +53,7 @@ def _dated(data: ClusterData, outage: Outage) -> Outage:
     periods = filter(None, (_lasting_period(data, member) for member in members))
     first = min(periods, key=lambda period: (not period.has_run, period.begin_us), default=None)
     facts = [first.fact] if first else ongoing_facts_of_services(data, members, FactKind.DOWN, FactKind.UNSEEN)
-    cause = _CAUSES.get(facts[0].how) if facts else None
+    cause = _CAUSES.get(facts[0].stop_cause) if facts else None
     if first and (first.has_run or cause is not PeriodCause.FAILURE):
         return outage._replace(since_us=first.begin_us, cause=cause)
     lost = [current_away_periods(data, node) for member in members for node in resource_location(data, member).possibly]
@@ -68,7 +68,7 @@ def _dated(data: ClusterData, outage: Outage) -> Outage:
 def _lasting_period(data: ClusterData, name: str) -> OutagePeriod | None:
     """Return the period since a resource was last known to run, unless only the end of the files dates it."""
     periods = outage_periods(data).get(name)
-    if not periods or periods[-1].end_us is not None or periods[-1].fact.how in INTENDED_DOWNTIME:
+    if not periods or periods[-1].end_us is not None or periods[-1].fact.is_intended:
         return None
     first = periods[-1]
     for earlier in reversed(periods[:-1]):
@@ -79,7 +79,7 @@ def _lasting_period(data: ClusterData, name: str) -> OutagePeriod | None:
 
 
 def _is_only_shown(data: ClusterData, outage: Fact) -> bool:
-    if outage.how is not None:
+    if outage.stop_cause is not None:
         return False
     if status := last_status(data):
         return outage.begin.latest_us == status.order_us
@@ -109,7 +109,7 @@ def _group_or_self(data: ClusterData, name: str) -> str:
 
 def _longest_interruption(name: str, periods: Sequence[OutagePeriod]) -> Recovery:
     """Return the longest interruption of a service.  Requested stops count only if there were no others."""
-    begins = sorted(period.begin_us for period in periods if period.fact.how != PeriodCause.REQUEST.value)
+    begins = sorted(period.begin_us for period in periods if period.fact.stop_cause is not StopCause.REQUEST)
     spans = list(merge_spans((period.begin_us, period.end_us) for period in periods if period.end_us))
     unplanned = [(begin, end) for begin, end in spans if bisect_left(begins, begin) < bisect_right(begins, end)]
     stopwatches = {period.begin_us: period.fact.stopwatch for period in periods}

@@ -28,7 +28,9 @@ def aborting_change(data: ClusterData, stop: Fact) -> Fact | None:
         return None
     time_us = decision.change_times[-1]
     near = facts_during(data, (time_us - CLOCK_SKEW, time_us + CLOCK_SKEW), FactKind.CHANGED)
-    changes = (fact for fact in near if fact.how in CONFIGURATION_KINDS and order_of(fact) <= time_us + CLOCK_SKEW)
+    changes = (
+        fact for fact in near if fact.change_kind in CONFIGURATION_KINDS and order_of(fact) <= time_us + CLOCK_SKEW
+    )
     return min(changes, key=lambda fact: abs(order_of(fact) - time_us), default=None)
 
 

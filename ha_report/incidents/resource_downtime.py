@@ -11,8 +11,8 @@ from ha_report.cluster.grouping import grouped
 from ha_report.common.times import SECOND
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
 from ha_report.facts.corrected_runs import corrected_run_intervals
-from ha_report.facts.effects import INTENDED_DOWNTIME
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import Operation
 from ha_report.history.run_intervals import RunInterval
 from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.incidents.service_downtime import since_failed_check
@@ -35,7 +35,7 @@ class OutagePeriod(NamedTuple):
     @property
     def is_downtime(self) -> bool:
         """Whether a resource that had run and was meant to run surely did not."""
-        return self.has_run and self.fact.kind is FactKind.DOWN and self.fact.how not in INTENDED_DOWNTIME
+        return self.has_run and self.fact.kind is FactKind.DOWN and not self.fact.is_intended
 
 
 @per_cluster
@@ -67,7 +67,7 @@ def _periods_of(
 ) -> Iterator[OutagePeriod]:
     """Yield periods that end when a start succeeded, or else when the resource was last known to be down."""
     run_ends = sorted(run.end_us for run in runs if run.end_us is not None)
-    starts = {run.begin for run in facts_of_resource(data, name, FactKind.RAN) if run.how == "started"}
+    starts = {run.begin for run in facts_of_resource(data, name, FactKind.RAN) if run.was_started}
     last_end_us = None
     for outage in outages:
         begin = since_failed_check(data, outage).begin
@@ -79,7 +79,7 @@ def _periods_of(
         if outage.kind is FactKind.UNSEEN and outage.follows:
             cause = fact_with_id(data, outage.follows)
             if (
-                cause.detail == "monitor"
+                cause.operation is Operation.MONITOR
             ):  # the doubt reaches back to the last good check, but a run lasts until this one
                 begin_us = last_of(begin_us, cause.time_us)
         begin_us = last_of(begin_us, last_end_us)  # the bounds of two outages in a row may overlap

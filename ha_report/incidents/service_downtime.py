@@ -8,12 +8,12 @@ from ha_report.cluster.config.lookups import multi_node_resources, parents_of, r
 from ha_report.cluster.event_lookups import START_OF_TIME, between, events_about
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
-from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
+from ha_report.facts.effects import OUTAGES
 from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_runs import last_healthy_us
 from ha_report.facts.planned_stops import planned_stop_before
-from ha_report.history.model import PeriodCause
+from ha_report.facts.specifics import Operation, StopCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, first_of, within
 from ha_report.history.transitions import origin_of
@@ -32,7 +32,7 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
     for fact in facts_of(data, *OUTAGES):
         service = fact.resource and service_of(data, fact.resource)
         if service and _interrupts_service(data, fact) and not _is_counted_as_unpromoted(data, fact):
-            by_service.setdefault((service.name, fact.how in INTENDED_DOWNTIME, is_deletion(fact)), []).append(fact)
+            by_service.setdefault((service.name, fact.is_intended, is_deletion(fact)), []).append(fact)
     outages: list[ServiceOutage] = []
     for (name, *_), facts in by_service.items():
         own = [_service_outage(data, name, part, spanning_outage(part)) for part in _joined(interruptions(facts))]
@@ -75,18 +75,18 @@ def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
     """Say whether an outage counts: a mere gap in the logs does not, nor does the time before the first start."""
     if outage.kind is FactKind.UNSEEN:
         return outage.follows is not None
-    if outage.lasts and outage.how not in INTENDED_DOWNTIME:
+    if outage.lasts and not outage.is_intended:
         return outage.resource not in stopped_as_configured(data) and not _may_be_meant_to_rest(data, outage)
-    return outage.node is not None or outage.follows is not None or outage.how == PeriodCause.DEPENDENCY.value
+    return outage.node is not None or outage.follows is not None or outage.stop_cause is StopCause.DEPENDENCY
 
 
 def _is_counted_as_unpromoted(data: ClusterData, outage: Fact) -> bool:
     """Say whether a clone was disabled between an orderly demotion and its next promotion, which is one outage."""
-    if outage.kind is not FactKind.DOWN or outage.how != "disabled" or outage.lasts:
+    if outage.kind is not FactKind.DOWN or outage.stop_cause is not StopCause.DISABLED or outage.lasts:
         return False
     return any(
         fact.resource == outage.resource
-        and fact.how is None
+        and fact.stop_cause is None
         and not (fact.lasts or fact.follows)
         and fact.span[0] <= outage.span[0]
         and outage.span[1] <= fact.span[1]
@@ -145,7 +145,7 @@ def _loss_after_last_record(data: ClusterData, facts: Sequence[Fact]) -> Bounds 
     if first.kind is not FactKind.UNSEEN or not others or logs_begin_us is None:
         return None
     lost = others[0]
-    is_same_loss = lost.follows == first.follows and lost.how == PeriodCause.LOST_NODE.value
+    is_same_loss = lost.follows == first.follows and lost.stop_cause is StopCause.LOST_NODE
     return lost.begin if is_same_loss and order_of(first) < logs_begin_us <= lost.span[0] else None
 
 
@@ -166,15 +166,15 @@ def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Bounds 
     """
     first = facts[0]
     service, stop_us = service_of(data, str(first.resource)), first.begin.earliest_us
-    if service is None or stop_us is None or first.kind is not FactKind.DOWN or first.how in INTENDED_DOWNTIME:
+    if service is None or stop_us is None or first.kind is not FactKind.DOWN or first.is_intended:
         return None
     others = set(service.resources) - {fact.resource for fact in facts}
     needed = {name for name in others if _promotes_several(data, name)}
-    if first.how == PeriodCause.DEPENDENCY.value:
+    if first.stop_cause is StopCause.DEPENDENCY:
         needed |= others - multi_node_resources(data)
     for failure in facts_during(data, (stop_us - SETTLED, stop_us), FactKind.FAILED) if needed else ():
         is_local = failure.resource in needed and failure.node == first.node
-        if is_local and failure.detail == "monitor" and stop_us - SETTLED <= order_of(failure) <= stop_us:
+        if is_local and failure.operation is Operation.MONITOR and stop_us - SETTLED <= order_of(failure) <= stop_us:
             return within(last_healthy_us(data, failure), order_of(failure))
     return None
 
@@ -195,9 +195,9 @@ def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
     if outage.follows is None or outage.begin.latest_us is None:
         return outage
     cause = fact_with_id(data, outage.follows)
-    if cause.kind is FactKind.FAILED and cause.detail in ("stop", "demote"):
+    if cause.operation in (Operation.STOP, Operation.DEMOTE):
         cause = _check_before(data, cause, outage) or cause
-    if cause.detail == "monitor" and outage.span[0] <= cause.span[1] < outage.begin.latest_us:
+    if cause.operation is Operation.MONITOR and outage.span[0] <= cause.span[1] < outage.begin.latest_us:
         is_unpromoted = outage.kind is FactKind.NOT_PROMOTED and outage.lasts
         if is_unpromoted and not is_observed(data, str(outage.resource), cause.span[1], outage.begin.latest_us):
             return outage  # a node whose log is missing may have been promoted in between
@@ -209,8 +209,8 @@ def _check_before(data: ClusterData, failed_stop: Fact, outage: Fact) -> Fact | 
     """Return the failed monitor that made the cluster try a stop."""
     since_us = outage.begin.earliest_us
     failures = facts_during(data, (since_us, order_of(failed_stop)), FactKind.FAILED) if since_us else []
-    wanted = failed_stop.resource, failed_stop.node, "monitor"
-    return next((fact for fact in failures if (fact.resource, fact.node, fact.detail) == wanted), None)
+    wanted = failed_stop.resource, failed_stop.node, Operation.MONITOR
+    return next((fact for fact in failures if (fact.resource, fact.node, fact.operation) == wanted), None)
 
 
 def _certain_downtime_us(data: ClusterData, facts: Sequence[Fact]) -> int | None:
@@ -226,7 +226,11 @@ def services_without_downtime(data: ClusterData, incident: Incident) -> list[str
     """Return the services whose only instance failed its monitor, although the files show no outage."""
     names = []
     for fact in incident.troubles:
-        if fact.detail != "monitor" or fact.resource is None or fact.resource in multi_node_resources(data):
+        if (
+            fact.operation is not Operation.MONITOR
+            or fact.resource is None
+            or fact.resource in multi_node_resources(data)
+        ):
             continue
         if service := service_of(data, fact.resource):
             names.append(service.name)

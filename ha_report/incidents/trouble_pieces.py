@@ -11,6 +11,7 @@ from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP, MAX_FENCING_RET
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
+from ha_report.facts.specifics import Stall, StallSign
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.time_bounds import Bounds
@@ -104,11 +105,11 @@ def _is_trouble(fact: Fact) -> bool:
     """Say whether a fact about nodes shows that something went wrong."""
     if fact.kind is not FactKind.ABSENT:
         return True
-    if fact.how == Onset.UNKNOWN.value:  # a node that joined late, unless it is still away
+    if fact.onset is Onset.UNKNOWN:  # a node that joined late, unless it is still away
         return fact.lasts
-    if fact.how == Onset.LEFT.value and fact.length.latest_us is not None:  # perhaps two memberships in a row
+    if fact.onset is Onset.LEFT and fact.length.latest_us is not None:  # perhaps two memberships in a row
         return fact.length.latest_us >= ROUNDING
-    return fact.how != Onset.REQUEST.value
+    return fact.onset is not Onset.REQUEST
 
 
 def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]) -> TroublePiece:
@@ -134,7 +135,11 @@ def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]
         begin_us=begin_us,
         end_us=end_us,
         subjects=frozenset(subjects),
-        shared=[effect for effect in shared if effect.kind is not FactKind.STALLED or effect.how == "paused"],
+        shared=[
+            effect
+            for effect in shared
+            if effect.kind is not FactKind.STALLED or effect.specifics_as(Stall).sign is StallSign.PAUSED
+        ],
         trouble=fact,
         lasts=fact.lasts and fact.kind in _UNSETTLING,
     )

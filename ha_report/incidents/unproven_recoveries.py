@@ -7,6 +7,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import ONE_MOMENT
 from ha_report.facts.all_facts import fact_with_id, facts_following
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import FailureMode, Operation
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import ServiceOutage
 
@@ -46,7 +47,7 @@ def _restarted_hang(data: ClusterData, outage: ServiceOutage) -> Fact | None:
     for fact in sorted(outage.facts, key=order_of):
         if fact.follows and facts_following(data, fact, FactKind.RESTARTED):
             cause = fact_with_id(data, fact.follows)
-            if (cause.detail, cause.how) == ("monitor", "timed out"):
+            if cause.operation is Operation.MONITOR and cause.failure_mode is FailureMode.TIMED_OUT:
                 return cause
     return None
 

@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import Stall, StallSign
 from ha_report.history.log_times import merge_spans
 from ha_report.history.unobserved_runs import SpanUs, gathered_since_us, unlogged_spans
 from ha_report.incidents.client_services import ClientService
@@ -27,7 +28,7 @@ def unseen_us(data: ClusterData, service: ClientService, period: SpanUs, counted
 def _frozen_spans(data: ClusterData, name: str) -> Iterator[SpanUs]:
     """Yield when the node of a resource stood still.  The cluster does not notice that if the node is its only member."""
     for stall in facts_of(data, FactKind.STALLED):
-        if stall.how == "paused" and stall.begin.earliest_us and stall.end:
+        if stall.specifics_as(Stall).sign is StallSign.PAUSED and stall.begin.earliest_us and stall.end:
             runs = facts_during(data, stall.span, FactKind.RAN)
             if {run.node for run in runs if run.resource == name} == {stall.node}:
                 yield stall.span

@@ -8,6 +8,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of
 from ha_report.cluster.model.changes import TICKET
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import StopCause, Ticket
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.down_resources import impaired_resources
 from ha_report.history.last_state import is_down_now, promoted_nowhere
@@ -69,7 +70,9 @@ def _is_intended(data: ClusterData, name: str, reason: Reason) -> bool:
 def _was_interrupted(data: ClusterData, name: str, reason: Reason) -> bool:
     """Return whether the last run of a resource ended through a failure, or after a change to the constraints of `reason`."""
     runs = facts_of_resource(data, name, FactKind.RAN)
-    if any(down.lasts and down.how == "failure" for down in facts_of_resource(data, name, FactKind.DOWN)):
+    if any(
+        down.lasts and down.stop_cause is StopCause.FAILURE for down in facts_of_resource(data, name, FactKind.DOWN)
+    ):
         return True
     constraints = {link.element for link in links_of(reason)}
     edits = (change.time_us for change in changes_of(data) if change.subject in constraints)
@@ -89,7 +92,7 @@ def _is_passive_site(data: ClusterData, name: str, ticket: str) -> bool:
 
 def _was_ticket_lost(data: ClusterData, ticket: str) -> bool:
     """Return whether this site held a ticket until booth reported an error, or until somebody ran crm_ticket."""
-    held = [fact for fact in facts_of(data, FactKind.TICKET) if fact.detail == ticket]
+    held = [fact for fact in facts_of(data, FactKind.TICKET) if fact.specifics == Ticket(ticket)]
     changes = [change for change in changes_of(data) if (change.kind, change.subject) == (TICKET, ticket)]
     if changes and changes[-1].user and "crm_ticket" in changes[-1].command_text:
         return True

@@ -12,6 +12,7 @@ from ha_report.common.times import SECOND, microseconds
 from ha_report.facts.all_facts import fact_with_id, facts_of
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_changes_and_jobs import change_facts
+from ha_report.facts.specifics import DeviceAnswer
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.views.story_steps import held_facts
 from reports.content.report_data import PARENT_KINDS, ConfigurationRow, Report, TicketDetails
@@ -60,10 +61,11 @@ def _failed_resources(data: ClusterData, report: Report, told_facts: set[str]) -
         if finding.severity == "error" and (is_told or lasts):
             yield finding.resource
     for fact in facts_of(data, FactKind.DEVICE_TRIED):
-        if fact.how == "failed" and (
+        answer = fact.specifics_as(DeviceAnswer)
+        if not answer.has_succeeded and (
             report.answer.incident is None or not told_facts.isdisjoint((fact.id, fact.follows))
         ):
-            yield fact.detail
+            yield answer.device
     if told := report.main_incident:
         facts = (fact_with_id(data, fact_id) for fact_id in told.facts)
         yield from (fact.resource for fact in facts if fact.kind is FactKind.FAILED)

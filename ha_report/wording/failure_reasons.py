@@ -7,6 +7,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.specifics import FailureMode, Operation
 from ha_report.history.nodes.ended_units import exit_since_last_monitor
 from ha_report.history.operations.failure_wording import reported_reason
 from ha_report.history.operations.folded_failures import agent_message, lines_of_agent
@@ -18,7 +19,10 @@ _USAGE = lazy_compile(r"\s*-{1,2}\w")  # the usage of a command that the agent c
 
 def common_reason(data: ClusterData, facts: Sequence[Fact]) -> str | None:
     """Return the reason that the agents gave for failures, if it is the same for all."""
-    if facts[0].kind is not FactKind.FAILED or facts[0].how in ("not running", "timed out"):
+    if facts[0].kind is not FactKind.FAILED or facts[0].failure_mode in (
+        FailureMode.NOT_RUNNING,
+        FailureMode.TIMED_OUT,
+    ):
         return None
     reasons = {_reason(data, _failures_by_id(data)[fact.id]) for fact in facts}
     return reasons.pop() if len(reasons) == 1 else None
@@ -26,8 +30,8 @@ def common_reason(data: ClusterData, facts: Sequence[Fact]) -> str | None:
 
 def with_fatal_signal(data: ClusterData, text: Phrase, failure: Fact) -> Phrase:
     """Add to the sentence on a single failed monitor the signal that had ended its systemd unit, if any had."""
-    is_found_stopped = (failure.how, failure.detail, failure.occurrences) == ("not running", "monitor", 1)
-    if not (is_found_stopped and failure.resource and failure.time_us):
+    is_found_stopped = failure.operation is Operation.MONITOR and failure.failure_mode is FailureMode.NOT_RUNNING
+    if not (is_found_stopped and failure.occurrences == 1 and failure.resource and failure.time_us):
         return text
     end = exit_since_last_monitor(data, failure.resource, failure.node, failure.time_us)
     if end is None or (signal := _SIGNAL.fullmatch(end.reason_text)) is None:

@@ -4,14 +4,28 @@ from ha_report.common.phrases import duration_text, listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_stalls import stall_seconds
+from ha_report.facts.specifics import (
+    BrokenLink,
+    ChangeSummary,
+    DaemonDeath,
+    DaemonEnding,
+    DeviceAnswer,
+    FencingRequester,
+    FencingSurvival,
+    JobRun,
+    MachineShutdown,
+    ModeCause,
+    NodeExit,
+    Ticket,
+)
 from ha_report.history.nodes.absences import Onset
 from ha_report.wording.resource_sentences import with_count_and_time
 from ha_report.wording.slots import Slots, Wording
 
 
 def _describe_departure(slots: Slots) -> Phrase:
-    onset, words = Onset(slots.fact.how), slots.words
-    if onset is Onset.REQUEST and slots.fact.detail == "reboot":
+    (onset, shutdown), words = slots.fact.specifics_as(NodeExit), slots.words
+    if onset is Onset.REQUEST and shutdown is MachineShutdown.REBOOT:
         return Phrase.counted(
             "{node} was rebooted cleanly {when|}", "{node} were rebooted cleanly {when|}", len(slots.nodes), **words
         )
@@ -57,7 +71,7 @@ def _describe_ongoing_absence(slots: Slots) -> Phrase:
 
 
 def _describe_standby(slots: Slots) -> Phrase:
-    if slots.fact.how == "on-fail":
+    if slots.fact.mode_cause is ModeCause.ON_FAIL:
         return Phrase("on-fail=standby put {node} in standby {when|}", **slots.words)
     return Phrase.counted(
         "{node} was put in standby {when|}", "{node} were put in standby {when|}", len(slots.nodes), **slots.words
@@ -65,7 +79,7 @@ def _describe_standby(slots: Slots) -> Phrase:
 
 
 def _describe_ongoing_standby(slots: Slots) -> Phrase:
-    if slots.fact.how == "on-fail":
+    if slots.fact.mode_cause is ModeCause.ON_FAIL:
         return Phrase("on-fail=standby keeps {node} in standby until the failure is cleared", **slots.words)
     if slots.since:
         return Phrase.counted(
@@ -83,10 +97,10 @@ def _describe_ongoing_maintenance(slots: Slots) -> Phrase:
 
 
 def _link_name(slots: Slots) -> Phrase:
-    fact = slots.fact
-    if fact.others:
-        return Phrase("Link {detail} between {node|this node} and {peer}", peer=fact.others[0], **slots.words)
-    return Phrase("Ring {detail} of {node|this node}", **slots.words)
+    peers, link = slots.fact.others, slots.fact.specifics_as(BrokenLink).number
+    if peers:
+        return Phrase("Link {link} between {node|this node} and {peer}", link=link, peer=peers[0], **slots.words)
+    return Phrase("Ring {link} of {node|this node}", link=link, **slots.words)
 
 
 def _format_sides(slots: Slots) -> str:
@@ -112,13 +126,16 @@ def _describe_ongoing_quorum_loss(slots: Slots) -> Phrase:
 
 
 def _describe_fence_request(slots: Slots) -> Phrase:
-    return Phrase("{detail|The cluster} asked for {node} to be fenced {when|}", **slots.words)
+    client = slots.fact.specifics_as(FencingRequester).client
+    return Phrase("{client|The cluster} asked for {node} to be fenced {when|}", client=client, **slots.words)
 
 
 def _describe_device_attempt(slots: Slots) -> Phrase:
-    if slots.fact.how == "succeeded":
-        return Phrase("The device {detail} fenced {node} {when|}", **slots.words)
-    return with_count_and_time(Phrase("The device {detail} failed to fence {node}", **slots.words), slots)
+    answer = slots.fact.specifics_as(DeviceAnswer)
+    words = slots.words | {"device": answer.device}
+    if answer.has_succeeded:
+        return Phrase("The device {device} fenced {node} {when|}", **words)
+    return with_count_and_time(Phrase("The device {device} failed to fence {node}", **words), slots)
 
 
 def _describe_fencing(slots: Slots) -> Phrase:
@@ -143,11 +160,13 @@ def _describe_stall(slots: Slots) -> Phrase:
 
 
 def _describe_daemon_death(slots: Slots) -> Phrase:
-    if slots.fact.how == "stopped":
-        return Phrase("corosync on {node|this node} was stopped {when|} while Pacemaker was running", **slots.words)
-    if slots.fact.how == "signal":
-        return Phrase("{detail|A daemon} on {node|a node} died with signal {reason} {when|}", **slots.words)
-    return with_count_and_time(Phrase("{detail|A daemon} on {node|a node} died", **slots.words), slots)
+    death = slots.fact.specifics_as(DaemonDeath)
+    words = slots.words | {"daemon": death.daemon}
+    if death.ending is DaemonEnding.STOPPED:
+        return Phrase("corosync on {node|this node} was stopped {when|} while Pacemaker was running", **words)
+    if death.ending is DaemonEnding.SIGNAL:
+        return Phrase("{daemon|A daemon} on {node|a node} died with signal {reason} {when|}", **words)
+    return with_count_and_time(Phrase("{daemon|A daemon} on {node|a node} died", **words), slots)
 
 
 def _describe_ongoing_ping_loss(slots: Slots) -> Phrase:
@@ -160,11 +179,11 @@ def _describe_ongoing_ping_loss(slots: Slots) -> Phrase:
 
 
 def _describe_fencing_notification(slots: Slots) -> Phrase:
-    if slots.fact.how == "after boot":
+    if slots.fact.specifics is FencingSurvival.AFTER_BOOT:
         return Phrase(
             "{node} was back before its fencing was confirmed, and stopped its cluster services {when|}", **slots.words
         )
-    if slots.fact.how == "kept running":
+    if slots.fact.specifics is FencingSurvival.KEPT_RUNNING:
         return Phrase(
             "{node} was fenced but not powered off: it kept running, and stopped its cluster services {when|}",
             **slots.words,
@@ -173,6 +192,23 @@ def _describe_fencing_notification(slots: Slots) -> Phrase:
         "{node|A node} was running when it was notified that it had been fenced, and stopped its cluster services {when|}",
         **slots.words,
     )
+
+
+def _describe_grant(slots: Slots) -> Phrase:
+    return Phrase("The ticket {ticket} was granted {when|}", ticket=slots.fact.specifics_as(Ticket).name, **slots.words)
+
+
+def _describe_ongoing_grant(slots: Slots) -> Phrase:
+    return Phrase("The ticket {ticket} is granted", ticket=slots.fact.specifics_as(Ticket).name)
+
+
+def _describe_change(slots: Slots) -> Phrase:
+    return Phrase("{what} {when|}", what=slots.fact.specifics_as(ChangeSummary).sentence, when=slots.when)
+
+
+def _describe_job(slots: Slots) -> Phrase:
+    job = slots.fact.specifics_as(JobRun).name
+    return Phrase("The scheduled job {job} ran on {node} {when|}", job=job, **slots.words)
 
 
 START_WORDINGS: dict[FactKind, Wording] = {
@@ -197,9 +233,9 @@ START_WORDINGS: dict[FactKind, Wording] = {
     FactKind.FENCING_CONFIRMED: lambda slots: Phrase(
         "Someone confirmed by hand {when|} that {node} is off", **slots.words
     ),
-    FactKind.TICKET: lambda slots: Phrase("The ticket {detail} was granted {when|}", **slots.words),
-    FactKind.CHANGED: lambda slots: Phrase("{detail} {when|}", **slots.words),
-    FactKind.JOB: lambda slots: Phrase("The scheduled job {detail} ran on {node} {when|}", **slots.words),
+    FactKind.TICKET: _describe_grant,
+    FactKind.CHANGED: _describe_change,
+    FactKind.JOB: _describe_job,
 }
 END_WORDINGS: dict[FactKind, Wording] = {
     FactKind.PING_LOST: lambda slots: Phrase("{node} reached its ping target again {when|}", **slots.words),
@@ -223,5 +259,5 @@ STATE_WORDINGS: dict[FactKind, Wording] = {
     FactKind.NO_QUORUM: _describe_ongoing_quorum_loss,
     FactKind.PING_LOST: _describe_ongoing_ping_loss,
     FactKind.FENCING_FAILED: lambda slots: Phrase("The fencing of {node} has not succeeded", **slots.words),
-    FactKind.TICKET: lambda slots: Phrase("The ticket {detail} is granted", **slots.words),
+    FactKind.TICKET: _describe_ongoing_grant,
 }

@@ -3,20 +3,21 @@
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import FailureMode, HoldCause, Operation, OperationFailure, Run
+from ha_report.history.model import BanCause
 from ha_report.wording.slots import Slots, Wording
 
-_OPERATION_NOUNS: dict[str | None, Phrase] = {
-    "monitor": Phrase("health check"),
-    "promote": Phrase("promotion"),
-    "demote": Phrase("demotion"),
-    "migrate_to": Phrase("migration"),
-    "migrate_from": Phrase("migration"),
+_OPERATION_NOUNS: dict[Operation | None, Phrase] = {
+    Operation.MONITOR: Phrase("health check"),
+    Operation.PROMOTE: Phrase("promotion"),
+    Operation.DEMOTE: Phrase("demotion"),
+    Operation.MIGRATE_TO: Phrase("migration"),
+    Operation.MIGRATE_FROM: Phrase("migration"),
 }
-UNPROMOTED_RUN = "unpromoted"  # the `detail` of a run that is reported while no instance is promoted
 
 
 def _describe_start(slots: Slots) -> Phrase:
-    if slots.fact.how == "started":
+    if slots.fact.was_started:
         return Phrase("{resources} started on {node|a node} {when|}", **slots.words)
     return Phrase.counted(
         "{resources} was found running on {node|a node} {when|}",
@@ -34,7 +35,7 @@ def _describe_stop(slots: Slots) -> Phrase | None:
 
 
 def _describe_ongoing_run(slots: Slots) -> Phrase:
-    if slots.fact.detail == UNPROMOTED_RUN:
+    if slots.fact.specifics_as(Run).is_unpromoted:
         return Phrase("The unpromoted instance of {resources} on {node} has not taken over", **slots.words)
     return Phrase.counted(
         "{resources} runs on {node|a node}", "{resources} run on {node|a node}", slots.number, **slots.words
@@ -61,19 +62,20 @@ def _describe_promoted_state(slots: Slots) -> Phrase:
 
 
 def _describe_failure(slots: Slots) -> Phrase:
-    fact, words = slots.fact, slots.words | {"node": slots.words["node"] or Phrase("its node")}
-    operation = _OPERATION_NOUNS.get(fact.detail, fact.detail)
-    if fact.how == "reported":
+    failure = slots.fact.specifics_as(OperationFailure)
+    words = slots.words | {"node": slots.words["node"] or Phrase("its node")}
+    operation = _OPERATION_NOUNS.get(failure.operation, failure.operation_name)
+    if failure.mode is FailureMode.REPORTED:
         what = Phrase("The agent of {resources} reported an error on {node}", **words)
     elif operation is None:
         what = Phrase("{resources} failed on {node}", **words)
-    elif fact.how == "timed out":
+    elif failure.mode is FailureMode.TIMED_OUT:
         what = Phrase("The {operation} of {resources} timed out on {node}", operation=operation, **words)
-    elif fact.how == "not running" and fact.detail == "monitor":
+    elif failure.mode is FailureMode.NOT_RUNNING and failure.operation is Operation.MONITOR:
         what = Phrase("A health check found {resources} not running on {node}", **words)
-    elif fact.detail == "start":
+    elif failure.operation is Operation.START:
         what = Phrase("{resources} failed to start on {node}", **words)
-    elif fact.detail == "stop":
+    elif failure.operation is Operation.STOP:
         what = Phrase("{resources} failed to stop on {node}", **words)
     else:
         what = Phrase("The {operation} of {resources} failed on {node}", operation=operation, **words)
@@ -191,13 +193,13 @@ def _describe_ban(slots: Slots) -> Phrase:
         slots.number,
         **words,
     )
-    if slots.fact.detail:
-        return Phrase("{what} by the constraint {detail}", what=what, detail=slots.fact.detail)
+    if slots.fact.constraint:
+        return Phrase("{what} by the constraint {constraint}", what=what, constraint=slots.fact.constraint)
     return what
 
 
 def _describe_ban_end(slots: Slots) -> Phrase:
-    if slots.fact.how != "constraint":  # they expired, or somebody cleared them
+    if slots.fact.ban_cause is not BanCause.CONSTRAINT:  # they expired, or somebody cleared them
         return Phrase("Past failures stopped keeping {resources} off {node|all nodes} {when|}", **slots.words)
     return Phrase("The ban of {resources} from {node|all nodes} ended {when|}", **slots.words)
 
@@ -207,51 +209,55 @@ def _describe_ongoing_ban(slots: Slots) -> Phrase:
     what = Phrase.counted(
         "{resources} is banned from {node}", "{resources} are banned from {node}", slots.number, **words
     )
-    if slots.fact.how != "constraint":
+    if slots.fact.ban_cause is not BanCause.CONSTRAINT:
         return Phrase("{what} until the failures are cleared", what=what)
-    if slots.fact.detail:
-        return Phrase("{what} by the constraint {detail}", what=what, detail=slots.fact.detail)
+    if slots.fact.constraint:
+        return Phrase("{what} by the constraint {constraint}", what=what, constraint=slots.fact.constraint)
     return what
 
 
 def _describe_hold(slots: Slots) -> Phrase:
     words, number = slots.words, slots.number
-    sentences: dict[str | None, Phrase] = {
-        "disabled": Phrase.counted(
+    sentences = {
+        HoldCause.DISABLED: Phrase.counted(
             "{resources} was disabled {when|}", "{resources} were disabled {when|}", number, **words
         ),
-        "removed": Phrase.counted(
+        HoldCause.REMOVED: Phrase.counted(
             "{resources} was deleted {when|}", "{resources} were deleted {when|}", number, **words
         ),
-        "unmanaged": Phrase("The cluster stopped managing {resources} {when|}", **words),
-        "blocked": Phrase.counted(
+        HoldCause.UNMANAGED: Phrase("The cluster stopped managing {resources} {when|}", **words),
+        HoldCause.BLOCKED: Phrase.counted(
             "{resources} was blocked on {node|its node} {when|}",
             "{resources} were blocked on {node|their node} {when|}",
             number,
             **words,
         ),
-        "stopped by on-fail": Phrase("on-fail=stop kept {resources} stopped {length|}", **words),
-        "no quorum": Phrase("{resources} could not be started without quorum", **words),
+        HoldCause.STOPPED_BY_ON_FAIL: Phrase("on-fail=stop kept {resources} stopped {length|}", **words),
+        HoldCause.NO_QUORUM: Phrase("{resources} could not be started without quorum", **words),
     }
-    return sentences[slots.fact.how]
+    return sentences[slots.fact.specifics_as(HoldCause)]
 
 
 def _describe_ongoing_hold(slots: Slots) -> Phrase:
     words, number = slots.words, slots.number
-    sentences: dict[str | None, Phrase] = {
-        "disabled": Phrase.counted("{resources} is disabled", "{resources} are disabled", number, **words),
-        "removed": Phrase.counted("{resources} has been deleted", "{resources} have been deleted", number, **words),
-        "unmanaged": Phrase("The cluster does not manage {resources}", **words),
-        "blocked": Phrase.counted(
+    sentences = {
+        HoldCause.DISABLED: Phrase.counted("{resources} is disabled", "{resources} are disabled", number, **words),
+        HoldCause.REMOVED: Phrase.counted(
+            "{resources} has been deleted", "{resources} have been deleted", number, **words
+        ),
+        HoldCause.UNMANAGED: Phrase("The cluster does not manage {resources}", **words),
+        HoldCause.BLOCKED: Phrase.counted(
             "{resources} is blocked on {node|its node} until a clean-up",
             "{resources} are blocked on {node|their node} until a clean-up",
             number,
             **words,
         ),
-        "stopped by on-fail": Phrase("on-fail=stop keeps {resources} stopped until the failure is cleared", **words),
-        "no quorum": Phrase("{resources} cannot be started without quorum", **words),
+        HoldCause.STOPPED_BY_ON_FAIL: Phrase(
+            "on-fail=stop keeps {resources} stopped until the failure is cleared", **words
+        ),
+        HoldCause.NO_QUORUM: Phrase("{resources} cannot be started without quorum", **words),
     }
-    return sentences[slots.fact.how]
+    return sentences[slots.fact.specifics_as(HoldCause)]
 
 
 def _describe_clean_up(slots: Slots) -> Phrase:

@@ -23,13 +23,11 @@ class Slots(NamedTuple):
     @property
     def words(self) -> dict[str, Any]:
         """The values for a template."""
-        fact = self.fact
         times = {"when": self.when, "since": self.since, "length": self.length, "last": self.last}
         return {
             "resources": self.resources,
             "node": abbreviated_list(self.nodes) or None,
-            "detail": fact.detail,
-            "reason": fact.reason,
+            "reason": self.fact.reason,
             **times,
         }
 

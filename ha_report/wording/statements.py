@@ -13,6 +13,8 @@ from ha_report.common.times import TimeWord
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import ModeCause, Move, NodeBan, NodeExit, Run, Specifics
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.wording import node_sentences, resource_sentences
 from ha_report.wording.slots import Slots, Wording
@@ -141,9 +143,24 @@ def describe_facts(facts: Iterable[Fact], clock: TimeFormatter | None = TimeWord
 
 def _without_begin(fact: Fact) -> Fact:
     """Return a lasting fact without what its sentence omits, so that equal sentences become one."""
-    how = fact.how if fact.kind not in (FactKind.RAN, FactKind.ABSENT) else None
+    specifics = _without_origin(fact.specifics) if fact.kind in (FactKind.RAN, FactKind.ABSENT) else fact.specifics
     others = () if fact.kind is FactKind.ABSENT else fact.others
-    return fact._replace(begin=Bounds(), follows=None, how=how, others=others)
+    return fact._replace(begin=Bounds(), follows=None, specifics=specifics, others=others)
+
+
+def _without_origin(specifics: Specifics | None) -> Specifics | None:
+    """Return specifics without how the fact began, which sentences on its end or its present state omit."""
+    if isinstance(specifics, Run):
+        return specifics._replace(was_started=False)
+    if isinstance(specifics, NodeExit):
+        return specifics._replace(onset=Onset.UNKNOWN)
+    if isinstance(specifics, NodeBan):
+        return specifics._replace(cause=None)
+    return None if isinstance(specifics, ModeCause) else specifics
+
+
+def _as_its_end(fact: Fact) -> Fact:
+    return fact._replace(begin=fact.end or Bounds(), specifics=_without_origin(fact.specifics), others=())
 
 
 def group_similar(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[Fact]]:
@@ -155,9 +172,7 @@ def group_similar(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[F
     if len(originals) <= 1:
         return [originals] if originals else []
     positions = {fact.id: index for index, fact in enumerate(originals)}
-    compared = (
-        [fact._replace(begin=fact.end or Bounds(), how=None, others=()) for fact in originals] if by_end else originals
-    )
+    compared = [*map(_as_its_end, originals)] if by_end else originals
     sets = (
         run for similar in grouped(compared, _key_without_resource).values() for run in in_runs(similar, _joins_group)
     )
@@ -167,12 +182,11 @@ def group_similar(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[F
 
 def displayed_time(fact: Fact) -> Bounds:
     """Return the time to show for a fact; for the effect of an operation, the time of its result."""
-    if fact.kind is FactKind.MOVED and fact.how == "found" and fact.end:
+    is_logged_move = fact.kind is FactKind.MOVED and fact.specifics_as(Move).is_fully_logged
+    if fact.kind is FactKind.MOVED and not is_logged_move and fact.end:
         return Bounds(fact.begin.earliest_us, fact.end.latest_us)
     time = (fact.end or fact.begin) if fact.kind in _TRANSFERS else fact.begin
-    is_result = fact.kind is FactKind.RESTARTED or (
-        fact.kind in (*_RUN_KINDS, FactKind.MOVED) and fact.how == "started"
-    )
+    is_result = fact.kind is FactKind.RESTARTED or is_logged_move or fact.was_started
     return at(time.latest_us) if is_result else time
 
 
@@ -184,8 +198,7 @@ def _key_without_resource(fact: Fact) -> tuple[object, ...]:
         fact.kind,
         fact.node,
         fact.others,
-        fact.how,
-        fact.detail,
+        fact.specifics,
         fact.occurrences,
         fact.lasts,
         bool(fact.follows),

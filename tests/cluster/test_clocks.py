@@ -41,7 +41,7 @@ def run(*arguments):
 
 
 def troubles(data):
-    return [[(fact.kind, fact.how) for fact in incident.troubles] for incident in incidents_of(data)]
+    return [[(fact.kind, fact.specifics) for fact in incident.troubles] for incident in incidents_of(data)]
 
 
 def shift_clock(folder, seconds, since="00:00:00"):

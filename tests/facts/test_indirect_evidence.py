@@ -5,6 +5,7 @@ import pytest
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import StopCause
 from ha_report.history.transitions import decision_to_stop
 from ha_report.wording.failure_reasons import with_fatal_signal
 from tests.support.excerpts import (
@@ -67,7 +68,7 @@ def test_the_scheduler_shows_where_an_undisturbed_resource_runs(read, state, nod
 def test_downtime_before_an_unlogged_disabling_is_certain_only_until_the_last_start(read):
     files = {"crm_mon.txt": status(row("web", "Stopped (disabled)"), second=500)}
     data = read(LEADS, start(1), result(20, "monitor", 7), stop(21), result(50, "start", 1), stop(51), files=files)
-    [outage] = (fact for fact in facts_of(data, FactKind.DOWN) if fact.how == "failure")
+    [outage] = (fact for fact in facts_of(data, FactKind.DOWN) if fact.stop_cause is StopCause.FAILURE)
     assert seconds(outage.end.earliest_us) == 50
 
 

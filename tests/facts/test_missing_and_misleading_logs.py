@@ -4,6 +4,8 @@ import pytest
 
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import FencingError
+from ha_report.history.nodes.absences import Onset
 from tests.support.excerpts import back, controller, fenced, line, lost, result, row, seconds, start, status, stop
 
 FOLLOWS = controller(0, "red", "State transition S_PENDING -> S_NOT_DC")
@@ -58,25 +60,29 @@ def fencer(second, text):
 
 
 @pytest.mark.parametrize(
-    ("text", "kind", "how"),
+    ("text", "kind", "error"),
     [
         ("Received manual confirmation that blue has been fenced", FactKind.FENCING_CONFIRMED, None),
-        ("Peer's 'reboot' action targeting blue for client crmd.8 timed out", FactKind.FENCING_FAILED, "timed out"),
+        (
+            "Peer's 'reboot' action targeting blue for client crmd.8 timed out",
+            FactKind.FENCING_FAILED,
+            FencingError.TIMED_OUT,
+        ),
         (
             "Failing action 'reboot' targeting blue originating from client crmd.8@green: Originator is dead",
             FactKind.FENCING_FAILED,
-            "error",
+            FencingError.ERROR,
         ),
     ],
 )
-def test_the_fencer_alone_shows_how_a_fencing_ended(read, text, kind, how):
+def test_the_fencer_alone_shows_how_a_fencing_ended(read, text, kind, error):
     data = read(LEADS, back(1, "blue"), lost(20, "blue"), fencer(30, text))
     [fact] = facts_of(data, FactKind.FENCED, FactKind.FENCING_FAILED, FactKind.FENCING_CONFIRMED)
-    assert (fact.kind, fact.node, fact.how, fact.others) == (kind, "blue", how, ())
+    assert (fact.kind, fact.node, fact.specifics, fact.others) == (kind, "blue", error, ())
 
 
 def test_a_remote_node_that_asked_to_leave_is_away_from_the_stop_of_its_connection(read):
     asks = controller(20, "red", "far requested shutdown of its remote connection")
     data = read(LEADS, back(1, "far"), start(1, "far"), asks, stop(23, "far"))
     assert told(data, FactKind.ABSENT) == [("absent", 23, None)]
-    assert facts_of(data, FactKind.ABSENT)[0].how == "request"
+    assert facts_of(data, FactKind.ABSENT)[0].onset is Onset.REQUEST

@@ -5,6 +5,7 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.present_state import present_state
 from ha_report.views.build_summary import build_summary
 from tests.support.excerpts import (
@@ -78,10 +79,10 @@ def test_a_second_dc_after_a_confirmed_fencing_does_not_prove_that_the_node_kept
 
     def onset(*between):
         log = start(0) + lost(50, "blue") + "".join(between) + back(200, "blue") + second_dc
-        return [fact.how for fact in facts_of(read(files={"red/messages": log}), FactKind.ABSENT)]
+        return [fact.onset for fact in facts_of(read(files={"red/messages": log}), FactKind.ABSENT)]
 
-    assert onset(confirmed) == ["lost"]
-    assert onset() != ["lost"]
+    assert onset(confirmed) == [Onset.LOST]
+    assert onset() != [Onset.LOST]
 
 
 TIMED_OUT = (

@@ -8,6 +8,7 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import Operation
 from ha_report.incidents.all_incidents import incidents_of
 from tests.incidents.pacemaker_lines import idle, plan, result, said
 from tests.support.timed_logs import line, logs, write
@@ -166,7 +167,7 @@ def test_a_move_whose_stop_fails_keeps_its_request_and_begins_with_the_stop(tmp_
     ]
     with logs(tmp_path, {"messages": lines}) as data:
         [incident] = incidents_of(data)
-    assert (incident.request.kind, incident.troubles[0].detail) == (FactKind.STANDBY, "stop")
+    assert (incident.request.kind, incident.troubles[0].operation) == (FactKind.STANDBY, Operation.STOP)
     assert [outage.service for outage in incident.outages] == ["shop"]
 
 

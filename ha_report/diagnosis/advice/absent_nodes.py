@@ -11,6 +11,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, journal, start_cluster, system
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import BrokenLink
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.boots import has_booted_since
 from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind
@@ -99,7 +100,7 @@ def rejoin_after_fencing(data: ClusterData, node: str, failed_us: int) -> Iterat
 
 def second_link_advice(data: ClusterData) -> Iterator[str]:
     """Yield the advice to add a link, unless corosync.conf or the logs show that the cluster has several."""
-    numbers = {fact.detail for fact in facts_of(data, FactKind.LINK_DOWN)}
+    numbers = {fact.specifics_as(BrokenLink).number for fact in facts_of(data, FactKind.LINK_DOWN)}
     has_several = (
         len(numbers) > 1 or "1" in numbers or any(len(node.addresses) > 1 for node in corosync_node_list(data))
     )

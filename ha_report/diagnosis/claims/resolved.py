@@ -10,6 +10,7 @@ from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_pro
 from ha_report.diagnosis.reason_chain.origins import remote_node_of
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import FailureMode, Operation, Ticket
 from ha_report.history.later_recovery import cluster_recovered_after_finding
 from ha_report.history.operations.folded_failures import failures, failures_of_resource
 from ha_report.history.run_intervals import next_start
@@ -48,9 +49,9 @@ def with_recovery_time(data: ClusterData, finding: Finding) -> Finding:
 def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
     """Drop the steps for a fault that is gone, because the operation that failed has since worked on the same node."""
     facts = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
-    if not facts or any(fact.kind is not FactKind.FAILED or fact.how == "timed out" for fact in facts):
+    if not facts or any(fact.failure_mode in (None, FailureMode.TIMED_OUT) for fact in facts):
         return finding
-    if finding.claim.over_us and all(fact.detail in ("start", "probe") for fact in facts):
+    if finding.claim.over_us and all(fact.operation in (Operation.START, Operation.PROBE) for fact in facts):
         return finding._replace(remedy=(), workaround=(), verify=())
     if all(_is_lapse_of_fence_device(data, fact) for fact in facts):
         has_failed_once = len(facts_of_resource(data, str(facts[0].resource), FactKind.FAILED)) == 1
@@ -66,7 +67,7 @@ def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
 def _is_lapse_of_fence_device(data: ClusterData, failed: Fact) -> bool:
     """Say whether a fence device started right after its monitor had failed.  Its start runs the same check."""
     name, failed_us = str(failed.resource), failed.span[1]
-    if failed.detail != "monitor" or not failures_of_resource(data, name)[0].is_fence_device:
+    if failed.operation is not Operation.MONITOR or not failures_of_resource(data, name)[0].is_fence_device:
         return False
     start = next_start(data, name, failed.node, failed_us)
     return bool(start and start.begin_us and start.begin_us - failed_us <= SETTLED)
@@ -106,7 +107,8 @@ def _recovery_us(data: ClusterData, problem: DaemonProblem) -> int | None:
         votes = [facts.device_votes for facts in stack_facts(data) if facts.device_votes is not None]
         return data.window_us[1] if votes and all(votes) else None
     if "boothd" in problem.symptom.programs:
-        facts = [fact for fact in facts_of(data, FactKind.TICKET) if problem.names.get("ticket") in (None, fact.detail)]
+        ticket = problem.names.get("ticket")
+        facts = [fact for fact in facts_of(data, FactKind.TICKET) if ticket in (None, fact.specifics_as(Ticket).name)]
     else:
         remote = remote_node_of(data, problem)
         facts = facts_of_resource(data, remote, FactKind.RAN) if remote else []

@@ -68,7 +68,7 @@ def fault_of_node(data: ClusterData, node: str | None, time_us: int | None, *, l
     """Return what was wrong with a node.  A trouble that lasts there may also keep another node from ever joining."""
     faults = []
     for fact in holding(data, time_us, FactKind.ABSENT, FactKind.DAEMON_DIED, FactKind.FAILED, FactKind.DOWN):
-        has_never_joined = fact.kind is FactKind.ABSENT and fact.how == Onset.UNKNOWN.value and fact.lasts
+        has_never_joined = fact.onset is Onset.UNKNOWN and fact.lasts
         if (node and fact.node == node) or (has_never_joined and lasts):
             faults.append(fact)
     return latest_of(data, faults)

@@ -10,6 +10,7 @@ from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.impact.corrected_parameters import is_needless_change, without_needless_changes
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import Operation
 from ha_report.history.down_resources import impaired_resources
 from ha_report.history.last_state import is_node_up
 from ha_report.incidents.all_incidents import incidents_of
@@ -54,7 +55,7 @@ def _is_ended_by(data: ClusterData, finding: Finding, outage: ServiceOutage) -> 
     if end_us is None or any(failure.span[1] > end_us for failure in failures):
         return False
     is_clone = finding.resource in multi_node_resources(data)
-    return not is_clone or all(failure.detail == "monitor" for failure in failures)
+    return not is_clone or all(failure.operation is Operation.MONITOR for failure in failures)
 
 
 def _has_failed_again(data: ClusterData, outage: ServiceOutage, recovered_us: int) -> bool:

@@ -19,7 +19,9 @@ from ha_report.diagnosis.reason_chain.remedies import is_after_failure, remedies
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.episodes import lasting_absence
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import Ticket
 from ha_report.history.last_state import is_node_up, resource_location
+from ha_report.history.nodes.absences import Onset
 from ha_report.logs.lines.message_form import bare_message
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.cib_at_time import latest_evaluation
@@ -123,7 +125,7 @@ def _ticket_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:
     if ticket is None:
         return
     recorded = state.placement.cluster.tickets.get(ticket, {}) if state else {}
-    grant_times = (fact.span[0] for fact in facts_of(data, FactKind.TICKET) if fact.detail == ticket)
+    grant_times = (fact.span[0] for fact in facts_of(data, FactKind.TICKET) if fact.specifics == Ticket(ticket))
     if is_true(recorded.get("granted")):
         clause = Phrase("the ticket {ticket} is in standby", ticket=ticket)
         steps = (
@@ -243,7 +245,7 @@ def unconnected_remote_reasons(data: ClusterData, answers: list[PlacementAnswer]
     for answer in answers:
         node, is_planned = answer.node, any(reason.kind == "starts" for reason in answer.reasons)
         absence = lasting_absence(data, node) if is_planned and node in remote_nodes(data) else None
-        if absence and absence.how == "request":
+        if absence and absence.onset is Onset.REQUEST:
             text = Phrase("Pacemaker Remote on {node} was shut down, and the cluster has not reconnected", node=node)
             step = Phrase(
                 "Make sure that pacemaker_remote is running on {node}. Then have the cluster reconnect:", node=node

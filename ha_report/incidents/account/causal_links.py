@@ -13,6 +13,7 @@ from ha_report.cluster.nodes.node_paths import path_ancestors
 from ha_report.cluster.time_tolerances import CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.specifics import Operation
 from ha_report.incidents.account.cause_tests import TESTS
 from ha_report.incidents.claim_order import can_follow, quoted_messages, seconds_between
 from ha_report.knowledge.base import causal_links
@@ -94,8 +95,8 @@ def _was_broken_then(data: ClusterData, cause: Finding, effect: Finding) -> bool
 
     A monitor can notice a fault later than a service does.  A stop that fails later is part of the recovery.
     """
-    operations = {fact_with_id(data, fact_id).detail for fact_id in cause.claim.facts}
-    if seconds_between(cause, effect) < 0 and operations and operations <= {None, "stop"}:
+    operations = {fact_with_id(data, fact_id).operation for fact_id in cause.claim.facts}
+    if seconds_between(cause, effect) < 0 and operations and operations <= {None, Operation.STOP}:
         return False
     is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
     # A shared object ties services that no constraint does, and that therefore have separate incidents.

@@ -9,6 +9,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.history.nodes.absences import Onset
 
 _CONFIRM = lazy_compile(r"\b(?:stonith_admin (?:--confirm|-C)|pcs stonith confirm)[ =](\S+)")
 _CLEAN_UP = lazy_compile(r"\b(?:crm_resource .*(?:--cleanup|-C)|(?:crm|pcs) resource cleanup)\b")
@@ -23,7 +24,7 @@ _CLUSTER_TOOL = lazy_compile(r"(?:crm|pcs|cibadmin|stonith_admin)")
 
 def command_of(data: ClusterData, fact: Fact) -> str:
     """Return the command that somebody ran; empty for any other fact."""
-    return change_of(data, fact).command_text if fact.how == COMMAND else ""
+    return change_of(data, fact).command_text if fact.change_kind == COMMAND else ""
 
 
 def is_cluster_command(data: ClusterData, change: Fact) -> bool:
@@ -33,9 +34,9 @@ def is_cluster_command(data: ClusterData, change: Fact) -> bool:
 
 def constraint_of(data: ClusterData, fact: Fact) -> str:
     """Return the id of the constraint that a ban or a change is about; empty for any other fact."""
-    if fact.kind is FactKind.CHANGED and fact.how == CONSTRAINT:
+    if fact.change_kind == CONSTRAINT:
         return change_of(data, fact).subject
-    return fact.detail if fact.kind is FactKind.BANNED and fact.detail else ""
+    return fact.constraint or ""
 
 
 def confirming_command(data: ClusterData, confirmation: Fact) -> Fact | None:
@@ -59,7 +60,7 @@ def clearing_command(data: ClusterData, ban: Fact) -> Fact | None:
 
 def leaving_command(data: ClusterData, absence: Fact) -> Fact | None:
     """Return the command on a node that stopped its cluster software."""
-    commands = _commands_before(data, order_of(absence), SETTLED, _STOP) if absence.how == "request" else []
+    commands = _commands_before(data, order_of(absence), SETTLED, _STOP) if absence.onset is Onset.REQUEST else []
     return next((fact for fact in commands if fact.node == absence.node), None)
 
 

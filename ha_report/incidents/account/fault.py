@@ -8,6 +8,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ROUNDING, SETTLED
 from ha_report.common.times import microseconds
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import Operation
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import is_later
 from ha_report.incidents.all_incidents import incidents_of
@@ -24,12 +25,12 @@ _FENCINGS = (FactKind.FENCING_REQUESTED, FactKind.FENCED, FactKind.FENCING_CONFI
 
 def is_fencing(fact: Fact) -> bool:
     """Say whether a trouble is a step of a fencing that did not fail."""
-    return fact.kind in _FENCINGS or (fact.kind is FactKind.ABSENT and fact.how == Onset.FENCED.value)
+    return fact.kind in _FENCINGS or fact.onset is Onset.FENCED
 
 
 def is_spontaneous(trouble: Fact) -> bool:
     """Say whether a trouble came by itself, and not of something that the cluster did."""
-    return trouble.kind in _LOSSES_OF_CONTACT or trouble.detail == "monitor"
+    return trouble.kind in _LOSSES_OF_CONTACT or trouble.operation is Operation.MONITOR
 
 
 def onset_of(incident: Incident) -> list[Fact]:
@@ -40,7 +41,7 @@ def onset_of(incident: Incident) -> list[Fact]:
     if is_fencing(first):  # its reason is in no file, so the fencing is the fault, whatever its result
         steps = [first, *takewhile(lambda fact: _continues_fencing(first, fact), later)]
         absences = [fact for fact in steps if fact.kind is FactKind.ABSENT]
-        new_losses = [fact for fact in absences[1:] if fact.how in (Onset.ABRUPT.value, Onset.LOST.value)]
+        new_losses = [fact for fact in absences[1:] if fact.onset in (Onset.ABRUPT, Onset.LOST)]
         return steps[: steps.index(new_losses[0])] if new_losses else steps
     soon = takewhile(lambda fact: order_of(fact) <= order_of(first) + SETTLED, later)
     signs = [first, *(fact for fact in soon if _is_sign_of(first, fact))]
@@ -50,7 +51,7 @@ def onset_of(incident: Incident) -> list[Fact]:
 
 def _is_further_loss(loss: Fact, fact: Fact) -> bool:
     """Say whether another node went down when the first was surely gone, or the first did so again."""
-    is_other = fact.kind is FactKind.ABSENT and (fact.node != loss.node or fact.how == loss.how)
+    is_other = fact.kind is FactKind.ABSENT and (fact.node != loss.node or fact.onset is loss.onset)
     return is_other and is_later(fact.begin.earliest_us, order_of(loss) + ROUNDING)
 
 
@@ -65,7 +66,7 @@ def _is_sign_of(first: Fact, fact: Fact) -> bool:
         return False
     is_simultaneous = first.time_us is not None and order_of(fact) - order_of(first) <= APPROXIMATE_TIME
     return fact.kind is FactKind.HUNG or (
-        is_simultaneous and fact.detail == first.detail and fact.resource != first.resource
+        is_simultaneous and fact.operation is first.operation and fact.resource != first.resource
     )
 
 
@@ -125,7 +126,7 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
     if _may_follow_fencing(incident, finding):
         return False
     if (
-        incident.number is None or not onset or onset[0].time_us is None or onset[0].how == Onset.UNKNOWN.value
+        incident.number is None or not onset or onset[0].time_us is None or onset[0].onset is Onset.UNKNOWN
     ):  # nothing shows what came first
         return True
     claimed = set(finding.claim.facts)
@@ -180,11 +181,9 @@ def can_explain(finding: Finding, trouble: Fact) -> bool:
         if trouble.kind is FactKind.NO_QUORUM:
             return trouble.lasts and (finding.claim.includes_quorum or trouble.id in finding.claim.stated)
         is_named = trouble.id in finding.claim.facts or trouble.id in finding.claim.stated
-        return (
-            trouble.kind is FactKind.PING_LOST and (is_named or trouble.lasts)
-        ) or trouble.how == Onset.UNKNOWN.value
+        return (trouble.kind is FactKind.PING_LOST and (is_named or trouble.lasts)) or trouble.onset is Onset.UNKNOWN
     if finding.claim.topic is Topic.FENCING:
-        return trouble.kind not in _LOSSES_OF_CONTACT or trouble.how == Onset.UNKNOWN.value
+        return trouble.kind not in _LOSSES_OF_CONTACT or trouble.onset is Onset.UNKNOWN
     return True
 
 

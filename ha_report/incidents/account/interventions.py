@@ -13,6 +13,9 @@ from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import Operation
+from ha_report.history.model import BanCause
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.commands import (
     confirming_command,
@@ -54,7 +57,7 @@ def _shutdown_links(data: ClusterData, lost_quorum: Fact) -> Iterator[AccountLin
     if (time_us := lost_quorum.time_us) is None:
         return
     absences = facts_during(data, (time_us, time_us), FactKind.ABSENT)
-    shutdowns = [fact for fact in absences if fact.how == "request" and order_of(fact) <= time_us]
+    shutdowns = [fact for fact in absences if fact.onset is Onset.REQUEST and order_of(fact) <= time_us]
     if shutdowns and time_us - order_of(shutdowns[-1]) <= SETTLED:
         for fact in shutdowns[-_MAX_TRIGGERS:]:
             told = list(filter(None, (leaving_command(data, fact), fact)))
@@ -64,11 +67,14 @@ def _shutdown_links(data: ClusterData, lost_quorum: Fact) -> Iterator[AccountLin
 
 def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
     """Return the request that a failed start obeyed: a restart is an order to stop, and then one to start."""
-    if not (request.resource and incident.troubles and incident.troubles[0].detail == "start"):
+    if not (request.resource and incident.troubles and incident.troubles[0].operation is Operation.START):
         return request
     span = order_of(request), min(order_of(request) + SETTLED, order_of(incident.troubles[0]))
     changes = reversed(facts_during(data, span, FactKind.CHANGED))
-    return next((fact for fact in changes if (fact.resource, fact.how) == (request.resource, request.how)), request)
+    return next(
+        (fact for fact in changes if (fact.resource, fact.change_kind) == (request.resource, request.change_kind)),
+        request,
+    )
 
 
 def was_carrying_out(incident: Incident) -> bool:
@@ -77,7 +83,7 @@ def was_carrying_out(incident: Incident) -> bool:
 
 
 def _is_failed_action(trouble: Fact) -> bool:
-    return trouble.kind is FactKind.FAILED and trouble.detail != "monitor"
+    return trouble.kind is FactKind.FAILED and trouble.operation is not Operation.MONITOR
 
 
 def _causing_changes(data: ClusterData, incident: Incident, finding: Finding) -> list[Fact]:
@@ -90,15 +96,16 @@ def _causing_changes(data: ClusterData, incident: Incident, finding: Finding) ->
         lines += finding.evidence
     causing = _changes_in(data, lines)
     if incident.troubles and incident.troubles[0].kind is FactKind.ABSENT:  # no setting makes a node vanish
-        causing = [fact for fact in causing if fact.how not in CONFIGURATION_KINDS]
-    if incident.troubles and incident.troubles[0].detail == "monitor":  # nor does a standby make a service die
-        causing = [fact for fact in causing if fact.how not in CONFIGURATION_KINDS or _is_of_resource(fact)]
+        causing = [fact for fact in causing if fact.change_kind not in CONFIGURATION_KINDS]
+    # Nor does a standby make a service die.
+    if incident.troubles and incident.troubles[0].operation is Operation.MONITOR:
+        causing = [fact for fact in causing if fact.change_kind not in CONFIGURATION_KINDS or _is_of_resource(fact)]
     return sorted(dict.fromkeys(causing), key=order_of)
 
 
 def _is_of_resource(change: Fact) -> bool:
     """Say whether a change is to a resource itself, rather than to where it may run."""
-    return change.resource is not None and change.how != CONSTRAINT
+    return change.resource is not None and change.change_kind != CONSTRAINT
 
 
 def _changes_in(data: ClusterData, lines: Sequence[Evidence]) -> list[Fact]:
@@ -112,11 +119,7 @@ def _changes_by_source(data: ClusterData) -> dict[Source, Fact]:
 
 def _request_link(data: ClusterData, incident: Incident, request: Fact) -> AccountLink:
     """Tell a request.  The end of a standby, ban or absence is one, too: it lets a service move back."""
-    shutdowns = (
-        [fact for fact in incident.facts if fact.kind is FactKind.ABSENT and fact.how == "request"]
-        if incident.is_planned
-        else []
-    )
+    shutdowns = [fact for fact in incident.facts if fact.onset is Onset.REQUEST] if incident.is_planned else []
     if len(nodes := sorted({str(fact.node) for fact in shutdowns})) > 1 and request in shutdowns:
         text = Phrase("The cluster was stopped on {nodes}", nodes=listed(nodes))
         return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
@@ -143,7 +146,7 @@ def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) 
         yield from _ending_links(data, ending, has_started=has_started)
     if course.obstacles and main and main.end and main.end.latest_us:
         for fact in _changes_before(data, incident, main.end.latest_us)[-_MAX_CHANGES:]:
-            tie = Tie.TIME if fact.how in NODE_KINDS else Tie.OBJECT
+            tie = Tie.TIME if fact.change_kind in NODE_KINDS else Tie.OBJECT
             yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=tie)
     for fact in _fencing_repairs(data, incident)[-_MAX_CHANGES:]:
         yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=Tie.OBJECT)
@@ -177,7 +180,7 @@ def _last_correction_us(data: ClusterData) -> int:
 
 def _ending_links(data: ClusterData, ending: Fact, *, has_started: bool) -> Iterator[AccountLink]:
     is_action = ending.end == ending.begin
-    is_lifted = ending.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) or ending.how == "constraint"
+    is_lifted = ending.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) or ending.ban_cause is BanCause.CONSTRAINT
     role = LinkRole.REPAIR if is_action or is_lifted else LinkRole.RESPONSE
     if link := _action_link(data, role, [ending]) if is_action else end_link(role, [ending]):
         text = Phrase("{what}, which let the service start again", what=link.statement.text)
@@ -204,15 +207,15 @@ def _changes_before(data: ClusterData, incident: Incident, end_us: int) -> list[
     nodes = {fact.node for fact in troubles}
     families = {family_of(data, fact.resource) for fact in troubles if fact.resource}
     changes = facts_during(data, (order_of(troubles[-1]), end_us), FactKind.CHANGED)
-    edits = {source for fact in changes if fact.how == FILE for source in fact.sources}
+    edits = {source for fact in changes if fact.change_kind == FILE for source in fact.sources}
 
     def is_repair(change: Fact) -> bool:
-        if change.how == COMMAND and (is_cluster_command(data, change) or edits.intersection(change.sources)):
+        if change.change_kind == COMMAND and (is_cluster_command(data, change) or edits.intersection(change.sources)):
             return False
-        if change.how in NODE_KINDS:
+        if change.change_kind in NODE_KINDS:
             return change.node in nodes
         is_to_service = change.resource is not None and family_of(data, change.resource) in families
-        return change.how in (*CONFIGURATION_KINDS, TICKET) and is_to_service
+        return change.change_kind in (*CONFIGURATION_KINDS, TICKET) and is_to_service
 
     return list(filter(is_repair, changes))
 
@@ -224,7 +227,7 @@ def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) 
     last_failed_us = {(fact.resource, fact.node): fact.span[1] for fact in failures if fact.time_us}
     for facts in group_similar(sorted(clean_ups, key=order_of))[-_MAX_CLEAN_UPS:]:
         time_us = order_of(facts[0])
-        is_ending = ending is not None and (ending.how == COMMAND or ending.kind is FactKind.CLEANED_UP)
+        is_ending = ending is not None and (ending.change_kind == COMMAND or ending.kind is FactKind.CLEANED_UP)
         if ending and is_ending and abs(time_us - order_of(ending)) <= NAMED_COMMAND_CHANGES_CIB:
             continue
         link = _action_link(data, LinkRole.REPAIR, facts)

@@ -11,6 +11,7 @@ from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of_re
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.lasting_facts import facts_at_end
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import Operation, Run
 from ha_report.history.last_state import resource_location
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds
@@ -18,7 +19,6 @@ from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
 from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
-from ha_report.wording.resource_sentences import UNPROMOTED_RUN
 from ha_report.wording.statements import describe_facts
 from ha_report.wording.times import time_formatter
 
@@ -59,7 +59,7 @@ def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
     for name in failed:
         present += _final_state(data, incident, name, ended.get(name, ()))
     if any(fact.kind is FactKind.DOWN for fact in present):
-        failed_on = {fact.node for fact in incident.troubles if fact.detail == "start"}
+        failed_on = {fact.node for fact in incident.troubles if fact.operation is Operation.START}
         present += [fact for fact in _unavailable_nodes(data) if fact.node not in failed_on]
     return sorted(_without_implied(present), key=lambda fact: fact.kind not in OUTAGES)
 
@@ -103,11 +103,15 @@ def _final_state(data: ClusterData, incident: Incident, resource: str, outages: 
     runs = [fact for fact in lasting if fact.kind is FactKind.RAN]
     if any(fact.kind is FactKind.PROMOTED for fact in _ongoing_facts(data, resource)):
         promoted = [fact for fact in lasting if fact.kind is FactKind.PROMOTED]
-        anew = [fact for fact in promoted if fact.how == "started" and fact.span[0] >= incident.span[0]]
+        anew = [fact for fact in promoted if fact.was_started and fact.span[0] >= incident.span[0]]
         yield from (fact for fact in anew or promoted if fact.begin not in arrivals)  # not its untouched peers
     elif replicas := {row.node for row in states_of(data, resource) if row.role in UNPROMOTED}:
         is_current = incident.lasts or incident.number == len(incidents_of(data))
-        yield from (run._replace(detail=UNPROMOTED_RUN) for run in runs if run.node in replicas and is_current)
+        yield from (
+            run._replace(specifics=Run(run.was_started, is_unpromoted=True))
+            for run in runs
+            if run.node in replicas and is_current
+        )
     elif not any(run_after(data, fact) for fact in outages):
         yield from runs
 

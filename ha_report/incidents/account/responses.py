@@ -12,6 +12,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import StopCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.commands import clearing_command
@@ -111,7 +112,8 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
     link = link_of(LinkRole.RESPONSE, displayed_time(arrival), statement, [arrival._replace(resource=outage.service)])
     if any(fact.kind is not FactKind.UNSEEN for fact in outage.facts):
         link = link._replace(downtime=with_planned_stop(data, outage).length)
-    was_clone_disabled = last.how == "disabled" and last.resource in multi_node_resources(data)  # so nothing moved
+    # Nothing moved if a clone was disabled.
+    was_clone_disabled = last.stop_cause is StopCause.DISABLED and last.resource in multi_node_resources(data)
     if arrival.node and _is_companion_of_clone(data, outage, arrival) and last.node not in (None, arrival.node):
         return link._replace(brief=Phrase("moved {resource} to {node}", resource=arrival.resource, node=arrival.node))
     return link._replace(brief=_brief(arrival, None if was_clone_disabled else last.node)) if arrival.node else link

@@ -12,6 +12,7 @@ from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
+from ha_report.facts.specifics import FencingRequester, Operation
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds, at, is_later
 from ha_report.incidents.account.fault import (
@@ -30,7 +31,7 @@ from ha_report.wording.failure_reasons import with_fatal_signal
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar, statement_of
 from ha_report.wording.times import time_formatter
 
-_IMPLIED_ABSENCES = (Onset.FENCED.value, Onset.UNKNOWN.value, Onset.LEFT.value)
+_IMPLIED_ABSENCES = (Onset.FENCED, Onset.UNKNOWN, Onset.LEFT)
 
 
 def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Iterator[ExplainedLink]:
@@ -45,7 +46,7 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
     def repeat_key(fact: Fact) -> tuple[object, ...]:
         owner = owners.get(fact.id)
         peers = fact.others if fact.kind is FactKind.LINK_DOWN else ()
-        return fact.kind, fact.resource or fact.node, peers, fact.detail, fact.how, owner and cause_key(owner)
+        return fact.kind, fact.resource or fact.node, peers, fact.specifics, owner and cause_key(owner)
 
     groups = grouped(_without_lesser_signs(list(_later_troubles(incident, onset))), repeat_key)
     if onset:
@@ -103,11 +104,11 @@ def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]
     first = set(ids_of(*onset))
     failed_stops_us: dict[str | None, int] = {}
     for fact in incident.troubles:
-        if fact.kind is FactKind.FAILED and fact.detail == "stop":
+        if fact.operation is Operation.STOP:
             failed_stops_us[fact.node] = order_of(fact)
         stops_us = (failed_stops_us.get(node, 0) for node in silent_nodes(fact) if node in fenced)
         is_reset = any(order_of(fact) - stop_us <= SETTLED for stop_us in stops_us)
-        is_implied = fact.how == Onset.UNKNOWN.value or (fact.how == Onset.LEFT.value and fact.node in fenced)
+        is_implied = fact.onset is Onset.UNKNOWN or (fact.onset is Onset.LEFT and fact.node in fenced)
         if not (fact.id in first or is_fencing(fact) or is_implied or is_reset or _is_past_double_run(fact)):
             yield fact
 
@@ -143,12 +144,12 @@ def _fault_link(
 ) -> AccountLink:
     """Tell the first trouble, a like one if the finding is about that, and the gravest other sign of it."""
     results = [fact for fact in onset if fact.kind in FENCING_RESULTS]
-    first, *signs = group_similar(results if results and onset[0].how != "client" else onset)
+    first, *signs = group_similar(results if results and not _is_request_of_client(onset[0]) else onset)
     link = _trouble_link(data, LinkRole.FAULT, [first[0], *repeats] if repeats else first)
     graver = [
         facts
         for facts in signs
-        if facts[0].kind not in (FactKind.LINK_DOWN, first[0].kind) and facts[0].how not in _IMPLIED_ABSENCES
+        if facts[0].kind not in (FactKind.LINK_DOWN, first[0].kind) and facts[0].onset not in _IMPLIED_ABSENCES
     ]
     text = link.statement.text
     if len(first) == 1 and not repeats:
@@ -166,10 +167,20 @@ def _fault_link(
     return link._replace(statement=link.statement._replace(text=text, facts=ids_of(*first, *onset, *repeats)))
 
 
+def _is_request_of_client(fact: Fact) -> bool:
+    """Say whether a program other than the cluster, such as stonith_admin or dlm_controld, asked for a fencing."""
+    return isinstance(fact.specifics, FencingRequester) and bool(fact.specifics.client)
+
+
 def _with_unnoticed_time(data: ClusterData, incident: Incident, link: AccountLink) -> AccountLink:
     """Add to a failed health check since when the resource is known to have been down, if that was much earlier."""
     check, outage = incident.troubles[0], incident.outages[0].facts[0] if incident.outages else None
-    if outage is None or outage.kind is not FactKind.DOWN or outage.follows != check.id or check.detail != "monitor":
+    if (
+        outage is None
+        or outage.kind is not FactKind.DOWN
+        or outage.follows != check.id
+        or check.operation is not Operation.MONITOR
+    ):
         return link
     if len(link.statement.facts) > 1 or not is_later(check.time_us, order_of(outage) + APPROXIMATE_TIME):
         return link

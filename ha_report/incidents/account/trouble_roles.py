@@ -7,6 +7,7 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import facts_during, facts_following
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import Operation
 from ha_report.history.changes.earlier_settings import resource_at, was_fencing_off
 from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.account.fault import is_spontaneous
@@ -44,9 +45,9 @@ class TroubleRoles:
             return LinkRole.AFTERMATH
         if self._is_reset(trouble):
             return LinkRole.RESPONSE
-        if trouble.detail == "stop" and self._awaited_fencing(trouble):
+        if trouble.operation is Operation.STOP and self._awaited_fencing(trouble):
             return LinkRole.AFTERMATH
-        is_new = is_spontaneous(trouble) or (trouble.detail == "stop" and self._follows_calm(trouble))
+        is_new = is_spontaneous(trouble) or (trouble.operation is Operation.STOP and self._follows_calm(trouble))
         if is_new and not self._is_amid_outage(trouble):
             return LinkRole.FAULT
         service = service_of(self._data, trouble.resource) if trouble.resource else None
@@ -56,7 +57,7 @@ class TroubleRoles:
         if service and _was_awaited(self._data, trouble):
             return LinkRole.OBSTACLE
         is_first = self._first_failures.get(trouble.resource) is trouble
-        return LinkRole.FAULT if trouble.detail == "stop" and is_first else LinkRole.AFTERMATH
+        return LinkRole.FAULT if trouble.operation is Operation.STOP and is_first else LinkRole.AFTERMATH
 
     def _is_reset(self, trouble: Fact) -> bool:
         """Say whether a node fell silent when it was due to be fenced.  Its own log may show no more of that."""
@@ -69,7 +70,7 @@ class TroubleRoles:
     def _awaited_fencing(self, trouble: Fact) -> bool:
         """Say whether a trouble's node had been cut off and was about to be fenced, so that nothing waited for it."""
         absences = facts_during(self._data, (order_of(trouble), order_of(trouble)), FactKind.ABSENT)
-        cut_off = (fact for fact in absences if fact.node == trouble.node and fact.how == Onset.CUT_OFF.value)
+        cut_off = (fact for fact in absences if fact.node == trouble.node and fact.onset is Onset.CUT_OFF)
         return any(facts_following(self._data, fact, FactKind.FENCED) for fact in cut_off)
 
     def _is_of_idle_device(self, trouble: Fact) -> bool:
@@ -84,7 +85,7 @@ class TroubleRoles:
     def _is_amid_outage(self, trouble: Fact) -> bool:
         """Say whether a service was already down.  One that is only unseen may have recovered."""
         down = self._down.overlapping(order_of(trouble), order_of(trouble))
-        if trouble.detail == "monitor":  # systemd may have logged the exit that it found
+        if trouble.operation is Operation.MONITOR:  # systemd may have logged the exit that it found
             down = [fact for fact in down if fact.follows != trouble.id]
         return any(order_of(fact) < trouble.span[0] for fact in down)
 
@@ -93,12 +94,12 @@ def silent_nodes(trouble: Fact) -> tuple[str | None, ...]:
     """Return the nodes whose reset would look like this trouble, in files that lack the request for it."""
     if trouble.kind is FactKind.LINK_DOWN:
         return trouble.node, *trouble.others
-    return (trouble.node,) if trouble.how in (Onset.ABRUPT.value, Onset.LOST.value) else ()
+    return (trouble.node,) if trouble.onset in (Onset.ABRUPT, Onset.LOST) else ()
 
 
 def _calls_for_fencing(data: ClusterData, trouble: Fact) -> bool:
     """Say whether a trouble is a failed stop that the cluster is configured to answer with a fencing."""
-    if trouble.detail != "stop" or trouble.resource is None or was_fencing_off(data, trouble.time_us):
+    if trouble.operation is not Operation.STOP or trouble.resource is None or was_fencing_off(data, trouble.time_us):
         return False
     resource = resource_at(data, trouble.resource, trouble.time_us)
     stops = [operation for operation in resource.operations if operation.name == "stop"] if resource else []
@@ -111,9 +112,9 @@ def _end_us(outage: ServiceOutage) -> int:
 
 def _was_awaited(data: ClusterData, failure: Fact) -> bool:
     """Say whether a step towards a role failed while no other node is known to have had that role."""
-    if failure.detail not in ("start", "promote"):
-        return failure.detail == "demote"  # the next promotion waits for it
-    kind = FactKind.RAN if failure.detail == "start" else FactKind.PROMOTED
+    if failure.operation not in (Operation.START, Operation.PROMOTE):
+        return failure.operation is Operation.DEMOTE  # the next promotion waits for it
+    kind = FactKind.RAN if failure.operation is Operation.START else FactKind.PROMOTED
     runs = facts_during(data, (order_of(failure), order_of(failure)), kind)
     return not any(run.resource == failure.resource and run.node != failure.node for run in runs)
 
@@ -122,4 +123,4 @@ def _is_of_spare_copy(data: ClusterData, trouble: Fact, outage: ServiceOutage) -
     """Say whether a copy failed to start while that on another node was being promoted."""
     lost = (fact for fact in outage.facts if fact.kind is FactKind.NOT_PROMOTED and fact.resource == trouble.resource)
     promotions = filter(None, (run_after(data, fact) for fact in lost))
-    return trouble.detail == "start" and any(promotion.node != trouble.node for promotion in promotions)
+    return trouble.operation is Operation.START and any(promotion.node != trouble.node for promotion in promotions)

@@ -5,6 +5,7 @@ from typing import NamedTuple
 from ha_report.cluster.model.core import Source
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import FailureMode, Move, NodeExit
 from ha_report.history.nodes.absences import Onset
 from ha_report.wording.statements import Statement
 
@@ -80,15 +81,18 @@ def start_step_kind(fact: Fact) -> str:
     """Return the kind of the step in which a fact begins."""
     suffix = "-often" if fact.occurrences > 1 else ""
     if fact.kind is FactKind.FAILED:
-        special: dict[str | None, str] = {"timed out": "timed-out", "reported": "agent-error"}
-        return special.get(fact.how, f"failed{suffix}")
+        special: dict[FailureMode | None, str] = {
+            FailureMode.TIMED_OUT: "timed-out",
+            FailureMode.REPORTED: "agent-error",
+        }
+        return special.get(fact.failure_mode, f"failed{suffix}")
     if fact.kind is FactKind.FENCING_FAILED:
         return f"not-fenced{suffix}"
     if fact.kind is FactKind.ABSENT:
-        onset = Onset(fact.how)
-        return fact.detail or _ABSENCE_STEP_KINDS.get(onset, onset.value)
+        onset, shutdown = fact.specifics_as(NodeExit)
+        return shutdown.value if shutdown else _ABSENCE_STEP_KINDS.get(onset, onset.value)
     if fact.kind is FactKind.DOWN and fact.lasts:
         return "down-for-good"
-    if fact.kind is FactKind.MOVED and fact.how == "found":
+    if fact.kind is FactKind.MOVED and not fact.specifics_as(Move).is_fully_logged:
         return "seen-elsewhere"
     return _START_STEP_KINDS.get(fact.kind, fact.kind.value)

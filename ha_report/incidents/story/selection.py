@@ -7,9 +7,10 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.time_tolerances import BRIEF_OUTAGE, ROUNDING
 from ha_report.facts.all_facts import facts_following, facts_of
-from ha_report.facts.effects import INTENDED_DOWNTIME, TRANSFERS, is_recovery
+from ha_report.facts.effects import TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.model import PeriodCause
+from ha_report.facts.specifics import DeviceAnswer, HoldCause, PingLoss, StopCause
+from ha_report.history.model import BanCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds
 from ha_report.wording.statements import displayed_time
@@ -55,12 +56,12 @@ def detail_boundaries(data: ClusterData) -> list[FactBoundary]:
 def _is_notable(fact: Fact) -> bool:
     """Say whether a fact of the kinds that are often routine is worth a step."""
     if fact.kind is FactKind.DEVICE_TRIED:
-        return fact.how == "failed"
+        return not fact.specifics_as(DeviceAnswer).has_succeeded
     if fact.kind is FactKind.CLEANED_UP:
         return fact.follows is not None
     if fact.kind is FactKind.HELD:
-        return fact.how == "blocked" and fact.follows is not None
-    return fact.how != "constraint" and fact.begin.earliest_us is not None
+        return fact.hold_cause is HoldCause.BLOCKED and fact.follows is not None
+    return fact.ban_cause is not BanCause.CONSTRAINT and fact.begin.earliest_us is not None
 
 
 def _resource_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
@@ -72,9 +73,7 @@ def _resource_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(data, FactKind.RAN_TWICE)}
     stops = {(fact.resource, fact.begin.latest_us) for fact in (*transfers, *outages)}
     for run in facts_of(data, FactKind.RAN, FactKind.PROMOTED):
-        if run.how == "started" and (
-            run.kind is FactKind.PROMOTED or (run.resource, run.node, run.begin) not in starts
-        ):
+        if run.was_started and (run.kind is FactKind.PROMOTED or (run.resource, run.node, run.begin) not in starts):
             yield FactBoundary(run)
         if run.end and run.end.latest_us and (run.resource, run.end.latest_us) not in stops:
             yield FactBoundary(run, is_end=True)
@@ -82,22 +81,20 @@ def _resource_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
 
 def _needs_step(data: ClusterData, outage: Fact) -> bool:
     """Say whether the start of an outage gets a step: not if the resource may never have run, or just moved."""
-    if outage.node is None or outage.time_us is None or outage.how in INTENDED_DOWNTIME:
+    if outage.node is None or outage.time_us is None or outage.is_intended:
         return False
     if outage.kind is FactKind.UNSEEN:
-        return outage.lasts and outage.how in (PeriodCause.FAILURE.value, PeriodCause.LOST_NODE.value)
+        return outage.lasts and outage.stop_cause in (StopCause.FAILURE, StopCause.LOST_NODE)
     return not facts_following(data, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > BRIEF_OUTAGE
 
 
 def _node_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     """Yield the losses and returns of nodes and links.  The fencing of a running node has its own step."""
     for fact in facts_of(data, FactKind.ABSENT, FactKind.LINK_DOWN, FactKind.SPLIT):
-        if fact.length.latest_us is not None and fact.length.latest_us < ROUNDING and fact.how == Onset.LEFT.value:
+        if fact.length.latest_us is not None and fact.length.latest_us < ROUNDING and fact.onset is Onset.LEFT:
             continue  # corosync formed two memberships in a row
-        is_fenced = fact.how in (Onset.FENCED.value, Onset.UNKNOWN.value) and facts_following(
-            data, fact, FactKind.FENCED
-        )
-        is_departure_unknown = fact.how == Onset.UNKNOWN.value and fact.begin.earliest_us is None
+        is_fenced = fact.onset in (Onset.FENCED, Onset.UNKNOWN) and facts_following(data, fact, FactKind.FENCED)
+        is_departure_unknown = fact.onset is Onset.UNKNOWN and fact.begin.earliest_us is None
         if not (fact.kind is FactKind.SPLIT or is_fenced or is_departure_unknown):
             yield FactBoundary(fact)
         if is_recovery(data, fact) and not is_departure_unknown:
@@ -107,7 +104,7 @@ def _node_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
 def _ping_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     """Yield when a log shows that a node lost its ping target, and reached it again."""
     for fact in facts_of(data, FactKind.PING_LOST):
-        if fact.how == "fell":
+        if fact.specifics_as(PingLoss).is_logged:
             yield FactBoundary(fact)
         if fact.end and fact.end.latest_us:
             yield FactBoundary(fact, is_end=True)

@@ -43,7 +43,7 @@ LONGEST_QUOTE = 300  # characters of a line
 _MARK_KINDS = {
     FactKind.ABSENT: "lost", FactKind.FENCED: "fenced", FactKind.FENCING_CONFIRMED: "fenced", FactKind.FENCING_FAILED: "not-fenced",
 }  # fmt: skip
-_ONSETS_WITHOUT_LOSS = {onset.value for onset in (Onset.REQUEST, Onset.FENCED, Onset.LEFT, Onset.UNKNOWN)}
+_ONSETS_WITHOUT_LOSS = (Onset.REQUEST, Onset.FENCED, Onset.LEFT, Onset.UNKNOWN)
 
 _ROLE = lazy_compile(
     r"\b(?:Started|Stopped|Promoted|Unpromoted|Master|Slave) (?=\S)"
@@ -121,7 +121,7 @@ def node_marks(data: ClusterData) -> dict[str, list[Mark]]:
     """Return the marks of lost nodes, fencing and quorum by node, in order of time."""
     marks: dict[str, list[Mark]] = defaultdict(list)
     for time_us, fact, evidence in _facts_with_evidence(data, *_MARK_KINDS):
-        if fact.node and fact.how not in _ONSETS_WITHOUT_LOSS:
+        if fact.node and fact.onset not in _ONSETS_WITHOUT_LOSS:
             marks[fact.node].append(_fact_mark(time_us, fact, _MARK_KINDS[fact.kind], evidence))
     for time_us, fact, evidence in _facts_with_evidence(data, FactKind.NO_QUORUM):
         for node in fact.others:

@@ -17,9 +17,9 @@ from ha_report.cluster.config.lookups import CLONES, agent_of, multi_node_resour
 from ha_report.cluster.model.core import base_name
 from ha_report.common.times import instant
 from ha_report.facts.corrected_runs import corrected_run_intervals
-from ha_report.facts.effects import INTENDED_DOWNTIME
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
+from ha_report.facts.specifics import StopCause
 from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause, State, begin_order
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods
@@ -342,8 +342,8 @@ def outage_bars(data: ClusterData, lines: Lines, end_us: int) -> dict[str, list[
 
 
 def _outage_state(outage: Fact) -> str:
-    if outage.how in INTENDED_DOWNTIME:
-        return str(outage.how)
+    if outage.is_intended:
+        return outage.specifics_as(StopCause).value
     return "down" if outage.kind is FactKind.DOWN else "unsure"
 
 

@@ -11,6 +11,7 @@ from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, base_name
 from ha_report.cluster.nodes.drbd_status import drbd_connections
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import PingLoss
 from ha_report.history.last_state import cluster_nodes, is_node_up
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.operations.folded_failures import failures
@@ -83,7 +84,11 @@ def _repaired_links(data):
 def _answered_pings(data):
     for loss in facts_of(data, FactKind.PING_LOST):
         if loss.lasts:
-            yield loss.node, "pacemaker-attrd", f"notice: Setting {loss.detail}[{loss.node}]: 0 -> 1000"
+            yield (
+                loss.node,
+                "pacemaker-attrd",
+                f"notice: Setting {loss.specifics_as(PingLoss).attribute}[{loss.node}]: 0 -> 1000",
+            )
 
 
 def _joins(data, nodes):

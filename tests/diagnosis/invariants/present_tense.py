@@ -7,6 +7,8 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.history.down_resources import down_resources
 from ha_report.history.last_state import is_down_now, is_node_up, resource_location
+from ha_report.history.model import BanCause
+from ha_report.history.nodes.absences import Onset
 from tests.diagnosis.invariants.healing import recovery_of
 from tests.facts.fact_references import without_facts
 from tests.support.cluster_data import set_date
@@ -25,7 +27,9 @@ def lasting_troubles(data, finding):
     facts = (fact_with_id(data, fact_id) for part in finding.parts for fact_id in part.facts)
     # A recovery does not change the configuration.
     troubles = (
-        fact for fact in facts if fact.kind not in HEALTHY and fact.how not in ("constraint", "disabled", "removed")
+        fact
+        for fact in facts
+        if fact.kind not in HEALTHY and not fact.is_intended and fact.ban_cause is not BanCause.CONSTRAINT
     )
     yield from (fact.id for fact in troubles if fact.lasts)
     commands = (step for step in finding.remedy if isinstance(step, Command))
@@ -53,7 +57,7 @@ def contradictions(data, report):
     is_false = {
         FactKind.DOWN: lambda fact: is_down_now(data, fact.resource) is False,
         FactKind.RAN: lambda fact: fact.node in resource_location(data, fact.resource).stopped,
-        FactKind.ABSENT: lambda fact: fact.how != "cut off" and is_node_up(data, fact.node),
+        FactKind.ABSENT: lambda fact: fact.onset is not Onset.CUT_OFF and is_node_up(data, fact.node),
         FactKind.MEMBER: lambda fact: is_node_up(data, fact.node) is False,
     }
     yield from (

@@ -8,6 +8,8 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import NodeBan
+from ha_report.history.model import BanCause
 from ha_report.history.time_bounds import at
 from ha_report.wording.statements import describe_end
 from reports.findings.labelled_parts import short_title
@@ -129,10 +131,13 @@ def test_a_row_keeps_the_error_in_the_middle_of_a_message(error):
 
 
 @pytest.mark.parametrize(
-    ("how", "said"), [("constraint", "The ban of web"), (None, "Past failures stopped keeping web off")]
+    ("cause", "said"),
+    [(BanCause.CONSTRAINT, "The ban of web"), (BanCause.FAILURES, "Past failures stopped keeping web off")],
 )
-def test_only_a_constraint_ends_as_a_ban(how, said):
-    assert describe_end([Fact(FactKind.BANNED, at(1), at(2), "web", "node01", how=how)]).text.startswith(said)
+def test_only_a_constraint_ends_as_a_ban(cause, said):
+    assert describe_end(
+        [Fact(FactKind.BANNED, at(1), at(2), "web", "node01", specifics=NodeBan(cause))]
+    ).text.startswith(said)
 
 
 def test_a_quiet_period_names_its_latest_planned_work_and_has_no_gap(source):

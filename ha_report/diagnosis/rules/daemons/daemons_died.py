@@ -113,7 +113,7 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
     ]
     is_out_of_memory = any(event.kind == "oom-kill" for event in related_events)
     remedy = _diagnostic_steps(data, node, daemon, first.time_us)
-    if all(death.how == "signal" and death.reason == _SIGKILL for death in deaths) and not hang_reports:
+    if all(death.reason == _SIGKILL for death in deaths) and not hang_reports:
         remedy = _steps_after_kill(data, node, first.time_us, is_out_of_memory=is_out_of_memory)
     offer = Cause(
         kind=CauseKind.STATE,

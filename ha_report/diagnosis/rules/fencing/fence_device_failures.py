@@ -32,6 +32,7 @@ from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.all_facts import facts_during, facts_of_node
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_daemons import corosync_stop_before
+from ha_report.facts.specifics import DeviceAnswer
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.last_state import resource_location
 from ha_report.history.nodes.boots import has_booted_since
@@ -141,7 +142,7 @@ def _may_be_broken(data: ClusterData, failures: list[Failure]) -> bool:
     """Say whether a device may still be broken: it has neither restarted where it failed, nor fenced a node since."""
     last_us = max(microseconds(time) if (time := failure.operations[-1].time) else END_OF_TIME for failure in failures)
     later = facts_during(data, (last_us, END_OF_TIME), FactKind.DEVICE_TRIED)
-    has_fenced = any(tried.detail == failures[0].resource and tried.how == "succeeded" for tried in later)
+    has_fenced = any(tried.specifics == DeviceAnswer(failures[0].resource, has_succeeded=True) for tried in later)
     return not has_fenced and any(from_failures.trouble_of_failure(data, failure).lasts for failure in failures)
 
 

@@ -65,6 +65,7 @@ from ha_report.facts.episodes import (
 )
 from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.of_failures import failed_facts, failure_ids
+from ha_report.facts.specifics import DeviceAnswer
 from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.nodes.fence_agent_messages import agent_or_device_of
 from ha_report.history.nodes.fencing import Fencing, fencings
@@ -153,7 +154,8 @@ def _failure_fact(data: ClusterData, fencing: Fencing) -> Fact | None:
         if agents and agents.isdisjoint(_AGENTS_EXPECTED_TO_FAIL):
             time_us = answer.time_us or START_OF_TIME  # only undated attempts reach back that far
             tried = facts_during(data, (time_us, time_us), FactKind.DEVICE_TRIED)
-            return next((fact for fact in tried if fact.node == fencing.node and fact.how == "failed"), None)
+            refusals = (fact for fact in tried if not fact.specifics_as(DeviceAnswer).has_succeeded)
+            return next((fact for fact in refusals if fact.node == fencing.node), None)
     return None
 
 

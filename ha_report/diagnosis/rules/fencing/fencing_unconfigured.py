@@ -263,7 +263,7 @@ def _remedy(data: ClusterData, *, has_no_devices: bool) -> Iterator[str]:
 
 def _fencing_off_finding(data: ClusterData, lost: list[Departure]) -> Finding:
     absences = [episodes(data)[departure].fact for departure in lost]
-    loss = describe_start([fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
+    loss = describe_start([fact.with_onset(Onset.LOST)._replace(others=()) for fact in absences], None).text
     trouble = trouble_of_state(
         TroubleKind.FENCING, node=lost[0].node, time_us=lost[0].time_us, context=ids_of(*absences)
     )

@@ -56,6 +56,7 @@ from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.lasting_facts import facts_at_end
 from ha_report.facts.model import FactKind, ids_of
+from ha_report.history.model import BanCause
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.statuses import statuses
 from ha_report.history.waiting_resources import blocking_roots
@@ -168,7 +169,7 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
         if pinned_to:
             clauses.append(Phrase("is pinned to {nodes}", nodes=pinned_to))
         bans_current_node = any(_bans_where_it_runs(data, name, constraint) for constraint in move_constraints)
-        bans = [ban for ban in facts_of_resource(data, name, FactKind.BANNED) if ban.lasts and ban.detail]
+        bans = [ban for ban in facts_of_resource(data, name, FactKind.BANNED) if ban.lasts and ban.constraint]
         trouble = trouble_of_refusal(data, [name], context=ids_of(*bans))
         offer = state_cause(
             Phrase(
@@ -223,7 +224,7 @@ def failure_ban_findings(data: ClusterData) -> Iterator[Finding]:
         return
     for ban in facts_at_end(data, FactKind.BANNED):
         name = ban.resource
-        if name is None or ban.how != "failures" or name in explained or states_of(data, name):
+        if name is None or ban.ban_cause is not BanCause.FAILURES or name in explained or states_of(data, name):
             continue
         trouble = trouble_of_refusal(data, [name], node=ban.node, time_us=ban.time_us, context=ids_of(ban))
         offer = state_cause(

@@ -28,6 +28,7 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import DaemonDeath, DaemonEnding
 from ha_report.history.later_recovery import (
     cluster_has_worked,
     cluster_recovered_after,
@@ -222,7 +223,8 @@ def _follows_end_of_corosync(data: ClusterData, event: Event) -> bool:
     if event.time_us is None or event.kind.startswith("agent-") or not _LOST_CONNECTION.search(event.text):
         return False
     deaths = facts_during(data, (event.time_us - NEW_MEMBERSHIP, event.time_us + ROUNDING), FactKind.DAEMON_DIED)
-    return any(death.node == event.writer and death.detail == COROSYNC and death.how != "stopped" for death in deaths)
+    local = (death.specifics_as(DaemonDeath) for death in deaths if death.node == event.writer)
+    return any(death.daemon == COROSYNC and death.ending is not DaemonEnding.STOPPED for death in local)
 
 
 def _belongs_to_symptom(event: Event, reported: list[Symptom]) -> bool:

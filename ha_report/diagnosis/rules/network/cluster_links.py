@@ -49,6 +49,7 @@ from ha_report.facts.network_episodes import (
     outages_after_network_loss,
     planned_moves_off,
 )
+from ha_report.facts.specifics import BrokenLink
 from ha_report.history.last_state import current_away_periods
 from ha_report.history.later_recovery import cluster_recovered_after
 from ha_report.history.model import AWAY_STATES
@@ -74,7 +75,8 @@ def link_findings(data: ClusterData, explained_facts: Collection[str]) -> Iterat
         for fact in facts_of(data, FactKind.LINK_DOWN)
         if fact.id not in explained_facts and (fact.others or not isolated)
     )
-    down = grouped((link for link in links if not _is_explained_by_departure(data, link)), lambda link: link.detail)
+    unexplained = (link for link in links if not _is_explained_by_departure(data, link))
+    down = grouped(unexplained, lambda link: link.specifics_as(BrokenLink).number)
     silences = list(last_silences(data))
     no_link_reports = [silence.report for silence in silences if silence.report.kind == "link-lost"]
     if findings := [_link_down_finding(data, losses, no_link_reports) for losses in down.values()] or list(
@@ -296,9 +298,8 @@ def _ring_address_parts(data: ClusterData, links: list[Fact]) -> Iterator[Part]:
     """Yield the address of a corosync 1 or 2 ring, which identifies its interface."""
     for link in links:
         reports = logged_during(data, link.node, link.span, "link-state")
-        if report := next(
-            (event for event in reports if event.value == "FAULTY" and event.reason == link.detail), None
-        ):
+        ring = link.specifics_as(BrokenLink).number
+        if report := next((event for event in reports if event.value == "FAULTY" and event.reason == ring), None):
             yield Part(Aspect.CAUSE, Phrase("That ring uses the address {address}.", address=report.node))
 
 

@@ -41,6 +41,7 @@ from ha_report.facts.network_episodes import (
 )
 from ha_report.facts.of_cluster import split_facts
 from ha_report.facts.of_stalls import stall_seconds, stalls_of_split
+from ha_report.facts.specifics import PingLoss
 from ha_report.history.last_state import stopped_everywhere
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
@@ -156,10 +157,12 @@ def _nodes(partition: Partition) -> tuple[str, ...]:
 def _lost_ping_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield the nodes with a ping attribute that fell to 0, unless it keeps a resource down, which is another finding."""
     banning = banning_attributes(data)
-    losses = [fact for fact in facts_of(data, FactKind.PING_LOST) if fact.detail not in banning]
-    yield from (_ping_drop_finding(data, loss) for loss in losses if loss.how == "fell")
+    losses = [
+        fact for fact in facts_of(data, FactKind.PING_LOST) if fact.specifics_as(PingLoss).attribute not in banning
+    ]
+    yield from (_ping_drop_finding(data, loss) for loss in losses if loss.specifics_as(PingLoss).is_logged)
     for name, _, connected in nodes_without_ping(data):
-        if status_losses := [loss for loss in losses if loss.how == "found" and loss.detail == name]:
+        if status_losses := [loss for loss in losses if loss.specifics == PingLoss(name, is_logged=False)]:
             yield _zero_ping_status_finding(data, name, status_losses, connected)
 
 
@@ -198,7 +201,8 @@ def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
     reports = [event for event in links_lost(data, time_us) if node in (event.writer, event.node)]
     names = [fact.resource for fact in outages] + [plan.resource for plan in planned_moves_off(data, node, time_us)]
     trouble = trouble_of_state(TroubleKind.LINK, node=node, time_us=loss.time_us, facts=ids_of(loss, *links, *outages))
-    offer = state_cause(headline(loss, Phrase("{name} fell to 0", name=loss.detail)), CERTAIN if reports else LIKELY)
+    attribute = loss.specifics_as(PingLoss).attribute
+    offer = state_cause(headline(loss, Phrase("{name} fell to 0", name=attribute)), CERTAIN if reports else LIKELY)
     draft = Finding(
         severity="error" if names else "warning",
         claim=Claim(

@@ -20,7 +20,7 @@ def is_lost_with(data: ClusterData, earlier: Sequence[_Loss], loss: _Loss) -> bo
         return False
     if any(other.node == episode.node for other, _ in earlier) or _has_outlived(episode, first):
         return False
-    is_alike = (first.fact.how, first.fact.others) == (episode.fact.how, episode.fact.others)
+    is_alike = (first.onset, first.fact.others) == (episode.onset, episode.fact.others)
     return is_alike and abs(episode.departure.time_us - first.departure.time_us) <= NEW_MEMBERSHIP
 
 

@@ -68,7 +68,7 @@ def _shutdown_finding(data: ClusterData, episode: Episode) -> Finding:
     sources = trouble.request.sources if trouble.request else ()
     fact = episode.fact
     if episode.onset is Onset.UNKNOWN:  # a status had it offline before the lines that prove the shutdown
-        fact = fact._replace(how=Onset.REQUEST.value)
+        fact = fact.with_onset(Onset.REQUEST)
     draft = Finding(
         severity="notice",
         node=episode.node,

@@ -19,6 +19,7 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import lasting_absence
 from ha_report.facts.model import Fact, FactKind, ids_of
+from ha_report.facts.specifics import NodeExit
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import COROSYNC, daemon_deaths
@@ -134,7 +135,7 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
         depth, severity = Depth.FAILURE, "error"
     else:
         depth, severity = Depth.STATE, "warning"
-    loss = Fact(FactKind.ABSENT, Bounds(), None, node=name, how=Onset.LOST.value)  # its lines have no times
+    loss = Fact(FactKind.ABSENT, Bounds(), None, node=name, specifics=NodeExit(Onset.LOST))  # its lines have no times
     trouble = trouble_of_state(
         TroubleKind.LOST_NODE,
         node=name,

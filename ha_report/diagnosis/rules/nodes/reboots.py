@@ -31,6 +31,7 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import fact_of_boot, lasting_absence
 from ha_report.facts.model import Fact, FactKind, ids_of
+from ha_report.facts.specifics import DeviceAnswer
 from ha_report.history.down_resources import down_resources
 from ha_report.history.last_state import cluster_nodes, state_before
 from ha_report.history.model import AWAY_STATES, Membership
@@ -69,9 +70,10 @@ def node_rebooted(data: ClusterData) -> Iterator[Finding]:
 def _was_fenced(data: ClusterData, end: BootEnd) -> bool:
     """Say whether a machine was fenced between its last line and its boot."""
     results = facts_during(data, (end.time_us, end.boot.time_us), FactKind.FENCED, FactKind.DEVICE_TRIED)
-    return end.how is ShutdownKind.FENCING or any(
-        fact.node == end.boot.node and fact.how != "failed" for fact in results
+    successes = (
+        fact for fact in results if fact.kind is FactKind.FENCED or fact.specifics_as(DeviceAnswer).has_succeeded
     )
+    return end.how is ShutdownKind.FENCING or any(fact.node == end.boot.node for fact in successes)
 
 
 def _title(fact: Fact, why: str) -> Phrase:

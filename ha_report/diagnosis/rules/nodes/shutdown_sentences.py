@@ -50,8 +50,8 @@ def abrupt_log_end_part(data: ClusterData, end: BootEnd) -> Part:
 
 def loss_headline(absent: Fact, why: str | None) -> Phrase:
     """Return the title for a lost node. If a cause is given, the title itself omits how the node was lost."""
-    if why and absent.how in (Onset.PANIC.value, Onset.WATCHDOG.value, Onset.LOST.value):
-        absent = absent._replace(how=Onset.LOST.value, others=())
+    if why and absent.onset in (Onset.PANIC, Onset.WATCHDOG, Onset.LOST):
+        absent = absent.with_onset(Onset.LOST)._replace(others=())
     return headline(absent, why)
 
 

@@ -28,6 +28,7 @@ from ha_report.evidence.troubles.from_states import as_state, trouble_of_state
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import HoldCause
 from ha_report.history.operations.agent_log import agent_line_message
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
@@ -173,7 +174,11 @@ def shown_failed(data: ClusterData) -> Iterator[Finding]:
     )
     for name in dict.fromkeys(base_name(state.id) for state in marked):
         nodes = [state.node for state in marked if base_name(state.id) == name and state.node]
-        holds = [fact for fact in facts_of_resource(data, name, FactKind.HELD) if fact.lasts and fact.how == "blocked"]
+        holds = [
+            fact
+            for fact in facts_of_resource(data, name, FactKind.HELD)
+            if fact.lasts and fact.hold_cause is HoldCause.BLOCKED
+        ]
         blocked = [fact.node for fact in holds if fact.node]
         where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
         first_node = nodes[0] if nodes else None
