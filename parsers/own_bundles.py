@@ -11,6 +11,8 @@ from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from parsers.bundle_layouts import OUTPUT
 from parsers.source_files import FoundFile, Origin
 
+_SCHEDULER_INPUTS = "pengine/"  # one item of the manifest, with the size of all its files
+
 
 def with_origins(files: Sequence[FoundFile]) -> list[FoundFile]:
     """Return the files of a source, with the origin of each that a manifest vouches for."""
@@ -37,6 +39,10 @@ def _origins(manifest_file: FoundFile, by_name: dict[str, FoundFile]) -> Iterato
             if file is not None and _size(file) == item.bytes:
                 is_log = item.command in manifest.asked_logs() or _is_named_like_a_log(file)
                 yield file.name, Origin.COLLECTED_LOG if is_log else Origin.COLLECTED_OUTPUT
+            elif item.name == _SCHEDULER_INPUTS:
+                inputs = [each for name, each in by_name.items() if name.startswith(f"{folder}{node.name}/{item.name}")]
+                if sum(_size(each) or 0 for each in inputs) == item.bytes:
+                    yield from ((each.name, Origin.COLLECTED_OUTPUT) for each in inputs)
 
 
 def _is_named_like_a_log(file: FoundFile) -> bool:

@@ -2,7 +2,7 @@
 
 import re
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, lru_cache
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, configured_resources, is_promotable, parameters_of
@@ -65,8 +65,8 @@ class Voice:
         if message.origin and self.has_log(message.origin):
             return True
         # systemd logs as "(name)" until it runs the program.
-        if (message.program == "systemd" or message.program[0] == "(") and (unit := UNIT.search(message.text)):
-            return self.is_own_unit(unit[0])
+        if (message.program == "systemd" or message.program[0] == "(") and (unit := _first_unit(message.text)):
+            return self.is_own_unit(unit)
         names = message.program.strip("()").lower(), message.program.rpartition("/")[2].lower()
         return message.program in self._tags or any(matches_program_name(name, self.names) for name in names)
 
@@ -84,6 +84,12 @@ class Voice:
         if self.unit:
             return unit == self.unit or unit.startswith(self.unit.replace(".service", "@"))
         return matches_program_name(unit.lower(), self.names)
+
+
+@lru_cache(maxsize=16)  # each voice is asked about the same message
+def _first_unit(text: str) -> str | None:
+    unit = UNIT.search(text)
+    return unit[0] if unit else None
 
 
 def voice_of(data: ClusterData, trouble: Trouble) -> Voice:

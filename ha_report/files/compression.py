@@ -13,6 +13,7 @@ import lzma
 import os
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, BinaryIO, cast
 
@@ -26,6 +27,7 @@ _STANDARD_DECODERS: dict[str, Callable[[BinaryIO], Any]] = {
 _MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb5\x2f\xfd": "zstd"}
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
 _FAST_DECODER_MIN_BYTES = 1 << 18  # compressed size from which the fast decoder pays off
+_SMALL_BZIP2, _SMALL_CONTENT = 1 << 13, 1 << 17  # bytes of a file whose content is kept, and of that content
 _BUFFER = 1 << 15  # bytes; larger reads bypass the buffer
 _SEEK_CHUNK = 1 << 17  # bytes at a time
 DECODE_CHUNK = 1 << 16  # bytes per read of a standard decoder; a truncated file may lose up to this many
@@ -105,11 +107,30 @@ def open_decompressed(path: Path, *, whole: bool = True) -> Iterator[io.Buffered
 
 
 def _standard_decoder(kind: str, file: BinaryIO) -> Any:
+    if kind == "bzip2":
+        data = file.read(_SMALL_BZIP2)
+        if len(data) < _SMALL_BZIP2 and (content := _content_of_small_bzip2(data)) is not None:
+            return io.BytesIO(content)
+        file.seek(0)
     if kind != "zstd":
         return _STANDARD_DECODERS[kind](file)
     from ha_report.files.zstandard import zstd  # noqa: PLC0415 - few files need it
 
     return zstd.ZstdFile(file)
+
+
+@lru_cache(maxsize=256)
+def _content_of_small_bzip2(data: bytes) -> bytes | None:
+    """Return the content of a single, sound stream; None for any other, or a large one.
+
+    Each input of the scheduler is opened four times, and bzip2 decodes a whole block to give its first byte.
+    """
+    decoder = bz2.BZ2Decompressor()
+    try:
+        content = decoder.decompress(data, _SMALL_CONTENT)
+    except OSError:
+        return None
+    return content if decoder.eof and not decoder.unused_data else None
 
 
 def _fast_decoder(kind: str, file: BinaryIO) -> Any:

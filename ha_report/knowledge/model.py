@@ -263,11 +263,13 @@ class Symptom:
         """Return `regex` as a compiled expression."""
         return re.compile(anchor_leading_runs(self.regex))
 
+    def has_anchor_in(self, text: str) -> bool:
+        """Say quickly whether `regex` may match in a text."""
+        return any(map(text.__contains__, self.anchors))
+
     def search(self, text: str) -> re.Match[str] | None:
         """Return the match of `regex` in a text; the expression is compiled only if an anchor is in the text."""
-        if not any(map(text.__contains__, self.anchors)):
-            return None
-        return self.pattern.search(text)
+        return self.pattern.search(text) if self.has_anchor_in(text) else None
 
     def confidence_with(self, names: Mapping[str, str]) -> Confidence:
         """Return the confidence in the cause for a message with the groups `names`."""

@@ -224,12 +224,14 @@ FORMATS = (
     ),
     LineFormat(
         name="headless",  # copied without its first columns
+        marker=":",
         after=r"(?P<program>pacemaker[a-z-]*|crmd|pengine|lrmd|attrd|cib|stonith-ng|stonithd|corosync[a-z-]*|heartbeat|sbd|boothd?)(?:\[(?P<pid>\w*)\])?:"
         r"(?:\s*\[\d*\]:)?(?:\s*" + _LEVEL + r"\s*:)?(?P<message>.*)",
         example="pacemaker-schedulerd[8995]:  warning: Unexpected result (error) was recorded",
     ),
     LineFormat(
         name="headless",  # copied without its date
+        marker=":",
         after=rf"\s{{0,8}}{_TIME_OF_DAY}{_HOST}{_TAG_LOOKAHEAD}{_TAG}",
         example="02:01:35 node01 pacemaker-controld[95]:  warning: Quorum lost",
     ),

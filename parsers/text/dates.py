@@ -91,6 +91,7 @@ def _dates(text: str) -> list[tuple[int, int | None]]:
     dates: list[tuple[int, int | None]] = []
     if not _MINUTES_AND_SECONDS.search(text):
         return dates
+    text = "\n".join(filter(_MINUTES_AND_SECONDS.search, text.split("\n")))  # a CIB has few such lines
     for mon, day, hour, minute, second, meridiem, zone, year in _CTIME.findall(text):
         if mon in MONTHS:
             dates.append((_naive_us(year, MONTHS[mon], day, _hour(hour, meridiem), minute, second), _ZONES.get(zone)))

@@ -151,3 +151,24 @@ def test_the_fast_decoder_of_zstd_reads_every_frame(monkeypatch):
     skipped = b"\x50\x2a\x4d\x18\x03\x00\x00\x00abc"
     packed = skipped + zstd.compress(TEXT) + skipped + zstd.compress(b"") + zstd.compress(TEXT)
     assert read(packed, "zstd", fast=True) == (TEXT + TEXT, None)
+
+
+SMALL = bz2.compress(b"<cib/>\n")
+
+
+@pytest.mark.parametrize(
+    ("packed", "content", "is_damaged"),
+    [
+        (SMALL, b"<cib/>\n", False),
+        (SMALL * 2, b"<cib/>\n" * 2, False),
+        (bz2.compress(b"\n" * 1_000_000), b"\n" * 1_000_000, False),
+        (SMALL + SMALL[:20], b"<cib/>\n", True),
+        (SMALL[:20], b"", True),
+        (SMALL[:4] + bytes(30), b"", True),
+    ],
+    ids=["one stream", "two streams", "large content", "second stream cut off", "cut off", "garbled"],
+)
+def test_a_small_bzip2_file_reads_the_same_each_time(packed: bytes, content: bytes, is_damaged: bool) -> None:
+    for _ in range(2):
+        found, damage = read(packed, "bzip2", fast=False)
+        assert (found, damage is not None) == (content, is_damaged)

@@ -15,7 +15,8 @@ REST_OF_COMMAND = rb"[^\n|;]{0,1000}?"  # the rest of the command
 UP_TO_NEXT_PROGRAM = (
     rb"(?:(?!ipmitool|snmp|ssh |curl )[^\n|;]){0,1000}?"  # the same, but stops at a program that this one runs
 )
-PROGRAM = rb"[\w.-]{0,60}"
+# All of its name, without backtracking: each shorter part would search the rest of the command again.
+PROGRAM = rb"(?:[\w.-]{0,59}(?![\w.-])|[\w.-]{60})"
 # Between an option and its argument: a space, or what a list of quoted words has; or nothing, as with mysql -pSECRET.
 SEPARATE, ATTACHED, EITHER = rb"[\"']?,?[ \t=]*[ \t=,]", rb"(?=[^\s-])", rb"[\"']?,?[ \t=,]*"
 

@@ -113,7 +113,9 @@ def _find_symptom(
     agent: str | None, messages: tuple[str, ...], operation: str | None, rc: int | None, resource: str | None
 ) -> FoundSymptom | None:
     candidates = applicable_symptoms(agent, operation, rc) if messages else ()
-    matches = ((symptom, match) for symptom in candidates if (match := _first_match(symptom, messages)))
+    all_text = "\n".join(messages)
+    hinted = (symptom for symptom in candidates if symptom.has_anchor_in(all_text))
+    matches = ((symptom, match) for symptom in hinted if (match := _first_match(symptom, messages)))
     if agent is not None:
         return next((_found_symptom(symptom, match, is_agent_known=True) for symptom, match in matches), None)
     chosen = _choose_for_unknown_agent(

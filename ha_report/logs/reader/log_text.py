@@ -1,7 +1,7 @@
 """Reads whole messages from a range of lines of one log."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from functools import lru_cache
 from pathlib import PurePosixPath
 
 from ha_report.cluster.cluster_data import Window
@@ -45,12 +45,13 @@ def few_repeats(most: int) -> LineFilter:
     return is_wanted
 
 
-@dataclass(frozen=True)
 class MessageParser:
     """Makes messages of the lines of a cluster's logs."""
 
-    fields_of: Callable[[str], LineFields]
-    nodes: Mapping[str, str]  # by `short_host`
+    def __init__(self, fields_of: Callable[[str], LineFields], nodes: Mapping[str, str]) -> None:
+        self.fields_of = fields_of
+        self.nodes = nodes  # by `short_host`
+        self._message_in_line = lru_cache(maxsize=4096)(self.message_of)  # many questions are asked about one period
 
     def messages_in(
         self, log: LineTimes, numbers: range, period: Window, wanted: LineFilter | None, direction: int
@@ -68,7 +69,8 @@ class MessageParser:
             if time_us is None or not period.holds(time_us) or continues_behind_header(log, number, text):
                 continue
             for lines in self._lines_from(log, Evidence(log.file.name, number, text)):
-                message = self.message_of(log, time_us, lines)
+                is_short = len(lines) == 1 and len(lines[0].text) <= MAX_QUOTE_LENGTH
+                message = (self._message_in_line if is_short else self.message_of)(log, time_us, tuple(lines))
                 if message.text or not log.trace_at(number):
                     yield message
 
