@@ -10,7 +10,7 @@ from itertools import chain, pairwise
 from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import known_times
-from ha_report.cluster.time_tolerances import CLOCK_STEPPED_BACK
+from ha_report.cluster.time_tolerances import LARGEST_DISORDER, ZONE_STEP
 from ha_report.common.times import SECOND, instant
 from ha_report.common.translation import Phrase
 from parsers.file_kinds import BundleFile
@@ -24,11 +24,10 @@ from parsers.logs.guess_year import (
     year_in_first_lines,
     year_shift_of,
 )
-from parsers.logs.timestamps_and_year_rollover import DAY, QUARTER_S, add_years, fixed_zone
+from parsers.logs.timestamps_and_year_rollover import DAY, add_years, fixed_zone
 from parsers.logs.zone_alignment import Alignment, alignments
 
 _LOG_OVERHANG = 30 * DAY  # how long other logs may continue after a log whose year is known
-_QUARTER_US = QUARTER_S * SECOND
 _SAMPLED_EVENTS = 500  # of each log; they usually show that all nodes agree
 
 
@@ -176,10 +175,10 @@ class BundleDates:
 
     def _has_lines_in(self, begin_us: int, end_us: int) -> bool:
         return any(
-            begin_us <= dated.log.with_year(quarter * _QUARTER_US) < end_us
+            begin_us <= dated.log.with_year(quarter * ZONE_STEP) < end_us
             for dated in self._logs
             if dated.log is not None
-            for quarter in {time_us // _QUARTER_US for time_us in chain(*dated.log.naive_times())}
+            for quarter in {time_us // ZONE_STEP for time_us in chain(*dated.log.naive_times())}
         )
 
     def _align_nodes(self) -> list[str]:
@@ -238,7 +237,7 @@ class BundleDates:
         logs = (
             [event.time_us for event in dated.events if event.writer == node and event.time_us] for dated in self._logs
         )
-        return any(later < earlier - CLOCK_STEPPED_BACK for times in logs for earlier, later in pairwise(times))
+        return any(later < earlier - LARGEST_DISORDER for times in logs for earlier, later in pairwise(times))
 
     def _last_time(self, node: str | None) -> int:
         last_events = (dated.events[-1] for dated in self._logs if dated.events and dated.file.input.node == node)

@@ -14,7 +14,7 @@ from ha_report.cluster.cluster_data import ALL_TIMES, FileFacts, Readings, Windo
 from ha_report.cluster.model.configuration import BANS_OF_STATUS, Configuration
 from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, Source
 from ha_report.cluster.model.node_system import SudoCommand, SystemFacts
-from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import instant
 from ha_report.files.bundle_format import MANIFEST
 from ha_report.files.compression import is_compressed
@@ -321,7 +321,7 @@ def _drop_needless_bans(readings: Readings) -> None:
     if BANS_OF_STATUS not in formats:
         return
     times = {snapshot.file: snapshot.time_us or 0 for snapshot in readings.snapshots}
-    current_us = max(times.values()) - ONE_GATHERING
+    current_us = max(times.values()) - ONE_COLLECTION
 
     def is_needless(file: FileFacts) -> bool:
         is_list_of_bans = isinstance(file.facts, Configuration) and file.facts.source_format == BANS_OF_STATUS

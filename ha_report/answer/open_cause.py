@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from ha_report.cluster.time_tolerances import LOG_REACHES_FAILURE
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect, Finding, Topic
@@ -53,7 +53,7 @@ def _has_log(report: Report, finding: Finding) -> bool:
     """Return whether a log of a finding's node covers its time."""
     time_us = microseconds(finding.time) if finding.time else None
     return any(
-        time_us is None or entry.first_time_us <= time_us <= entry.last_time_us + LOG_REACHES_FAILURE
+        time_us is None or entry.first_time_us <= time_us <= entry.last_time_us + ONE_COLLECTION
         for entry in report.inputs
         if entry.first_time_us and entry.last_time_us and entry.first_time_us < entry.last_time_us
         if finding.node is None or entry.node in (finding.node, None)

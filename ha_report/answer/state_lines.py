@@ -7,7 +7,7 @@ from ha_report.answer.past_outages import recovered_lines
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_order import known_times
-from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_GATHERING
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_COLLECTION
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND, TimeWord
 from ha_report.common.translation import Phrase
@@ -170,7 +170,7 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     status_times = known_times(snapshot for snapshot in data.snapshots if snapshot.format != "cib")
     is_time_of_status = any(abs(time_us - first.time_us) < SECOND for time_us in status_times)
     end_us = data.window_us[1]
-    is_at_end_of_files = end_us is None or end_us - first.time_us <= ONE_GATHERING
+    is_at_end_of_files = end_us is None or end_us - first.time_us <= ONE_COLLECTION
     if first.begin.earliest_us is None and first.follows is None and is_time_of_status and is_at_end_of_files:
         return None
     return Bounds(first.span[0], first.time_us)  # an open lower bound is worded as "or earlier"

@@ -8,7 +8,7 @@ from ha_report.answer.healthy_headline import is_healthy, signs_of_trouble
 from ha_report.answer.remaining_risks import resources_without_replica
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.time_tolerances import CURRENT_MESSAGE, LONG_AGO, QUICK_RECOVERY
+from ha_report.cluster.time_tolerances import PERIODIC_REPORT, QUICK_RECOVERY, RECENT_PAST
 from ha_report.common.times import microseconds
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
@@ -196,7 +196,7 @@ def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Findi
 def _is_current(finding: Finding, asked_us: int) -> bool:
     """Say whether a trouble was not over.  Nothing ends a message of unknown meaning, so only its age counts."""
     if finding.claim.depth is Depth.QUOTATION and finding.time:
-        return asked_us - microseconds(finding.time) <= CURRENT_MESSAGE
+        return asked_us - microseconds(finding.time) <= PERIODIC_REPORT
     return (finding.claim.over_us or asked_us) >= asked_us
 
 
@@ -258,4 +258,4 @@ def _is_old_notice(data: ClusterData, notice: Finding) -> bool:
     end_us = data.window_us[1]
     if notice.time is None or end_us is None or notice.node is None:
         return False
-    return bool(is_node_up(data, notice.node)) and end_us - microseconds(notice.time) > LONG_AGO
+    return bool(is_node_up(data, notice.node)) and end_us - microseconds(notice.time) > RECENT_PAST

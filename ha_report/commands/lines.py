@@ -11,7 +11,7 @@ from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.requested_window import AskedWindow
-from ha_report.cluster.time_tolerances import RECOVERY_SETTLED, TROUBLE_ONSET
+from ha_report.cluster.time_tolerances import SETTLED, TROUBLE_ONSET
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.lines_repeats import folded
@@ -153,7 +153,7 @@ def _period_and_line(
 
 def _with_margins(period: Window) -> Window:
     begin_us, end_us = period
-    return Window(begin_us and begin_us - TROUBLE_ONSET, end_us and end_us + RECOVERY_SETTLED)
+    return Window(begin_us and begin_us - TROUBLE_ONSET, end_us and end_us + SETTLED)
 
 
 def _with_ends(data: ClusterData, period: Window, asked: AskedWindow) -> Window:

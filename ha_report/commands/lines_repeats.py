@@ -4,7 +4,7 @@ from collections import deque
 from collections.abc import Hashable, Iterable, Iterator
 
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
-from ha_report.cluster.time_tolerances import CLUSTER_REPEATS_APART, KERNEL_TWINS_APART, REPEATS_APART
+from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, RECURRENCE_PAUSE, SETTLED
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.routine import reports_trouble
 from ha_report.logs.reader.message import LogMessage, shape_of
@@ -43,7 +43,7 @@ def _continues(series: ShownMessage, shown: ShownMessage) -> bool:
         return False
     is_notice = shown.message.is_from_cluster and not reports_trouble(shown.message)
     pause_us = shown.time_us - (series.last_us or series.time_us)
-    return shown.is_standing or pause_us <= (CLUSTER_REPEATS_APART if is_notice else REPEATS_APART)
+    return shown.is_standing or pause_us <= (SETTLED if is_notice else RECURRENCE_PAUSE)
 
 
 def without_late_kernel_lines(messages: Iterable[ShownMessage]) -> Iterator[ShownMessage]:
@@ -53,7 +53,7 @@ def without_late_kernel_lines(messages: Iterable[ShownMessage]) -> Iterator[Show
         message = shown.message
         if message.program == "kernel":
             earlier = unpaired.setdefault(twin_key(message), deque())
-            while earlier and message.time_us - earlier[0].time_us > KERNEL_TWINS_APART:
+            while earlier and message.time_us - earlier[0].time_us > LINES_OUT_OF_ORDER:
                 earlier.popleft()
             if earlier and _files_of(earlier[0]).isdisjoint(_files_of(message)) and not shown.is_cited:
                 earlier.popleft()

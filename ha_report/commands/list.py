@@ -11,7 +11,6 @@ from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.requested_window import AskedWindow
-from ha_report.cluster.time_tolerances import SHORTEST_AVAILABILITY_PERIOD
 from ha_report.commands import options, screen
 from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
@@ -19,7 +18,7 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
-from ha_report.common.times import instant
+from ha_report.common.times import DAY, instant
 from ha_report.common.translation import Phrase
 from ha_report.copies.gaps import gaps_in_window, repaired_us
 from ha_report.diagnosis.engine import findings_of
@@ -153,7 +152,7 @@ def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
         incidents=incident_entries(data, findings),
         planned=planned_entries(data),
         services=services,
-        is_short_period=period is not None and period[1] - period[0] < SHORTEST_AVAILABILITY_PERIOD,
+        is_short_period=period is not None and period[1] - period[0] < DAY,
         replication_gaps=tuple(gap_entries(data, findings)),
         repairs_us=tuple(repaired_us(data, gap) for gap in gaps_in_window(data)),
         has_other_trouble=any(finding.claim.topic is not Topic.MISSING_DATA for finding in others),

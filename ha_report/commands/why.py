@@ -12,7 +12,7 @@ import click
 from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.time_tolerances import INPUT_SAVED
+from ha_report.cluster.time_tolerances import SCHEDULER_RUN
 from ha_report.commands import options, screen
 from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
@@ -170,7 +170,7 @@ def why_answer(
     """Return what the command prints."""
     if chosen and not moves:
         at = _moment_of(data, chosen)
-    period = period_of(data, chosen, INPUT_SAVED) if chosen else ALL_TIMES
+    period = period_of(data, chosen, SCHEDULER_RUN) if chosen else ALL_TIMES
     at_us = None if moves or at is None else _asked_time(data, at, zone)
     state = None if moves else _evaluated_cib_at(data, at_us)
     question = _Question(

@@ -116,6 +116,7 @@ def _parse_absolute(text: str, now: datetime) -> datetime:
 
 SECOND = 1_000_000  # microseconds
 MILLISECOND = 1000
+MINUTE, HOUR, DAY = 60 * SECOND, 3600 * SECOND, 86_400 * SECOND
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _MICROSECOND = timedelta(microseconds=1)
 

@@ -12,7 +12,7 @@ from ha_report.cluster.nodes.access_results import DIRECTORY, NeedTests
 from ha_report.cluster.nodes.node_paths import is_log_path, is_volatile, path_ancestors, status_of
 from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
-from ha_report.cluster.time_tolerances import COMMAND_CHANGES_FILE, ROUNDING
+from ha_report.cluster.time_tolerances import ROUNDING, SLOW_COMMAND
 from ha_report.copies.agent_tables import REDIS
 from ha_report.copies.copy_runs import runs_during
 from ha_report.copies.replicated import replicated_resources
@@ -94,7 +94,7 @@ def _removal_of(data: ClusterData, node: str, path: str) -> Change | None:
     parent = next((status_of(data, node, above) for above in path_ancestors(path)[-2:-1]), None)
     if parent is None or parent.modified_us is None:
         return None
-    begin_us, end_us = parent.modified_us - COMMAND_CHANGES_FILE, parent.modified_us + ROUNDING
+    begin_us, end_us = parent.modified_us - SLOW_COMMAND, parent.modified_us + ROUNDING
     return next((each for each in reversed(_commands_on(data, node)) if begin_us <= each.time_us < end_us), None)
 
 

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
-from ha_report.cluster.time_tolerances import ONE_GATHERING, REPLICA_CONNECTS, REPLICA_RETRIES, ROUNDING, SETTLED
+from ha_report.cluster.time_tolerances import ONE_COLLECTION, REPLICA_RETRIES, REPLICATION_REPORTED, ROUNDING, SETTLED
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.copy_runs import running_nodes, runs_during
 from ha_report.copies.drbd_health import diskless_nodes
@@ -89,13 +89,13 @@ def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: 
     """Return the gap, unless it only belongs to a start, a stop or planned work."""
     copy, last_us = lapse.first, data.window_us[1] or END_OF_TIME
     started_us = max((order_of(fact) for fact in (run, promotion) if fact.was_started), default=START_OF_TIME)
-    if started_us > last_us + ONE_GATHERING:  # a CIB is newer than all logs, and does not say when it was saved
+    if started_us > last_us + ONE_COLLECTION:  # a CIB is newer than all logs, and does not say when it was saved
         last_us = END_OF_TIME
     stops = [fact.end.earliest_us or order_of(fact) for fact in (run, promotion) if fact.end]
     end_us = min(filter(None, (lapse.end_us, *stops)), default=None)
     begin_us = max(copy.time_us, started_us)
     is_joining = started_us and not (lapse.was_in_sync and copy.time_us > started_us)
-    if is_joining and not copy.is_disputed and min(end_us or last_us, last_us) - started_us < REPLICA_CONNECTS:
+    if is_joining and not copy.is_disputed and min(end_us or last_us, last_us) - started_us < REPLICATION_REPORTED:
         return None
     if end_us is not None:
         table, had_followed = replicated_resources(data)[resource], lapse.was_in_sync and not is_joining

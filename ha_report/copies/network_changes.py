@@ -3,7 +3,7 @@
 import re
 
 from ha_report.cluster.cluster_data import ClusterData, Window
-from ha_report.cluster.time_tolerances import SYNC_LOSS_NOTICED
+from ha_report.cluster.time_tolerances import REPLICATION_REPORTED
 from ha_report.common.translation import Phrase
 from ha_report.copies.model import Copy
 from ha_report.logs.reader.merged_logs import log_reader
@@ -23,7 +23,7 @@ def network_change_before(data: ClusterData, copy: Copy) -> Statement | None:
     """Quote the last report of a lost link or a changed firewall, on any node, just before a copy fell out of sync."""
     if copy.since_us is None:
         return None
-    window = Window(copy.since_us - SYNC_LOSS_NOTICED, copy.since_us)
+    window = Window(copy.since_us - REPLICATION_REPORTED, copy.since_us)
     latest = log_reader(data).messages(window, wanted=is_outside_cluster, backwards=True, most_lines=MAX_LINES_READ)
     for message in latest:
         regex = _NETWORK_CHANGES.get(str(message.program))

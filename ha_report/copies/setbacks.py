@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, REPLICA_CONNECTS, SETTLED
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, REPLICATION_REPORTED, SETTLED
 from ha_report.copies.agent_tables import DRBD, GALERA, HANA, REDIS
 from ha_report.copies.attributes import AttributeValue, attribute_history
 from ha_report.copies.copy_runs import running_nodes, runs_during
@@ -126,7 +126,7 @@ def _stale_promotion(data: ClusterData, resource: str, promotion: Fact, former: 
 def _last_described(data: ClusterData, resource: str, node: str, time_us: int) -> Copy:
     """Return a copy at a time.  A complaint counts until the replica would have repeated it."""
     copy = copy_at(data, resource, node, time_us)
-    has_fallen_silent = not copy.readings and time_us - copy.time_us < REPLICA_CONNECTS
+    has_fallen_silent = not copy.readings and time_us - copy.time_us < REPLICATION_REPORTED
     if has_fallen_silent and replicated_resources(data)[resource].service_messages:
         return copy_at(data, resource, node, copy.time_us - 1)
     return copy

@@ -8,7 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence
-from ha_report.cluster.time_tolerances import SYNC_LOSS_NOTICED
+from ha_report.cluster.time_tolerances import REPLICATION_REPORTED
 from ha_report.copies.directories import erasure_of
 from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState, Reading
 from ha_report.copies.replicated import replicated_resources
@@ -130,7 +130,7 @@ def _is_superseded(reading: Reading, deciding: Reading, now_us: int) -> bool:
     """Say whether a witness has only not caught up with a logged change.  Good news must be confirmed in time."""
     if not deciding.is_change or deciding.time_us <= reading.time_us:
         return False
-    return deciding.state not in CURRENT or now_us - deciding.time_us <= SYNC_LOSS_NOTICED
+    return deciding.state not in CURRENT or now_us - deciding.time_us <= REPLICATION_REPORTED
 
 
 def _agreed_state(readings: Sequence[Reading]) -> CopyState:

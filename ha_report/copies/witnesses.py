@@ -8,7 +8,7 @@ from ha_report.cluster.config.lookups import parameters_of, properties_of, prope
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, events_of, time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source
-from ha_report.cluster.time_tolerances import COMPLAINT_REPEATS, ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION, RETRY_PAUSE
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.copies.agent_tables import DRBD, HANA, AgentTable, States, state_of_value
 from ha_report.copies.attributes import attribute_history
@@ -138,7 +138,7 @@ def _while_repeated(data: ClusterData, readings: Iterable[Reading]) -> Iterator[
             first, last = run[0], run[-1]
             yield first
             interval_us = (last.time_us - first.time_us) // len(run)
-            has_ended = end_us - last.time_us > max(ONE_GATHERING, _MISSED_REPEATS * interval_us)
+            has_ended = end_us - last.time_us > max(ONE_COLLECTION, _MISSED_REPEATS * interval_us)
             if has_ended and first.state is not CopyState.IN_SYNC:
                 yield Reading(last.time_us + 1, last.node, LOG, CopyState.UNKNOWN, is_change=True)
 
@@ -147,7 +147,7 @@ def _runs(readings: Sequence[Reading]) -> list[list[Reading]]:
     runs = [[readings[0]]]
     for reading in readings[1:]:
         last = runs[-1][-1]
-        if reading.state is last.state and reading.time_us - last.time_us <= COMPLAINT_REPEATS:
+        if reading.state is last.state and reading.time_us - last.time_us <= RETRY_PAUSE:
             runs[-1].append(reading)
         else:
             runs.append([reading])

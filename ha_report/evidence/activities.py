@@ -11,7 +11,7 @@ from ha_report.cluster.model.changes import CHANGED, COMMAND, FILE, PACKAGE, Cha
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import ACTIVITY_LOOK_BACK, PACKAGE_INSTALL_TIME
+from ha_report.cluster.time_tolerances import LONGEST_JOB, QUICK_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, end_of_moment
 from ha_report.common.translation import Phrase
@@ -92,7 +92,7 @@ def edits_accounts(activity: Activity) -> bool:
 
 def was_running(activity: Activity, time_us: int) -> bool:
     """Say whether an activity was running at `time_us`, to the second."""
-    default_duration = PACKAGE_INSTALL_TIME if activity.change and activity.change.kind == PACKAGE else SECOND
+    default_duration = QUICK_COMMAND if activity.change and activity.change.kind == PACKAGE else SECOND
     assumed_end_us = time_us if activity.is_job else activity.begin_us + default_duration
     end_us = activity.end_us or assumed_end_us
     return activity.begin_us // SECOND <= time_us // SECOND <= end_us // SECOND
@@ -128,7 +128,7 @@ def _logged_activities(data: ClusterData, node: str, end_us: int, since_us: int)
     """Yield the units, cron jobs and tools in the system log, each with the lines that it wrote."""
     managed_units = {unit_name(resource.agent) for resource in configured_resources(data)}
     latest_by_name: dict[str, Activity] = {}  # by the name under which it logs
-    for message in _messages_of_jobs(data, node, TimeRange(max(since_us, end_us - ACTIVITY_LOOK_BACK), end_us)):
+    for message in _messages_of_jobs(data, node, TimeRange(max(since_us, end_us - LONGEST_JOB), end_us)):
         finished = finished_unit_in(message)
         if finished and (job := latest_by_name.get(program_stem(finished))) and job.end_us is None:
             job.end_us = message.second_us

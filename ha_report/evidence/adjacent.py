@@ -5,9 +5,10 @@ from itertools import takewhile
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Event, Evidence, Source
-from ha_report.cluster.time_tolerances import PROGRAM_CLOCKS_S
+from ha_report.cluster.time_tolerances import LOG_LAG
 from ha_report.common.message_clarity import clarity
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.history.operations.agent_log import agent_line_message
 from ha_report.logs.lines.timestamps import stamp_of
 from ha_report.logs.reader.positions import first_lines, lines_from, lines_upwards
@@ -30,7 +31,7 @@ def logged_just_before(data: ClusterData, source: Source) -> Iterator[Evidence]:
     reported = stamp_of(data.quotes.evidence(source).text)
     for line in lines_upwards(data, source, _LINES_ABOVE):
         written = stamp_of(line.text)
-        if written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S):
+        if written is None or reported is None or written.is_near(reported, _ABOVE_S, LOG_LAG // SECOND):
             yield line
 
 

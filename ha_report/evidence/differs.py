@@ -29,7 +29,7 @@ from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_config_differences import LineDifference, config_files, differing_lines
 from ha_report.cluster.nodes.service_needs import has_same_settings
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import RECENT_CHANGE, START_SETTLED, TROUBLE_ONSET
+from ha_report.cluster.time_tolerances import RECENT_PAST, TROUBLE_ONSET
 from ha_report.common.times import SECOND, TimeWord, instant, microseconds
 from ha_report.common.translation import Phrase
 from ha_report.evidence.clues import ranked
@@ -289,11 +289,11 @@ def _worked_until_us(data: ClusterData, trouble: Trouble, period: TimeRange) -> 
     """Return until when a service that failed while running had worked on its node; None if it had only just started."""
     if trouble.operation not in ("monitor", "stop", "demote") or (trouble.failure and trouble.failure.is_probe):
         return None
-    recent = between(results_of(data, trouble.resource), period.begin_us - START_SETTLED, period.end_us)
+    recent = between(results_of(data, trouble.resource), period.begin_us - TROUBLE_ONSET, period.end_us)
     if any(result.node == trouble.node and result.operation == "start" for result in recent):
         return None
     if trouble.operation != "monitor":  # what only a stop reads has not been tried since the start
-        return last_good_start(data, trouble.resource, trouble.node, period.end_us) or period.begin_us - RECENT_CHANGE
+        return last_good_start(data, trouble.resource, trouble.node, period.end_us) or period.begin_us - RECENT_PAST
     return period.begin_us - TROUBLE_ONSET
 
 

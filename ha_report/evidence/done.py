@@ -9,7 +9,7 @@ from ha_report.cluster.model.changes import FILE, NODE_KINDS, Change
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import RECENT_CHANGE, RECENT_COMMAND, START_MESSAGES_END, TROUBLE_ONSET
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, RECENT_PAST, SERVICE_STARTUP, TROUBLE_ONSET
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
@@ -70,11 +70,11 @@ def since_last_start(data: ClusterData, trouble: Trouble, period: TimeRange) -> 
         starts = (run.begin_us for run in runs if run.first.is_exact and _has_lasted(run, period.end_us))
         if started_us := max(starts, default=None):
             return started_us
-    return period.begin_us - RECENT_CHANGE
+    return period.begin_us - RECENT_PAST
 
 
 def _has_lasted(run: RunInterval, until_us: int) -> bool:
-    return min(run.end_us or until_us, until_us) - run.begin_us > START_MESSAGES_END
+    return min(run.end_us or until_us, until_us) - run.begin_us > SERVICE_STARTUP
 
 
 def _changes(
@@ -88,7 +88,7 @@ def _changes(
         if not is_about_it and trouble.resource and _is_of_other_failure(data, words, period):
             continue
         is_on_node = change.kind in NODE_KINDS
-        look_back_us = RECENT_COMMAND if is_on_node else 0
+        look_back_us = CAUSE_TO_EFFECT if is_on_node else 0
         if is_about_it or change.time_us >= period.begin_us - look_back_us:
             is_telling = is_about_it or (is_on_node and change.time_us >= period.begin_us)
             proof = tuple(map(data.quotes.evidence, change.sources[:2]))

@@ -3,7 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import SHORTEST_ERROR_SERIES
+from ha_report.cluster.time_tolerances import ONE_BURST
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.repeated_errors import gathered_us
 from ha_report.evidence.voice import voice_of_resource
@@ -38,5 +38,5 @@ def lasting_pause(data: ClusterData, run: RunInterval) -> LogMessage | None:
             pause = pause or message
         elif pause and _RESUMPTION.search(text) and "HINT: " not in text:
             pause = None
-    has_lasted = pause is not None and (gathered_us(data) or end_us) - pause.time_us >= SHORTEST_ERROR_SERIES
+    has_lasted = pause is not None and (gathered_us(data) or end_us) - pause.time_us >= ONE_BURST
     return pause if has_lasted else None

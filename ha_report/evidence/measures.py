@@ -4,11 +4,12 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.model.metrics import MEASURES, Metric
 from ha_report.cluster.nodes.metric_series import series_around
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import COARSE_INTERVAL, LONGEST_BLIP
+from ha_report.cluster.time_tolerances import LONGEST_BLIP
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
@@ -96,7 +97,7 @@ def measure_clues(data: ClusterData, trouble: Trouble, first_rank: int = 0) -> t
             Clue(_unusual_sentence(data, each.peak, each.usual or 0), _proof(data, each.peak), rank=rank)
             for rank, each in enumerate(unusual[:_MAX_CLUES], first_rank)
         )
-    if compared and all(_length_us(comparison.peak) >= COARSE_INTERVAL for comparison in compared):
+    if compared and all(_length_us(comparison.peak) >= loss_detection_us(data) for comparison in compared):
         during = compared[0].during
         return (Clue(_usual_sentence(data, during), _proof(data, during[0]), rank=first_rank, is_minor=True),)
     return ()

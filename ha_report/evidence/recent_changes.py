@@ -10,7 +10,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, FILE, KERNEL, Change
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
-from ha_report.cluster.time_tolerances import RECENT_CHANGE, RECENT_COMMAND
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, RECENT_PAST
 from ha_report.common.times import end_of_moment
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.changes.all_changes import changes_of
@@ -43,7 +43,7 @@ def _period(data: ClusterData, trouble: Trouble) -> tuple[int, int]:
     if not resource and trouble.node in remote_nodes(data):
         resource = trouble.node  # its connection
     if not resource:
-        return end_us - RECENT_CHANGE, end_us
+        return end_us - RECENT_PAST, end_us
     if trouble.kind not in (TroubleKind.REFUSED_START, TroubleKind.FENCING):
         end_us = onset_of(data, resource, end_us)
     return last_good_start(data, resource, None, end_us) or START_OF_TIME, end_us
@@ -53,7 +53,7 @@ def _changes_between(changes: Sequence[Change], begin_us: int, end_us: int) -> l
     """Return the net changes of a period, including new kernels whose reboot was requested in it."""
     first, last = (bisect_right(changes, time_us, key=attrgetter("time_us")) for time_us in (begin_us, end_us))
     recent = net_changes(changes[max(first, last - _MAX_EXAMINED) : last])
-    later = changes[last : bisect_right(changes, end_us + RECENT_COMMAND, key=attrgetter("time_us"))]
+    later = changes[last : bisect_right(changes, end_us + CAUSE_TO_EFFECT, key=attrgetter("time_us"))]
     recent += [change for change in later if change.kind == KERNEL and change.since_us and change.since_us <= end_us]
     edits = {change.command for change in recent if change.kind == FILE}  # these name their command
     return [change for change in recent if not (change.kind == COMMAND and change.command in edits)]

@@ -6,7 +6,7 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import COLLECTION_LAG, QUIET_BEFORE_SERIES, SHORTEST_ERROR_SERIES
+from ha_report.cluster.time_tolerances import LASTING_STATE, ONE_BURST, ONE_COLLECTION
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.times import SECOND
 from ha_report.evidence.routine import reports_trouble
@@ -31,7 +31,7 @@ def repeated_error(data: ClusterData, run: RunInterval, is_fault: Callable[[LogM
     log_begins: dict[str | None, int] = {}
     by_shape = defaultdict(list)
     for message in service_messages(
-        data, run.node, TimeRange(max(0, started_us - QUIET_BEFORE_SERIES), end_us), voice.has_log
+        data, run.node, TimeRange(max(0, started_us - LASTING_STATE), end_us), voice.has_log
     ):
         if voice.wrote(message):
             log_begins.setdefault(message.origin, max(message.time_us, started_us))
@@ -44,7 +44,7 @@ def repeated_error(data: ClusterData, run: RunInterval, is_fault: Callable[[LogM
     for repeats in lasting:
         first = repeats[0]
         quiet_us = first.time_us - log_begins[first.origin]
-        if quiet_us >= max(QUIET_BEFORE_SERIES, _long_pause(repeats)) and _is_error_with_reason(first):
+        if quiet_us >= max(LASTING_STATE, _long_pause(repeats)) and _is_error_with_reason(first):
             return repeats
     return ()
 
@@ -67,13 +67,13 @@ def _long_pause(repeats: Sequence[LogMessage]) -> int:
 
 
 def _lasts(repeats: Sequence[LogMessage], end_us: int) -> bool:
-    if len(repeats) < _MIN_REPEATS or repeats[-1].time_us - repeats[0].time_us < SHORTEST_ERROR_SERIES:
+    if len(repeats) < _MIN_REPEATS or repeats[-1].time_us - repeats[0].time_us < ONE_BURST:
         return False
     # One long pause between two bursts raises the mean, but is not the pace of the error.
     seconds = sorted({message.time_us // SECOND for message in repeats})
     pauses_s = sorted(later - earlier for earlier, later in pairwise(seconds))
     usual_us = pauses_s[len(pauses_s) // 2] * SECOND
-    return end_us - repeats[-1].time_us <= min(_long_pause(repeats), 2 * usual_us) + COLLECTION_LAG
+    return end_us - repeats[-1].time_us <= min(_long_pause(repeats), 2 * usual_us) + ONE_COLLECTION
 
 
 def _is_error_with_reason(message: LogMessage) -> bool:

@@ -11,7 +11,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTLED, TROUBLE_ONSET
+from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, SETTLED, TROUBLE_ONSET
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import microseconds
@@ -212,7 +212,7 @@ def _periods_between(data: ClusterData, troubled: Iterable[TimeRange], margin_us
     periods = []
     for trouble in troubled:
         periods.append(TimeRange(begin_us, min(trouble.begin_us - margin_us, last_us)))
-        begin_us = max(begin_us, trouble.end_us + RECOVERY_SETTLED)
+        begin_us = max(begin_us, trouble.end_us + SETTLED)
     periods.append(TimeRange(begin_us, last_us))
     return [period for period in periods if period.begin_us < period.end_us]
 

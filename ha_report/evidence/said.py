@@ -9,7 +9,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import between, failed_by_resource, results_of
 from ha_report.cluster.model.core import Evidence, OcfRc, Source, base_name
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import START_MESSAGES_END, TROUBLE_ONSET, UNIT_STATUS_AFTER, UNIT_STATUS_BEFORE
+from ha_report.cluster.time_tolerances import RELAYED_LOG_LAG, SERVICE_STARTUP, TROUBLE_ONSET, USUAL_TIMEOUT
 from ha_report.common.message_clarity import without_harmless_errors
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -110,7 +110,7 @@ def _good_periods(data: ClusterData, failure: Failure, failed: TimeRange) -> lis
     """Return the good periods of a resource, extended to the last messages of a start, but not into the failure."""
     periods = []
     for node, (begin_us, end_us) in good_periods(data, failure):
-        settled_us = end_us + START_MESSAGES_END
+        settled_us = end_us + SERVICE_STARTUP
         if begin_us <= failed.end_us:
             settled_us = min(settled_us, failed.begin_us - SECOND)
         periods.append((node, TimeRange(begin_us, settled_us)))
@@ -196,8 +196,8 @@ def collected_lines(data: ClusterData, trouble: Trouble) -> Iterator[tuple[Evide
         return
     if (end_us := trouble.time_us) is not None:
         begin_us = begin_of_run(data, trouble.failure.first, end_us) if trouble.failure else None
-        after_us = 0 if trouble.operation == "monitor" else UNIT_STATUS_AFTER  # what follows a monitor is the recovery
-        period = TimeRange((begin_us or end_us - UNIT_STATUS_BEFORE) - SECOND, end_us + after_us)
+        after_us = 0 if trouble.operation == "monitor" else RELAYED_LOG_LAG  # what follows a monitor is the recovery
+        period = TimeRange((begin_us or end_us - USUAL_TIMEOUT) - SECOND, end_us + after_us)
         tag = re.compile(rf"\s{re.escape(service)}[\w.-]*(?:\[\d+\])?: ")
         for message in service_messages(data, trouble.node, period, lambda _path: False):
             yield from ((line, message) for line in message.quoted_lines if tag.search(line.text))

@@ -5,14 +5,9 @@ from collections.abc import Callable, Iterable, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import constraint_edges, linked_resources
+from ha_report.cluster.configured_tolerances import one_fencing_us
 from ha_report.cluster.event_lookups import TimeIndex
-from ha_report.cluster.time_tolerances import (
-    CAUSE_TO_SPLIT,
-    CLOCK_SKEW,
-    FENCE_DEVICE_TO_RESULT,
-    LONGEST_STOP,
-    NEW_MEMBERSHIP,
-)
+from ha_report.cluster.time_tolerances import CAUSE_TO_SPLIT, CLOCK_SKEW, LONG_TRANSITION, NEW_MEMBERSHIP
 from ha_report.facts.all_facts import facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
@@ -68,7 +63,7 @@ def _effects_of_failure(data: ClusterData, failure: Fact) -> Iterator[Fact]:
             if not outage.is_intended and (failure.time_us is not None or outage.lasts):
                 yield outage
     if failure.time_us and (_is_unblocked_stop(data, failure) or failure.id in _blamed_for_fencing(data)):
-        span = failure.time_us, failure.span[1] + FENCE_DEVICE_TO_RESULT
+        span = failure.time_us, failure.span[1] + one_fencing_us(data)
         fencings = facts_during(data, span, FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
         yield from [fact for fact in fencings if fact.node == failure.node][:1]
 
@@ -120,7 +115,7 @@ def _effects_of_absence(data: ClusterData, absence: Fact) -> Iterator[Fact]:
     if absence.onset is not Onset.REQUEST:  # a node that shuts down stops its resources first
         yield from _facts_begun_during(data, absence, FactKind.RAN_TWICE)
     if absence.onset in (Onset.REQUEST, Onset.LEFT) and absence.time_us is not None:
-        stopped = _outages_begun_between(data, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
+        stopped = _outages_begun_between(data, absence.time_us - LONG_TRANSITION, absence.time_us + CLOCK_SKEW)
         last_stops = {outage.resource: outage for outage in stopped if outage.node == absence.node}
         requested = (outage for outage in last_stops.values() if outage.stop_cause is StopCause.REQUEST)
         asked_us = shutdown_request_us(data, str(absence.node), absence.time_us)

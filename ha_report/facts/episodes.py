@@ -3,15 +3,9 @@
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import longest_detection_us, loss_detection_us
 from ha_report.cluster.event_lookups import TimeIndex, timed_between, written_by
-from ha_report.cluster.time_tolerances import (
-    CLOCK_SKEW,
-    LINK_DETECTION_TIME,
-    LONGEST_TOKEN,
-    NEW_MEMBERSHIP,
-    POWER_CYCLE,
-    ROUNDING,
-)
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP, POWER_CYCLE, ROUNDING
 from ha_report.facts.all_facts import facts_during, facts_of, facts_of_node
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -94,7 +88,7 @@ def _absence_around(data: ClusterData, departure: Departure) -> Absence | None:
     """
     absence = absence_at(data, departure.node, departure.time_us)
     fenced = absence.fenced if absence and departure.kind == "cut off" else None
-    return None if fenced and fenced.end_us < departure.time_us - LONGEST_TOKEN else absence
+    return None if fenced and fenced.end_us < departure.time_us - longest_detection_us(data) else absence
 
 
 def _fact_without_absence(data: ClusterData, departure: Departure) -> Fact:
@@ -114,15 +108,17 @@ def episodes_during(data: ClusterData, span: tuple[int, int]) -> list[Episode]:
 @per_cluster
 def _episode_index(data: ClusterData) -> TimeIndex[Episode]:
     def span_of(episode: Episode) -> tuple[int, int]:
-        return max(episode.fact.span[0], episode.departure.time_us - LONGEST_TOKEN) - CLOCK_SKEW, episode.fact.span[1]
+        return max(
+            episode.fact.span[0], episode.departure.time_us - longest_detection_us(data)
+        ) - CLOCK_SKEW, episode.fact.span[1]
 
     return TimeIndex(episodes(data).values(), span_of)
 
 
-def reset_span(episode: Episode) -> tuple[int, int]:
+def reset_span(data: ClusterData, episode: Episode) -> tuple[int, int]:
     """Return the span in which a fence device would have answered, had it reset the node."""
     noticed_us = episode.departure.time_us
-    return (episode.fact.time_us or noticed_us) - LINK_DETECTION_TIME, noticed_us + POWER_CYCLE
+    return (episode.fact.time_us or noticed_us) - loss_detection_us(data), noticed_us + POWER_CYCLE
 
 
 def quorum_lost_in(data: ClusterData, episode: Episode) -> Fact | None:

@@ -4,12 +4,13 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.configured_tolerances import attribute_reaction_us, longest_detection_us
 from ha_report.cluster.event_lookups import START_OF_TIME, between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import name_if_known, node_names
 from ha_report.cluster.time_order import is_after
-from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP, CAUSE_TO_SPLIT, CLOCK_SKEW, LONGEST_TOKEN, ROUNDING
+from ha_report.cluster.time_tolerances import CAUSE_TO_SPLIT, CLOCK_SKEW, ROUNDING
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import episodes, episodes_during
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -63,14 +64,16 @@ def last_silences(data: ClusterData) -> Iterator[Silence]:
         for report in _unresolved_loss_reports(node_reports):
             time_us = report.time_us
             if time_us is not None and not _belongs_to_departure(data, report, time_us):
-                yield Silence(report, facts_during(data, (time_us, time_us + LONGEST_TOKEN), FactKind.FENCED))
+                yield Silence(
+                    report, facts_during(data, (time_us, time_us + longest_detection_us(data)), FactKind.FENCED)
+                )
 
 
 def _belongs_to_departure(data: ClusterData, report: Event, time_us: int) -> bool:
     """Say whether a loss was reported in time, or the files show how the silent node had left."""
     absence = absence_at(data, node_names(data).get(report.value_text), time_us)
     has_left = absence is not None and absence.onset is not Onset.UNKNOWN
-    return has_left or bool(episodes_during(data, (time_us, time_us + LONGEST_TOKEN)))
+    return has_left or bool(episodes_during(data, (time_us, time_us + longest_detection_us(data))))
 
 
 def _unresolved_loss_reports(events: list[Event]) -> list[Event]:
@@ -95,12 +98,12 @@ def links_of_node(data: ClusterData, node: str | None, time_us: int) -> list[Fac
 
 def outages_after_network_loss(data: ClusterData, node: str | None, time_us: int) -> list[Fact]:
     """Return the outages that the scheduler began on a node that had reported a lost network."""
-    first_us, last_us = time_us - ROUNDING, time_us + ATTRIBUTE_TO_STOP
+    first_us, last_us = time_us - ROUNDING, time_us + attribute_reaction_us(data)
     outages = facts_during(data, (first_us, last_us), FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
     return [fact for fact in outages if fact.node == node and fact.follows is None and first_us <= order_of(fact)]
 
 
 def planned_moves_off(data: ClusterData, node: str | None, time_us: int) -> list[Event]:
     """Return the planned moves off a node around its report of a lost network; they can precede the report."""
-    plans = between(events_of(data, "action-planned"), time_us - CAUSE_TO_SPLIT, time_us + ATTRIBUTE_TO_STOP)
+    plans = between(events_of(data, "action-planned"), time_us - CAUSE_TO_SPLIT, time_us + attribute_reaction_us(data))
     return [plan for plan in distinct_events(plans) if plan.operation == "Move" and f"{node} ->" in plan.value_text]

@@ -3,19 +3,14 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
 from ha_report.cluster.nodes.membership_changes import join_times, label_for_node_id, node_names
 from ha_report.cluster.nodes.token_timeout import token_timeout
 from ha_report.cluster.time_order import follows_within, is_after, untimed_first
-from ha_report.cluster.time_tolerances import (
-    CLOCK_SKEW,
-    LINK_DETECTION_TIME,
-    LOSS_REPORTED,
-    NEW_MEMBERSHIP,
-    ONE_MOMENT,
-)
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids, with_ids_by_key
@@ -119,7 +114,7 @@ def _link_of(data: ClusterData, event: Event) -> tuple[str | None, str] | None:
 def _link_change_bounds(data: ClusterData, event: Event) -> Bounds:
     """Return when a link changed: corosync and Heartbeat take at most their timeout to notice."""
     timeout = token_timeout(data, event.writer)
-    delay_us = round(timeout.length_ms * MILLISECOND) + CLOCK_SKEW if timeout else LINK_DETECTION_TIME
+    delay_us = round(timeout.length_ms * MILLISECOND) + CLOCK_SKEW if timeout else loss_detection_us(data)
     return Bounds(event.time_us and event.time_us - delay_us, event.time_us)
 
 

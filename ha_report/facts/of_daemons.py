@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, distinct_events, events_of, has_time, logged_by, time_or_end
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.time_tolerances import CONSEQUENCE_REPORTED, MAX_FENCING_RETRY_GAP, POWER_CYCLE, ROUNDING
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, POWER_CYCLE, RETRY_PAUSE, ROUNDING
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, with_ids_by_key
 from ha_report.facts.of_fencing import result_facts
 from ha_report.facts.specifics import DaemonDeath, DaemonEnding, FencingSurvival
@@ -84,7 +84,7 @@ def corosync_stop_before(data: ClusterData, failure: Failure) -> Fact | None:
         if (
             fact.specifics_as(DaemonDeath).ending is DaemonEnding.STOPPED
             and fact.node == failure.node
-            and 0 <= failed_us - order_of(fact) <= CONSEQUENCE_REPORTED
+            and 0 <= failed_us - order_of(fact) <= CAUSE_TO_EFFECT
         ):
             boot = next_boot(data, fact.node, order_of(fact)) if fact.node else None
             return None if boot and boot.time_us < failed_us else fact
@@ -107,7 +107,7 @@ def _build_notice(data: ClusterData, line: Event) -> FencingNotice:
     if not has_time(line):
         return FencingNotice(line, fencing=None, boot=None, activity=None)
     time_us = line.time_us
-    recent = fencings_while_away(data, time_us - MAX_FENCING_RETRY_GAP, time_us)
+    recent = fencings_while_away(data, time_us - RETRY_PAUSE, time_us)
     node_fencings = (fencing for fencing in recent if fencing.node == line.writer)
     fencing = min(node_fencings, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
     boot = _boot_after(data, fencing) if fencing else None

@@ -4,11 +4,12 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import one_fencing_us
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, distinct_events, events_of, logged_about
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import follows_within, is_after, untimed_first
-from ha_report.cluster.time_tolerances import FENCE_DEVICE_TO_RESULT, NEW_MEMBERSHIP, ROUNDING
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.of_nodes import absent_facts, id_of_absence
@@ -92,7 +93,7 @@ def devices_tried(data: ClusterData) -> list[Fact]:
 def _is_retry(data: ClusterData, run: list[Event], event: Event) -> bool:
     """Say whether a failure continues a run.  One after a confirmation by hand is no part of the failed fencing."""
     confirmed = _confirmations(data).overlapping(run[-1].time_us or START_OF_TIME, event.time_us or START_OF_TIME)
-    return follows_within(run[-1], event, FENCE_DEVICE_TO_RESULT) and all(each.node != event.node for each in confirmed)
+    return follows_within(run[-1], event, one_fencing_us(data)) and all(each.node != event.node for each in confirmed)
 
 
 @per_cluster
@@ -159,7 +160,7 @@ def _facts_of_fencing(data: ClusterData, fencing: Fencing) -> Iterator[Fact]:
 
 def _time_of_success(data: ClusterData, fencing: Fencing) -> Bounds:
     """Return when a node was fenced.  A result that came with a new membership may have waited for it."""
-    since_us = fencing.request.time_us if fencing.request else fencing.end_us - FENCE_DEVICE_TO_RESULT
+    since_us = fencing.request.time_us if fencing.request else fencing.end_us - one_fencing_us(data)
     answers = logged_about(data, fencing.node, since_us, fencing.end_us + ROUNDING, "fencing-device-result")
     if fencing.by_hand or any(map(device_worked, answers)) or not follows_new_membership(data, fencing.end_us):
         return at(fencing.end_us)

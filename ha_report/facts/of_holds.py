@@ -10,7 +10,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import ADDED, CONSTRAINT, DELETED
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.time_order import untimed_first
-from ha_report.cluster.time_tolerances import CHANGE_TO_DECISION
+from ha_report.cluster.time_tolerances import ONE_MOMENT
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import bans_by_failures, failures_with_on_fail
@@ -95,7 +95,7 @@ def _disabled_or_removed_holds(data: ClusterData) -> Iterator[Fact]:
             if (
                 begin.earliest_us and span.source and span.source.file in status_files
             ):  # the scheduler ran after the change
-                begin = Bounds(begin.earliest_us - CHANGE_TO_DECISION, begin_us)
+                begin = Bounds(begin.earliest_us - ONE_MOMENT, begin_us)
             end = None if span.lasts else at(end_us)
             yield Fact(
                 FactKind.HELD, begin, end, name, specifics=HoldCause(span.what), sources=distinct_sources(span.source)

@@ -4,10 +4,11 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
-from ha_report.cluster.time_tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failures_with_on_fail
 from ha_report.facts.specifics import BootedKernel, MachineShutdown, ModeCause, NodeExit
@@ -173,7 +174,9 @@ def dc_terms(data: ClusterData) -> list[Fact]:
 
 def _accepted_as_dc_us(data: ClusterData, node: str, span: Span) -> int:
     """Return when a node that had won an election was named as the DC; that waits for a stable membership."""
-    dc_reports = logged_about(data, node, span.begin_us, min(span.end_us, span.begin_us + LONGEST_TOKEN), "dc-set")
+    dc_reports = logged_about(
+        data, node, span.begin_us, min(span.end_us, span.begin_us + longest_detection_us(data)), "dc-set"
+    )
     return dc_reports[0].time_us if dc_reports else span.begin_us
 
 

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.configured_tolerances import attribute_reaction_us
 from ha_report.cluster.event_lookups import distinct_events, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import is_after
-from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.specifics import PingLoss
 from ha_report.history.final_status import last_status
@@ -83,7 +83,7 @@ def _with_unlogged_end(data: ClusterData, loss: Fact) -> Fact:
     status, attributes = last_status(data), data.attributes.get(loss.node, {})
     name = loss.specifics_as(PingLoss).attribute
     is_connected = name in attributes and attributes[name] != "0"
-    if status and is_connected and is_after(status, order_of(loss) + ATTRIBUTE_TO_STOP):
+    if status and is_connected and is_after(status, order_of(loss) + attribute_reaction_us(data)):
         return loss._replace(end=Bounds(loss.time_us, status.order_us))
     has_left = any(is_later(absence.noticed_us, order_of(loss)) for absence in absences_of(data, loss.node))
     return loss._replace(end=Bounds(loss.time_us, None)) if has_left else loss

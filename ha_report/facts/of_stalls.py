@@ -14,11 +14,11 @@ from ha_report.cluster.nodes.token_timeout import SECOND_MS
 from ha_report.cluster.time_order import follows_within, known_times
 from ha_report.cluster.time_tolerances import (
     CAUSE_TO_SPLIT,
-    HANG_REPORTED,
-    IO_ERROR_TO_TIMEOUT,
+    EFFECTS_APART,
+    HANG_NOTICED,
     ONE_MOMENT,
-    STALL_REPORTED,
-    TIMEOUTS_TOGETHER,
+    PERIODIC_REPORT,
+    USUAL_TIMEOUT,
 )
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids, with_ids_by_key
@@ -101,7 +101,7 @@ def _longest_by_node(data: ClusterData, first_us: int, last_us: int) -> dict[str
 
 def stall_before(data: ClusterData, departure: Departure, node: str | None) -> Fact | None:
     """Return the longest stall of `node` that can explain a departure."""
-    return _longest_by_node(data, departure.time_us - STALL_REPORTED, departure.time_us + ONE_MOMENT).get(node)
+    return _longest_by_node(data, departure.time_us - PERIODIC_REPORT, departure.time_us + ONE_MOMENT).get(node)
 
 
 def stall_of_reporter(data: ClusterData, departure: Departure) -> Fact | None:
@@ -143,7 +143,7 @@ def hangs(data: ClusterData) -> list[Hang]:
 
 
 def _is_soon_after(run: list[Failure], failure: Failure) -> bool:
-    return follows_within(run[-1], failure, TIMEOUTS_TOGETHER)
+    return follows_within(run[-1], failure, EFFECTS_APART + USUAL_TIMEOUT)
 
 
 def _hang_from_timeouts(data: ClusterData, timeouts: list[Failure]) -> Hang | None:
@@ -151,7 +151,7 @@ def _hang_from_timeouts(data: ClusterData, timeouts: list[Failure]) -> Hang | No
         return None
     times = known_times(timeouts)
     node, first_us, last_us = timeouts[0].node, times[0], times[-1]
-    signs = logged_by(data, node, first_us - IO_ERROR_TO_TIMEOUT, last_us + HANG_REPORTED, *HANG_EVENT_KINDS)
+    signs = logged_by(data, node, first_us - HANG_NOTICED, last_us + HANG_NOTICED, *HANG_EVENT_KINDS)
     unkillable = {event.resource for event in signs if event.kind == "process-unkillable"}
     if len(unkillable) <= 1 and all(event.kind == "process-unkillable" for event in signs):
         return None

@@ -16,7 +16,7 @@ from ha_report.cluster.config.lookups import (
     states_of,
 )
 from ha_report.cluster.event_lookups import failed_by_resource
-from ha_report.cluster.time_tolerances import MAX_FLAPPING_INTERVAL, ROUNDING
+from ha_report.cluster.time_tolerances import RETRY_PAUSE, ROUNDING
 from ha_report.common.times import SECOND
 from ha_report.history.last_state import is_node_up, resource_location
 from ha_report.history.model import RUNNING_STATES, PeriodCause
@@ -107,7 +107,7 @@ def _detect_flapping(data: ClusterData, name: str) -> Flapping | None:
     )
     times = times[bisect_right(times, same_cause_since(data, name, "monitor") + ROUNDING) :]
     first = len(times) - 1
-    while first > 0 and times[first] - times[first - 1] <= MAX_FLAPPING_INTERVAL:
+    while first > 0 and times[first] - times[first - 1] <= RETRY_PAUSE:
         first -= 1
     run = times[first:]
     if len(run) < _MIN_FAILURES or run[-1] - run[0] < _MIN_FAILURES * SECOND:  # instances of a clone can fail together

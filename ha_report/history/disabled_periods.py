@@ -9,7 +9,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_disabled, primitives_in, resource_of
 from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of
 from ha_report.cluster.model.core import Revision, Source
-from ha_report.cluster.time_tolerances import ROUNDING, START_UNDER_WAY
+from ha_report.cluster.time_tolerances import LONG_TRANSITION, ROUNDING
 from ha_report.history.model import Observation, Span, State
 from ha_report.history.statuses import ClusterStatus, shown_resources, statuses
 
@@ -46,7 +46,7 @@ def disabled_or_removed_spans(data: ClusterData, results: Iterable[Observation])
 def _apply_change(spans: list[Span], change: _IntentChange) -> None:
     current = spans[-1] if spans and spans[-1].lasts else None
     if current is not None:
-        if current.what == change.what or (change.is_start and change.time_us - current.begin_us < START_UNDER_WAY):
+        if current.what == change.what or (change.is_start and change.time_us - current.begin_us < LONG_TRANSITION):
             return
         spans[-1] = current._replace(end_us=min(change.time_us, END_OF_TIME - 1))
         if current.what == REMOVED and change.time_us - current.begin_us <= ROUNDING:

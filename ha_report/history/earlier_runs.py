@@ -9,9 +9,10 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about, events_of
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_TOKEN
+from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.history.model import (
     Membership,
     NodePeriod,
@@ -38,7 +39,7 @@ class LostResource(NamedTuple):
 def lost_resources(data: ClusterData, departure: Departure, silent_us: int) -> Iterator[LostResource]:
     """Yield the resources that the scheduler planned to take off a node that was lost or fenced."""
     decided_us = min(event.time_us for event in (*departure.reports, *departure.proof))
-    until_us = min(departure.time_us + LONGEST_TOKEN, departure.back_us or END_OF_TIME)
+    until_us = min(departure.time_us + longest_detection_us(data), departure.back_us or END_OF_TIME)
     state = State.POSSIBLY_RUNNING if departure.kind == "lost" else State.STOPPED
     for plan in between(events_of(data, "action-planned"), decided_us - CLOCK_SKEW, until_us):
         if origin_of(plan) == departure.node:

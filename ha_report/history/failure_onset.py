@@ -4,7 +4,7 @@ from bisect import bisect_left, bisect_right
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
-from ha_report.cluster.time_tolerances import MIN_SERVICE_UPTIME
+from ha_report.cluster.time_tolerances import SERVICE_STARTUP
 from ha_report.common.times import microseconds
 from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.operations.model import Failure
@@ -24,7 +24,7 @@ def onset_of(data: ClusterData, resource: str, failed_us: int) -> int:
 def _starts_and_failures(data: ClusterData, resource: str) -> tuple[list[int], list[int]]:
     """Return the sorted start times of a resource's stable runs, and the sorted times of its failures."""
     runs = run_intervals_of(data, resource)
-    starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > MIN_SERVICE_UPTIME)
+    starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > SERVICE_STARTUP)
     failed = (failure for failure in failures_of_resource(data, resource) if not failure.is_probe)
     return sorted(starts), sorted(time_us for failure in failed for time_us in failure_times_us(failure))
 

@@ -9,7 +9,7 @@ from ha_report.cluster.config.lookups import configurations, corosync_node_list
 from ha_report.cluster.event_lookups import START_OF_TIME, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import NodeState, ResourceState, base_name
-from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.last_state import cluster_nodes, current_away_periods, is_down_now, is_node_up
 from ha_report.history.model import (
@@ -47,7 +47,7 @@ def last_status(data: ClusterData) -> ClusterStatus | None:
 
 def _is_quorate_side(status: ClusterStatus, last: ClusterStatus) -> bool:
     """Say whether a status has quorum, was taken together with the last one, and has no member in common with it."""
-    if not status.snapshot.cluster.quorum or last.order_us - status.order_us > ONE_GATHERING:
+    if not status.snapshot.cluster.quorum or last.order_us - status.order_us > ONE_COLLECTION:
         return False
     return set(View("", status.snapshot).members).isdisjoint(View("", last.snapshot).members)
 

@@ -15,7 +15,7 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source, base_name
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
-from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.model import (
     ANY_NODE,
@@ -149,7 +149,7 @@ def is_node_up(data: ClusterData, node: str) -> bool | None:
             node in view.members and (view.node == node or view.is_after(last.begin_us)) for view in last_views(data)
         )
         end_us = data.window_us[1]
-        is_logging = end_us is not None and history.times.covers(node, end_us - ONE_GATHERING)
+        is_logging = end_us is not None and history.times.covers(node, end_us - ONE_COLLECTION)
         return has_own_status or is_logging or None
     if last.state == Membership.STARTING:  # it may run apart from the others, which have not seen it yet
         own_views = (view for view in last_views(data) if view.node == node and view.is_after(last.begin_us))

@@ -7,7 +7,7 @@ from ha_report.cluster.config.lookups import FALSE, is_user_service
 from ha_report.cluster.event_lookups import START_OF_TIME, cluster_events, events_of, timed_events_of
 from ha_report.cluster.model.changes import ADDED
 from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
-from ha_report.cluster.time_tolerances import LOGGING_AFTER_STOP, MESSAGE_TO_TRANSITION_END
+from ha_report.cluster.time_tolerances import LONG_TRANSITION, SHUTDOWN_DELAY
 from ha_report.common.times import microseconds
 from ha_report.history.last_state import has_outage
 from ha_report.history.mode_switches import changes_of_setting, configuration_changes
@@ -59,7 +59,7 @@ def is_node_accounted_for(data: ClusterData, event: Event) -> bool:
         return False
     if is_about_unnamed_dc(event):
         ends = (periods[-1] for periods in nodes.values() if periods and periods[-1].state == Membership.SHUT_DOWN)
-        return any(abs(end.begin_us - event.time_us) <= LOGGING_AFTER_STOP for end in ends if end.begin_us is not None)
+        return any(abs(end.begin_us - event.time_us) <= SHUTDOWN_DELAY for end in ends if end.begin_us is not None)
     if event.node is None or event.node == event.writer:
         return False
     periods = nodes.get(event.node)
@@ -97,9 +97,7 @@ def is_about_unnamed_dc(event: Event) -> bool:
 
 @per_cluster
 def _last_recoveries(data: ClusterData) -> _Recoveries:
-    healthy_times = [
-        event.time_us - MESSAGE_TO_TRANSITION_END for event in events_of(data, "transition-ended") if event.time_us
-    ]
+    healthy_times = [event.time_us - LONG_TRANSITION for event in events_of(data, "transition-ended") if event.time_us]
     if not has_outage(data):
         healthy_times += [snapshot.time_us for snapshot in data.snapshots if snapshot.resources and snapshot.time_us]
     last = _Recoveries({}, {}, max(healthy_times, default=0))

@@ -21,7 +21,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.time_tolerances import LOG_LINES_APART, ONE_MOMENT, ROUNDING
+from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, ONE_MOMENT, ROUNDING
 from ha_report.common.times import SECOND
 from ha_report.history.nodes.departures import Departure, departures
 
@@ -87,7 +87,7 @@ def _log_spans_by_node(data: ClusterData) -> dict[str, list[tuple[int, int]]]:
         file = files.get(path)
         begin = file.first_time_us if file is not None and file.node == node else None  # a central log has no node
         by_node[node].append((min(first, begin or first), max(last, (file and file.last_time_us) or last)))
-    return {node: merge_spans(node_spans, LOG_LINES_APART) for node, node_spans in by_node.items()}
+    return {node: merge_spans(node_spans, LINES_OUT_OF_ORDER) for node, node_spans in by_node.items()}
 
 
 def merge_spans(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tuple[int, int]]:
@@ -134,7 +134,7 @@ def _corrections_before_rejoin(data: ClusterData, departure: Departure) -> Itera
         event.value: event.time_us for event in peer_memberships if event.value and "Members[" not in event.text
     }
     node_memberships = logged_by(
-        data, node, max(departure.time_us, back_us - LOG_LINES_APART), back_us - ONE_MOMENT, "membership"
+        data, node, max(departure.time_us, back_us - LINES_OUT_OF_ORDER), back_us - ONE_MOMENT, "membership"
     )
     if join := next((event for event in node_memberships if event.value in rings), None):
         offset_us = rings[join.value] - join.time_us
@@ -151,9 +151,9 @@ def _corrections_in_log(data: ClusterData, events: Sequence[TimedEvent]) -> Iter
     for number, event in enumerate(events):
         before = events[number - 1] if number else event
         step_us = before.time_us - event.time_us
-        if step_us > LOG_LINES_APART and event.kind == _STACK_START:
+        if step_us > LINES_OUT_OF_ORDER and event.kind == _STACK_START:
             yield from _corrections_for_slow_clock(data, before, events[number:])
-        elif step_us > LOG_LINES_APART and boot is not None and _is_same_process(events[boot:number], event):
+        elif step_us > LINES_OUT_OF_ORDER and boot is not None and _is_same_process(events[boot:number], event):
             earliest = events[boot - 1].time_us if boot else START_OF_TIME
             yield from ((early, max(early.time_us - step_us - 1, earliest)) for early in events[boot:number])
             boot = None

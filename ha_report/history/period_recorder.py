@@ -7,13 +7,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.time_tolerances import (
-    COLLECTION_DURATION,
-    NEW_MEMBERSHIP,
-    ONE_GATHERING,
-    ROUNDING,
-    STATUS_AGE,
-)
+from ha_report.cluster.time_tolerances import LONGEST_COLLECTION, NEW_MEMBERSHIP, ONE_COLLECTION, ROUNDING, STATUS_AGE
 from ha_report.history.earlier_runs import LostResource, is_failed_monitor
 from ha_report.history.log_times import LogTimes
 from ha_report.history.mode_switches import left_resources_running
@@ -120,7 +114,7 @@ class PeriodRecorder:
             if last.state not in RUNNING_STATES or is_same_or_later(last.confirmed_us, time_us):
                 continue
             logged_us = self._times.covered_until(node, last.confirmed_us)
-            if not is_same_or_later(logged_us, time_us - COLLECTION_DURATION) and not self._times.covers(node, time_us):
+            if not is_same_or_later(logged_us, time_us - LONGEST_COLLECTION) and not self._times.covers(node, time_us):
                 self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
 
     def _add_node(self, period: NodePeriod) -> None:
@@ -206,7 +200,7 @@ class PeriodRecorder:
             return False
         connections = (periods[-1] for periods in self.periods[last.node].values())
         started_us = last.begin_us if last.is_exact else None
-        since_us = last_of(status.order_us - ONE_GATHERING, started_us)
+        since_us = last_of(status.order_us - ONE_COLLECTION, started_us)
         was_healthy = last.state in RUNNING_STATES or (last.state == State.POSSIBLY_RUNNING and last.cause is None)
         return was_healthy and any(
             each.operation == "start" and is_later(each.begin_us, since_us) for each in connections
@@ -217,7 +211,7 @@ class PeriodRecorder:
         if (last.state, last.operation, last.cause) != (State.STOPPED, "monitor", PeriodCause.FAILURE):
             return False
         logged_us = self._times.covered_until(last.node, last.begin_us)
-        return logged_us is not None and status.order_us - logged_us <= ONE_GATHERING
+        return logged_us is not None and status.order_us - logged_us <= ONE_COLLECTION
 
     def _is_outdated(self, status: ClusterStatus, before: ResourcePeriod, observation: Observation) -> bool:
         """Say whether a status does not yet show what a log has: results take a moment to reach the CIB."""

@@ -20,7 +20,7 @@ from ha_report.cluster.model.core import Event, FailCount, FailedOperation, OcfR
 from ha_report.cluster.model.node_system import UnitFile
 from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.cluster.time_order import is_after
-from ha_report.cluster.time_tolerances import CLUSTER_AFTER_BOOT, STATUS_UPDATE_DELAY
+from ha_report.cluster.time_tolerances import LONGEST_BOOT, PROPAGATION_DELAY
 from ha_report.common.times import microseconds
 from ha_report.history.degraded_and_flapping import flapping_services
 from ha_report.history.disabled_periods import REMOVED
@@ -67,7 +67,7 @@ def is_cleaned_up(data: ClusterData, failure: Failure) -> bool:
     if _last_fenced_us(data, failure.node) >= since_us:  # the controller then erases the node's records
         return True
     status_us, still_failed = _failures_in_last_status(data, failure.node)
-    return status_us > since_us + STATUS_UPDATE_DELAY and failure.resource not in still_failed
+    return status_us > since_us + PROPAGATION_DELAY and failure.resource not in still_failed
 
 
 @per_cluster
@@ -104,7 +104,7 @@ def _failures_in_last_status(data: ClusterData, node: str | None) -> tuple[int, 
     files = {
         candidate.snapshot.file
         for candidate in statuses(data)
-        if candidate.order_us >= status.order_us - STATUS_UPDATE_DELAY
+        if candidate.order_us >= status.order_us - PROPAGATION_DELAY
     }
     failed = [
         operation for operation in data.failed_operations if any(source.file in files for source in operation.sources)
@@ -178,7 +178,7 @@ def membership_after(data: ClusterData, node: str | None, time_us: int | None) -
     if not periods or periods[-1].state != Membership.ONLINE:
         return None
     is_in_later_status = (
-        status is not None and node in status.node_states and is_after(status, time_us + STATUS_UPDATE_DELAY)
+        status is not None and node in status.node_states and is_after(status, time_us + PROPAGATION_DELAY)
     )
     if is_in_later_status or is_later(periods[-1].begin_us, time_us):
         return periods[-1]
@@ -240,11 +240,7 @@ def _is_seen_outside(data: ClusterData, boot: Boot) -> bool:
     is_in_later_status = status is not None and boot.node in status.node_states and is_after(status, boot.time_us)
     is_still_booted = bool(periods) and periods[-1].state == Membership.BOOTED
     is_stopping = between(written_by(data, boot.node, ("machine-stopping",)), boot.time_us, END_OF_TIME)
-    return (
-        is_still_booted
-        and not is_stopping
-        and (is_in_later_status or boot.until_us > boot.time_us + CLUSTER_AFTER_BOOT)
-    )
+    return is_still_booted and not is_stopping and (is_in_later_status or boot.until_us > boot.time_us + LONGEST_BOOT)
 
 
 @per_cluster

@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_about
 from ha_report.cluster.model.core import Source, base_name
-from ha_report.cluster.time_tolerances import PROMPT_START, RESTART_PAUSE
+from ha_report.cluster.time_tolerances import ONE_TRANSITION, QUICK_COMMAND
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.earlier_runs import ends_earlier_run, is_logged
 from ha_report.history.last_state import is_down_now
@@ -216,11 +216,11 @@ def _split_by_intent(data: ClusterData, gap: RunGap, disabled_spans: Sequence[Sp
         if since_us >= END_OF_TIME - 1:
             break
         has_failed = span.end_us < end_us and _failed_starts(data, gap.resource).touches(span.end_us, end_us)
-        if has_failed and since_us <= begin_us and span.end_us - begin_us <= RESTART_PAUSE:
+        if has_failed and since_us <= begin_us and span.end_us - begin_us <= QUICK_COMMAND:
             continue  # a restart that failed: the outage began with its stop
         if since_us > begin_us:
             yield gap._replace(begin_us=begin_us, end_us=since_us, ended_by=span.source)
-        has_started_promptly = gap.end_us is not None and end_us - span.end_us <= PROMPT_START and not has_failed
+        has_started_promptly = gap.end_us is not None and end_us - span.end_us <= ONE_TRANSITION and not has_failed
         is_last_part = span.end_us >= end_us or has_started_promptly
         until_us = gap.end_us if is_last_part else span.end_us
         yield gap._replace(begin_us=max(since_us, begin_us), end_us=until_us, kind=span.what, cause=PeriodCause.REQUEST)

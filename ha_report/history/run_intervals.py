@@ -10,7 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import ROUNDING, STOP_AFTER_FAILURE
+from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.common.times import utc
 from ha_report.history.model import (
     ANY_NODE,
@@ -185,5 +185,5 @@ def possibly_running_periods(data: ClusterData) -> Iterator[TimedResourcePeriod]
                     data, period.resource, period.node, period.begin_us
                 ):
                     continue
-                if after is None or (after.is_exact and is_later(period.end_us, period.begin_us + STOP_AFTER_FAILURE)):
+                if after is None or (after.is_exact and is_later(period.end_us, period.begin_us + ROUNDING)):
                     yield period

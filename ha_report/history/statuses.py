@@ -22,11 +22,11 @@ from ha_report.cluster.model.core import (
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import (
-    INPUT_SAVED,
     LONGEST_OPERATION,
     MAX_ZONE_OFFSET,
-    ONE_GATHERING,
+    ONE_COLLECTION,
     ROUNDING,
+    SCHEDULER_RUN,
     ZONE_STEP,
 )
 from ha_report.common.times import MILLISECOND, SECOND
@@ -69,7 +69,7 @@ class ClusterStatus(NamedTuple):
         is_undated = self.is_cib and self.snapshot.time_us is None and self.snapshot.input_name is None
         lacks_result = not is_later(self.snapshot.last_operation_us, result_us - ROUNDING)
         is_member = self.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
-        return is_undated and lacks_result and is_member and self.order_us - result_us <= ONE_GATHERING
+        return is_undated and lacks_result and is_member and self.order_us - result_us <= ONE_COLLECTION
 
 
 @per_cluster
@@ -109,12 +109,12 @@ def _times_of_collection(data: ClusterData) -> dict[str, int | None]:
     outputs = grouped((output for output in data.snapshots if output.format != "cib"), lambda item: _folder(item.file))
     for cib in data.snapshots:
         if cib.format == "cib" and cib.time_us is None and (last_us := times.get(cib.file)):
-            since_us = last_of(last_us - ONE_GATHERING, cib.last_operation_us)
+            since_us = last_of(last_us - ONE_COLLECTION, cib.last_operation_us)
             output_times = known_times(outputs.get(_folder(cib.file), ()))
             times[cib.file] = min([last_us, *(time_us for time_us in output_times if time_us >= since_us)])
-            if last_us < since_us <= last_us + ONE_GATHERING:  # its node's clock is behind, so take another node's
+            if last_us < since_us <= last_us + ONE_COLLECTION:  # its node's clock is behind, so take another node's
                 others = known_times(file for file in data.facts if file.time_us and file.time_us >= since_us)
-                times[cib.file] = min((each for each in others if each <= last_us + ONE_GATHERING), default=since_us)
+                times[cib.file] = min((each for each in others if each <= last_us + ONE_COLLECTION), default=since_us)
     return times
 
 
@@ -153,7 +153,7 @@ def _time_of(
 
 def _is_same_instant(logged_us: int, taken_us: int) -> bool:
     """Say whether two times are the same moment, possibly in different zones."""
-    return abs(logged_us - taken_us) <= MAX_ZONE_OFFSET and (logged_us - taken_us) % ZONE_STEP <= INPUT_SAVED
+    return abs(logged_us - taken_us) <= MAX_ZONE_OFFSET and (logged_us - taken_us) % ZONE_STEP <= SCHEDULER_RUN
 
 
 def _build_status(

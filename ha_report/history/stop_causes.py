@@ -3,10 +3,11 @@
 from collections.abc import Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.configured_tolerances import longest_stop_us
 from ha_report.cluster.event_lookups import TimeIndex, between, events_about, events_of, logged_by, timed_between
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.time_tolerances import CHANGE_TO_DECISION, LONGEST_STOP, ROUNDING
+from ha_report.cluster.time_tolerances import LONG_TRANSITION, ONE_MOMENT, ROUNDING
 from ha_report.history.model import PeriodCause, Span
 from ha_report.history.time_bounds import last_of
 from ha_report.history.transitions import STOPPING_ACTIONS, decision_to_stop
@@ -29,7 +30,7 @@ class StopCauses:
 
     def cause_of_stop(self, resource: str, node: str, running_since_us: int | None, time_us: int) -> PeriodCause | None:
         """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
-        begin_us = last_of(time_us - LONGEST_STOP, running_since_us)
+        begin_us = last_of(time_us - longest_stop_us(self._data, resource), running_since_us)
         indexes = filter(None, (self._disabled_spans.get(resource), self._modes.get(node)))
         if any(span.what != "maintenance" for index in indexes for span in index.overlapping(time_us, time_us)):
             return PeriodCause.REQUEST
@@ -47,7 +48,7 @@ class StopCauses:
             return PeriodCause.FAILURE
         if plan.reason_text.startswith(_DEPENDENCY_REASONS):
             return PeriodCause.DEPENDENCY
-        changes = between(events_of(self._data, "cib-changed"), plan.time_us - CHANGE_TO_DECISION, plan.time_us)
+        changes = between(events_of(self._data, "cib-changed"), plan.time_us - ONE_MOMENT, plan.time_us)
         if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
             return PeriodCause.REQUEST  # a move or a ban
         return None if plan.operation == "Restart" else PeriodCause.PLACEMENT
@@ -55,7 +56,7 @@ class StopCauses:
 
 def shutdown_request_us(data: ClusterData, node: str, left_us: int) -> int | None:
     """Return when a node was first asked for the shutdown that it completed at `left_us`; None if no line shows that."""
-    since_us = left_us - LONGEST_STOP
+    since_us = left_us - LONG_TRANSITION
     if starts := logged_by(data, node, since_us, left_us - ROUNDING, "stack-started"):
         since_us = starts[-1].time_us
     requests = timed_between(events_of(data, *_SHUTDOWN_KINDS), since_us, left_us)

@@ -8,11 +8,12 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import longest_stop_us
 from ha_report.cluster.event_lookups import TimeIndex, between, events_about, timed_events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, base_name
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.time_tolerances import LONGEST_STOP, ROUNDING
+from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 
 STOPPING_ACTIONS = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
@@ -67,7 +68,7 @@ def decision_to_stop(data: ClusterData, resource: str | None, time_us: int | Non
     """Return the decision behind a stop that had ended by a time; None if the DC's log of that time is missing."""
     if resource is None or time_us is None or resource not in _decisions(data):
         return None
-    since_us = time_us - LONGEST_STOP
+    since_us = time_us - longest_stop_us(data, resource)
     results = events_about(data, [resource], "operation-result", "action-confirmed")
     for result in between(results, since_us, time_us - ROUNDING):
         if result.operation == "start" and result.time_us:

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import resource_of
+from ha_report.cluster.configured_tolerances import longest_stop_us
 from ha_report.cluster.event_lookups import (
     START_OF_TIME,
     TimeIndex,
@@ -17,7 +18,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import LONGEST_STOP, ROUNDING
+from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.history.model import Observation, ResourcePeriod, State
 from ha_report.history.nodes.departures import departures
 from ha_report.logs.reader.input_texts import text_of
@@ -76,8 +77,9 @@ def _unanswered_stops(data: ClusterData) -> list[_UnansweredStop]:
         name, node, time_us = request.base_resource, request.node, request.time_us
         if request.operation != "stop" or node is None or node not in lost:
             continue
-        restarts = logged_by(data, node, time_us + ROUNDING, time_us + LONGEST_STOP, "booted", "stack-started")
-        due_us = restarts[0].time_us if restarts else time_us + LONGEST_STOP
+        timeout_us = time_us + longest_stop_us(data, name)
+        restarts = logged_by(data, node, time_us + ROUNDING, timeout_us, "booted", "stack-started")
+        due_us = restarts[0].time_us if restarts else timeout_us
         if not any_between(_result_times(data, name, node), time_us - ROUNDING, due_us):
             stops.append(_UnansweredStop(name, node, Source(request.file, request.line), TimeRange(time_us, due_us)))
     return stops

@@ -25,9 +25,9 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_tolerances import (
-    COLLECTION_DURATION,
+    LONGEST_COLLECTION,
     NEW_MEMBERSHIP,
-    ONE_GATHERING,
+    ONE_COLLECTION,
     ROUND_TRIP,
     ROUNDING,
     SETTLED,
@@ -199,7 +199,7 @@ def _last_cib(data: ClusterData) -> ClusterStatus | None:
     all_statuses = statuses(data)
     cib = next((status for status in reversed(all_statuses) if status.is_cib), None)
     gathered = (status for status in all_statuses if status.is_cib and status.snapshot.input_name is None)
-    if cib is None or any(cib.order_us - status.order_us <= ONE_GATHERING for status in gathered):
+    if cib is None or any(cib.order_us - status.order_us <= ONE_COLLECTION for status in gathered):
         return cib
     later = between(events_of(data, "operation-result", "stack-started"), cib.order_us + ROUND_TRIP, END_OF_TIME)
     if not later and all_statuses[-1].order_us - cib.order_us <= ROUND_TRIP:
@@ -333,7 +333,7 @@ def _absence_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
 def _logged_spans(data: ClusterData, node: str) -> list[SpanUs]:
     """Return the spans of a node's log.  An idle node logs nothing, so a log collected with a status is open-ended."""
     spans = history_of(data).times.spans_of(node)
-    times = [(first_us - COLLECTION_DURATION, last_us + COLLECTION_DURATION) for first_us, last_us in spans]
+    times = [(first_us - LONGEST_COLLECTION, last_us + LONGEST_COLLECTION) for first_us, last_us in spans]
     if times and (gathered_us := gathered_since_us(data)) and spans[0][0] >= gathered_us and _has_older_events(data):
         times[0] = max(times[0][0], gathered_us - SETTLED), times[0][1]  # it was cut there, and not idle
     status_files = {snapshot.file for snapshot in data.snapshots}

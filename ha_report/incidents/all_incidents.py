@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, FAILURES_APART, PROMPT_START, QUICK_RECOVERY, SETTLED
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_TRANSITION, QUICK_RECOVERY, RECURRENCE_PAUSE, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following
 from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -181,7 +181,7 @@ def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterat
             continue
         resource = piece.trouble.resource
         before, latest[resource] = latest.get(resource), position
-        if before is not None and 0 <= piece.begin_us - pieces[before].end_us <= FAILURES_APART:
+        if before is not None and 0 <= piece.begin_us - pieces[before].end_us <= RECURRENCE_PAUSE:
             runs = facts_during(data, (pieces[before].end_us, piece.begin_us), FactKind.RAN)
             if all(run.resource != resource for run in runs):
                 yield before, position
@@ -293,7 +293,7 @@ def _waits_for_node(data: ClusterData, work: Incident, outage: ServiceOutage) ->
     follows_change = work.request is not None and work.request.kind is FactKind.CHANGED
     is_unrecorded = follows_change and decision_to_stop(data, first.resource, first.time_us) is None
     for phase in phases_of(data, work, outage):
-        is_long_pause = phase.kind is PhaseKind.UNKNOWN and phase.longest.length_us >= PROMPT_START
+        is_long_pause = phase.kind is PhaseKind.UNKNOWN and phase.longest.length_us >= ONE_TRANSITION
         if phase.kind is PhaseKind.NOWHERE_TO_RUN or (is_unrecorded and is_long_pause):
             yield phase.longest.begin_us, phase.longest.end_us
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.time_tolerances import CLUSTER_AFTER_BOOT, ROUNDING
+from ha_report.cluster.time_tolerances import LONGEST_BOOT, ROUNDING
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -65,7 +65,7 @@ def _led_to_logged_boot(data: ClusterData, fact: Fact) -> bool:
     """Say whether the logs show a node booting after its fencing.  A journal in memory begins only then."""
     if fact.kind is not FactKind.FENCED:
         return False
-    boots = facts_during(data, (order_of(fact), order_of(fact) + CLUSTER_AFTER_BOOT), FactKind.BOOTED)
+    boots = facts_during(data, (order_of(fact), order_of(fact) + LONGEST_BOOT), FactKind.BOOTED)
     return any(boot.node == fact.node and not is_before_logs(data, boot.time_us) for boot in boots)
 
 

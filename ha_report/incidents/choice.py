@@ -3,7 +3,7 @@
 from datetime import tzinfo
 
 from ha_report.cluster.cluster_data import ClusterData, Window
-from ha_report.cluster.time_tolerances import NEAR_INCIDENT
+from ha_report.cluster.time_tolerances import REMEMBERED_TIME
 from ha_report.common.times import instant, is_time_of_day, microseconds, parse_time
 from ha_report.errors import UserError
 from ha_report.incidents.all_incidents import incidents_of
@@ -27,7 +27,7 @@ def chosen_incident(data: ClusterData, text: str, zone: tzinfo | None = None) ->
         distances = [_distance_us(data, incident, text, zone or data.zone) for incident in dated]
     except (ValueError, OverflowError, OSError) as error:
         raise UserError(f"Give the number of an incident, or its time: {error}.") from error
-    if not distances or min(distances) > NEAR_INCIDENT:
+    if not distances or min(distances) > REMEMBERED_TIME:
         raise UserError(f"There is no incident at or near {text!r}. {_HINT}")
     return dated[distances.index(min(distances))]
 
@@ -42,6 +42,6 @@ def _distance_us(data: ClusterData, incident: Incident, text: str, zone: tzinfo)
     """Return how far a time is from an incident.  A time of day may be on any day; "2H" counts from the end of the files."""
     begin_us, end_of_files_us = incident.span[0], data.window_us[1] or incident.span[0]
     end_us = incident.end_us or end_of_files_us
-    reference_us = end_us + NEAR_INCIDENT if is_time_of_day(text) else end_of_files_us
+    reference_us = end_us + REMEMBERED_TIME if is_time_of_day(text) else end_of_files_us
     time_us = microseconds(parse_time(text, instant(reference_us), zone))
     return max(begin_us - time_us, time_us - end_us, 0)

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from math import inf
 
-from ha_report.cluster.time_tolerances import CONSEQUENCE_FOLLOWS_S
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
+from ha_report.common.times import SECOND
 from ha_report.results.finding import Finding
 
 
@@ -19,7 +20,7 @@ def are_of_different_incidents(first: Finding, second: Finding) -> bool:
     return bool(own and other) and set(own).isdisjoint(other)
 
 
-def can_follow(cause: Finding, effect: Finding, lead_s: float = 0, within_s: float = CONSEQUENCE_FOLLOWS_S) -> bool:
+def can_follow(cause: Finding, effect: Finding, lead_s: float = 0, within_s: float = CAUSE_TO_EFFECT // SECOND) -> bool:
     """Say whether an effect follows a cause in the same incident.  It may be noticed up to `lead_s` earlier.
 
     Only if one of them belongs to no incident does `within_s` decide instead.

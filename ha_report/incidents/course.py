@@ -9,7 +9,7 @@ from ha_report.cluster.event_lookups import between, events_of, logged_about
 from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, TICKET
 from ha_report.cluster.model.core import TIMED_OUT
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, TOKEN_AND_CONSENSUS, token_timeout_at
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, NAMED_COMMAND_CHANGES_CIB, QUICK_RECOVERY, ROUNDING
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, QUICK_RECOVERY, ROUNDING, SLOW_COMMAND
 from ha_report.common.phrases import duration_text
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -240,7 +240,7 @@ def _ending(
         if change:
             return describe_start([change], clock)
         return describe_end([lifted], clock)
-    span = max(wait.begin_us, wait.end_us - NAMED_COMMAND_CHANGES_CIB), wait.end_us + ROUNDING
+    span = max(wait.begin_us, wait.end_us - SLOW_COMMAND), wait.end_us + ROUNDING
     actions = [*facts_during(data, span, FactKind.CLEANED_UP), *facts_during(data, span, FactKind.CHANGED)]
     if repairs := [fact for fact in actions if _may_release(data, fact, outage.service)]:
         return describe_start(repairs[-1:], clock)

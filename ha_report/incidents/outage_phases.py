@@ -8,7 +8,7 @@ from ha_report.cluster.config.lookups import states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_about, logged_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, ONE_SCHEDULER_RUN, ROUNDING, SETTLED
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, ROUNDING, SCHEDULER_RUN, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -288,7 +288,7 @@ def _in_sequence(
 def _is_wait(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us: int) -> bool:
     """Say whether a pause is more than the scheduler's: it is long, or lasted until an obstacle was lifted."""
     pause_us = outage.stopwatch.least_us(begin_us, end_us)
-    if pause_us > ONE_SCHEDULER_RUN:
+    if pause_us > SCHEDULER_RUN:
         return True
     obstacles = obstacles_during(data, outage, (begin_us, end_us)) if pause_us > CLOCK_SKEW else []
     return any(fact.span[1] <= end_us for fact in obstacles)
@@ -309,7 +309,7 @@ def _explained(data: ClusterData, outage: ServiceOutage, stretches: Sequence[Pha
             yield part
             continue
         lifted_us = min([part.end_us, *(fact.span[1] for fact in obstacles_during(data, outage, span))])
-        if part.end_us - lifted_us <= ONE_SCHEDULER_RUN:
+        if part.end_us - lifted_us <= SCHEDULER_RUN:
             yield part._replace(kind=PhaseKind.NOWHERE_TO_RUN)
         else:
             yield part._replace(kind=PhaseKind.NOWHERE_TO_RUN, end_us=lifted_us)

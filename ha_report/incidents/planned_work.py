@@ -7,7 +7,7 @@ from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_of
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.changes import CONFIGURATION_KINDS, RULE
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, ORDERLY_STOP, ROUNDING, SETTLED
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED, STACK_START_OR_STOP
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -54,7 +54,7 @@ def first_shutdowns(data: ClusterData) -> dict[Fact, Fact]:
     """Map each shutdown to the first of those with which it stopped the cluster, or several of its nodes, at once."""
 
     def is_together(run: list[Fact], shutdown: Fact) -> bool:
-        return order_of(shutdown) < min(run[0].span[1], order_of(run[0]) + ORDERLY_STOP)
+        return order_of(shutdown) < min(run[0].span[1], order_of(run[0]) + STACK_START_OR_STOP)
 
     shutdowns = (fact for fact in planned_periods(data) if fact.kind is FactKind.ABSENT)
     return {shutdown: run[0] for run in in_runs(shutdowns, is_together) for shutdown in run}

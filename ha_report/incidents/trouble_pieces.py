@@ -5,9 +5,10 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.configured_tolerances import attribute_reaction_us
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP, MAX_FENCING_RETRY_GAP, ROUNDING, SETTLED, WIDEST_RANGE
+from ha_report.cluster.time_tolerances import RETRY_PAUSE, ROUNDING, SETTLED, WIDEST_RANGE
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
@@ -119,13 +120,11 @@ def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]
     around = begin_us - SETTLED, order_of(fact) + SETTLED
     shared = [*with_effects(data, [fact]), *facts_during(data, around, FactKind.STALLED)]
     if fact.kind in (FactKind.PING_LOST, FactKind.DAEMON_DIED):
-        stopped = facts_during(data, (begin_us, end_us + ATTRIBUTE_TO_STOP), *OUTAGES)
+        stopped = facts_during(data, (begin_us, end_us + attribute_reaction_us(data)), *OUTAGES)
         shared += [outage for outage in stopped if outage.node == fact.node and order_of(outage) >= begin_us]
     if _is_from_fencing_history(data, fact):
-        shared = [
-            each for each in shared if each.lasts or abs(order_of(each) - order_of(fact)) <= MAX_FENCING_RETRY_GAP
-        ]
-        if not fact.lasts and end_us - order_of(fact) > MAX_FENCING_RETRY_GAP:
+        shared = [each for each in shared if each.lasts or abs(order_of(each) - order_of(fact)) <= RETRY_PAUSE]
+        if not fact.lasts and end_us - order_of(fact) > RETRY_PAUSE:
             end_us = order_of(fact)
     subjects: set[str | None] = {MEMBERSHIP}
     for piece in failures.overlapping(*around):

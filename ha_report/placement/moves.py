@@ -5,10 +5,11 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.configured_tolerances import one_fencing_us
 from ha_report.cluster.event_lookups import distinct_events, timed_events_of
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.time_tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
+from ha_report.cluster.time_tolerances import SCHEDULER_RUN
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
@@ -46,14 +47,14 @@ def moves(data: ClusterData, name: str) -> list[Move]:
     if planned:
         times = [event.time_us for event in planned]
         inputs = [
-            input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= INPUT_SAVED for time_us in times)
+            input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= SCHEDULER_RUN for time_us in times)
         ]
     all_moves = [move for time_us in inputs[-_MAX_INPUTS:] for move in _moves_from_input(data, name, time_us)]
     all_moves += [
         move
         for event in planned
         if (move := _move_from_log(data, name, event))
-        and not any(abs(move.time_us - known.time_us) <= INPUT_SAVED for known in all_moves)
+        and not any(abs(move.time_us - known.time_us) <= SCHEDULER_RUN for known in all_moves)
     ]
     all_moves += _moves_without_decision(data, name, all_moves)
     return sorted(all_moves, key=lambda move: move.time_us)
@@ -66,10 +67,10 @@ def _moves_without_decision(data: ClusterData, name: str, decided: Sequence[Move
     for before, after in moves_of_history(data, first):
         end_us = before.end_us or before.begin_us
         if not any(
-            move.after == after.node and before.begin_us <= move.time_us <= after.begin_us + INPUT_SAVED
+            move.after == after.node and before.begin_us <= move.time_us <= after.begin_us + SCHEDULER_RUN
             for move in decided
         ):
-            cause = _preceding_event(data, {name, first}, before.node, end_us + INPUT_SAVED)
+            cause = _preceding_event(data, {name, first}, before.node, end_us + SCHEDULER_RUN)
             reason = Reason("event", cause.text) if cause else Reason("log", _NO_DECISION)
             source = (cause and cause.sources[0]) or after.source
             moved_us = end_us if after.first.is_exact else after.begin_us
@@ -164,7 +165,7 @@ def _preceding_event(data: ClusterData, names: set[str], node: str | None, time_
     facts = [
         fact
         for fact in facts_of_node(data, node, FactKind.FAILED, *_NODE_UNAVAILABLE_KINDS)
-        if fact.time_us is not None and 0 <= time_us - fact.time_us <= DECISION_AFTER_FENCING
+        if fact.time_us is not None and 0 <= time_us - fact.time_us <= one_fencing_us(data)
         if fact.sources and (fact.kind in _NODE_UNAVAILABLE_KINDS or fact.resource in names)
     ]
     if not facts:

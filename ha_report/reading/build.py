@@ -13,7 +13,7 @@ from ha_report.cluster.model.node_system import SystemFacts
 from ha_report.cluster.quotes import Quotes
 from ha_report.cluster.requested_window import empty_window_caveats
 from ha_report.cluster.time_order import follows_within, untimed_first
-from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import microseconds, unknown_zone
 from ha_report.files.rotation import file_order
 from ha_report.files.sudo_arguments import without_private_arguments
@@ -142,7 +142,7 @@ def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
     """
     candidates = [snapshot for snapshot in snapshots if snapshot.nodes or snapshot.fail_counts]
     for snapshot in reversed(candidates):
-        if not follows_within(snapshot, candidates[-1], ONE_GATHERING):
+        if not follows_within(snapshot, candidates[-1], ONE_COLLECTION):
             break
         if snapshot.fail_counts or snapshot.format != "crm_mon-text" or not snapshot.operations:
             return snapshot.fail_counts

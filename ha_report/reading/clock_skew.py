@@ -8,9 +8,10 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import known_times, untimed_first
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, FIRST_PLAUSIBLE_TIME, LARGE_CLOCK_SKEW, ONE_MOMENT, ROUNDING
-from ha_report.common.times import SECOND
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, ONE_MOMENT, ROUNDING
+from ha_report.common.times import DAY, SECOND
 
+_FIRST_PLAUSIBLE_TIME = (2004 - 1970) * 365 * DAY  # a clock without its battery starts in 1970, 1980 or 2000
 _SHARED_KINDS = frozenset({"membership", "cib-diff", "fail-count", "fencing-result"})
 _CLOCK_MAY_CHANGE = ("booted", "stack-started", "clock-stepped")
 _AT_WORK = ("operation-result", "controller-state", "dc-set")
@@ -49,7 +50,7 @@ def clock_skews(events: Sequence[Event], trusted: Sequence[str] = ()) -> list[Cl
 
 
 def _was_never_set(times: _Times) -> bool:
-    return min(each[0] for each in times.values()) < FIRST_PLAUSIBLE_TIME
+    return min(each[0] for each in times.values()) < _FIRST_PLAUSIBLE_TIME
 
 
 def _shared_messages(events: Sequence[Event]) -> dict[str, _Times]:

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import AROUND_INCIDENT, EXCERPT_LEAD_IN
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW
 from ha_report.history.time_bounds import first_of, last_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.views.duplicate_events import duplicate_groups, merge_duplicates
@@ -117,5 +117,5 @@ def eventful_periods(data: ClusterData, told: int | None) -> list[tuple[int, int
         begin = incident.troubles[0].begin if incident.troubles else incident.begin
         if (incident.troubles or incident.number == told) and (begin_us := first_of(*begin)):
             end_us = incident.end_us or last_of(begin_us, *(fact.time_us for fact in incident.facts))
-            periods.append((begin_us - EXCERPT_LEAD_IN, end_us + AROUND_INCIDENT))
+            periods.append((begin_us - CLOCK_SKEW, end_us + APPROXIMATE_TIME))
     return periods

@@ -8,7 +8,7 @@ from ha_report.answer.build_answer import whole_answer
 from ha_report.answer.headline import finding_on_fault
 from ha_report.answer.subject import Question, Subject, choose_subject
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.time_tolerances import AROUND_INCIDENT
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.common.times import utc
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.story.outdated import is_older_than_logs
@@ -56,6 +56,6 @@ def tab_periods(report: Report) -> dict[int | None, tuple[datetime | None, datet
     periods = {}
     for entry in filter(None, (report.main_incident, *(tab.entry for tab in report.tabs))):
         begin_us = entry.begin.earliest_us
-        end = utc(entry.end_us + AROUND_INCIDENT) if entry.end_us else report.window[1]
-        periods[entry.number] = utc(begin_us and begin_us - AROUND_INCIDENT), end
+        end = utc(entry.end_us + APPROXIMATE_TIME) if entry.end_us else report.window[1]
+        periods[entry.number] = utc(begin_us and begin_us - APPROXIMATE_TIME), end
     return periods

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, NodeState, ResourceState, base_name
 from ha_report.cluster.time_order import latest_rows
-from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.numerals import natural_sort_key
 from ha_report.facts.lasting_facts import ongoing_facts_of_nodes
 from ha_report.facts.model import FactKind
@@ -63,7 +63,7 @@ def _with_final_state(data: ClusterData, node: NodeState) -> NodeState:
 def last_status_files(data: ClusterData) -> frozenset[str]:
     """Return the outputs of crm_mon that show the last state: a bundle has several, of all nodes."""
     statuses = [snapshot for snapshot in data.snapshots if snapshot.nodes and snapshot.format != "cib"]
-    latest = latest_rows(statuses, ONE_GATHERING) or statuses
+    latest = latest_rows(statuses, ONE_COLLECTION) or statuses
     return frozenset(snapshot.file for snapshot in latest)
 
 

@@ -6,10 +6,10 @@ Sources: the callers of pe_fence_node() in lib/ of Pacemaker 2.1 and 3.0; reason
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import node_names
-from ha_report.cluster.time_tolerances import LONGEST_TOKEN
 from ha_report.common.translation import Phrase
 
 
@@ -71,7 +71,9 @@ def reason_for_fencing(data: ClusterData, event: Event) -> tuple[FencingReason, 
         return _BY_SCHEDULER[event.reason], event
     if event.kind != "fencing-result" or event.time_us is None:
         return None
-    recent = between(events_of(data, "fencing-dlm", "fencing-result"), event.time_us - LONGEST_TOKEN, event.time_us)
+    recent = between(
+        events_of(data, "fencing-dlm", "fencing-result"), event.time_us - longest_detection_us(data), event.time_us
+    )
     requests = [line for line in recent if line.kind == "fencing-dlm"]
     targets = {line.node for line in recent if line.kind == "fencing-result"}
     # DLM knows only the node's id.  Without its name, a request counts only if no other node can be meant.

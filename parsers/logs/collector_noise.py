@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.core import Event, OcfRc, Source
-from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
@@ -95,4 +95,4 @@ def _drop(readings: Readings, noise: set[Event]) -> None:
 def _follows_marker(marks_us: list[int], event: Event) -> bool:
     if event.program != "pacemakerd" or event.time_us is None or not _PACEMAKERD_START_ERROR.search(event.text):
         return False
-    return bisect_left(marks_us, event.time_us - ONE_GATHERING) < bisect_right(marks_us, event.time_us)
+    return bisect_left(marks_us, event.time_us - ONE_COLLECTION) < bisect_right(marks_us, event.time_us)

@@ -14,13 +14,12 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import TIMED_OUT, Event, OperationRecord
-from ha_report.cluster.time_tolerances import LONG_SILENCE
+from ha_report.cluster.time_tolerances import LONG_SILENCE, MAX_ZONE_OFFSET, ZONE_STEP
 from ha_report.common.times import SECOND
 from parsers.logs.daylight_saving import naive_line_times, resolve_repeated_hour
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.timestamps_and_year_rollover import (
     DAY,
-    QUARTER_S,
     CachedZone,
     LineTime,
     add_years,
@@ -29,11 +28,9 @@ from parsers.logs.timestamps_and_year_rollover import (
     zone_difference_s,
 )
 
-_QUARTER_US = QUARTER_S * SECOND
 _MAX_LAG_S = 150  # seconds between a failure and the line that gives its time
 _MAX_DISORDER_US = 30 * DAY  # a line that is farther from both ends of its file probably has a wrong date
 _GAP_FACTOR = 20  # a gap is notable if it is this many times as long as the usual one of the file
-_MAX_UTC_OFFSET_S = 15 * 3600  # no zone is farther from UTC
 
 
 class DateClues:
@@ -46,7 +43,7 @@ class DateClues:
     def add(self, dates: Iterable[int | None], offsets: Iterable[int | None]) -> None:
         """Add the clues that are not None.  An offset that no zone has is damage, and left out."""
         self.dates += [date for date in dates if date is not None]
-        self.offsets += [offset for offset in offsets if offset is not None and abs(offset) <= _MAX_UTC_OFFSET_S]
+        self.offsets += [offset for offset in offsets if offset is not None and abs(offset) * SECOND <= MAX_ZONE_OFFSET]
 
     def zone(self) -> tzinfo | None:
         """Return the zone of most clues; None without a clue."""
@@ -165,7 +162,7 @@ class DatedLog:
             if absolute or time_us is None:
                 times.append(time_us)
                 continue
-            quarter = time_us // _QUARTER_US * 2 + dated
+            quarter = time_us // ZONE_STEP * 2 + dated
             shift = shifts.get(quarter)
             if shift is None:
                 shift = self.calendar.first_occurrence(LineTime(time_us, absolute=False, dated=bool(dated))) - time_us

@@ -8,7 +8,7 @@ from operator import sub
 from pathlib import Path
 from typing import NamedTuple
 
-from ha_report.cluster.time_tolerances import IDLE_LOG, LOG_LINES_APART
+from ha_report.cluster.time_tolerances import IDLE_LOG, LINES_OUT_OF_ORDER
 from ha_report.common.times import SECOND, instant, named_zone
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from parsers.logs.timestamps_and_year_rollover import LineTime, timed_lines
@@ -36,10 +36,10 @@ def resolve_repeated_hour(times_us: Iterable[int], repeated_after: Callable[[int
         repeat_us = repeated_after(time_us)
         if not repeat_us or abs(time_us - latest) > repeat_us:
             latest, in_second_occurrence = time_us, False
-        elif time_us < latest - LOG_LINES_APART:
+        elif time_us < latest - LINES_OUT_OF_ORDER:
             latest, in_second_occurrence = time_us, True
         elif (
-            in_second_occurrence and time_us > latest + repeat_us - LOG_LINES_APART
+            in_second_occurrence and time_us > latest + repeat_us - LINES_OUT_OF_ORDER
         ):  # a late line from before the change
             yield time_us
             continue

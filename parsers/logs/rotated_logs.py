@@ -9,18 +9,14 @@ from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Event, Source
-from ha_report.cluster.time_tolerances import (
-    AROUND_WINDOW,
-    LOG_LINES_APART,
-    LONGEST_LOG_WITHOUT_YEARS,
-    MAX_ZONE_OFFSET,
-)
-from ha_report.common.times import SECOND, instant, microseconds
+from ha_report.cluster.time_tolerances import AROUND_WINDOW, LINES_OUT_OF_ORDER, MAX_ZONE_OFFSET
+from ha_report.common.times import DAY, SECOND, instant, microseconds
 from ha_report.files.rotation import unrotated
 from parsers.logs.timestamps_and_year_rollover import LineTime, timed_lines
 from parsers.logs.window import ReadWindow
 from parsers.text.plain_text import without_terminal_codes
 
+_LONGEST_LOG_WITHOUT_YEARS = 300 * DAY  # a longer one may meet the same days of another year
 _YEAR = 366 * 86_400 * SECOND
 
 
@@ -64,7 +60,7 @@ def _remove_shared(
     older_events: list[Event], newer_events: list[Event], begin_us: int, end_us: int
 ) -> Iterator[Source]:
     """Remove the events that `older_events` also has in this period from `newer_events`, and yield their source lines."""
-    tail = takewhile(lambda event: (event.time_us or begin_us) >= begin_us - LOG_LINES_APART, reversed(older_events))
+    tail = takewhile(lambda event: (event.time_us or begin_us) >= begin_us - LINES_OUT_OF_ORDER, reversed(older_events))
     shared, kept = Counter(map(_event_key, tail)), []
     for event in newer_events:
         if event.time_us and event.time_us <= end_us and shared[_event_key(event)] > 0:
@@ -123,7 +119,7 @@ def _may_overlap(first: LineTime, last: LineTime, window: ReadWindow, latest_us:
         return True
     log_length = (last.time_us - first.time_us) % _YEAR + 2 * slack
     window_length = (window.end_us or latest_us) - window.begin_us
-    if log_length > LONGEST_LOG_WITHOUT_YEARS or not 0 <= window_length <= LONGEST_LOG_WITHOUT_YEARS:
+    if log_length > _LONGEST_LOG_WITHOUT_YEARS or not 0 <= window_length <= _LONGEST_LOG_WITHOUT_YEARS:
         return True
     window_begin = _in_base_year(window.begin_us)
     return (window_begin - begin) % _YEAR <= log_length or (begin - window_begin) % _YEAR <= window_length

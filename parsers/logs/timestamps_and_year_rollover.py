@@ -12,12 +12,12 @@ from datetime import timedelta, timezone, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
+from ha_report.cluster.time_tolerances import ZONE_STEP
 from ha_report.common.times import SECOND, instant
 from parsers.logs.formats import LogTimestamp
 from parsers.logs.line_headers import LineHeader, LineReader, microseconds, parse_stamp
 
 DAY = 86_400 * SECOND
-QUARTER_S = 900  # zones differ by quarters of an hour
 _MAX_ZONE_DIFFERENCE_S = 26 * 3600  # from UTC-12 to UTC+14
 HALF_A_YEAR = 6  # months
 _BASE_YEAR = 2000  # a leap year, so that Feb 29 exists until the true year is known
@@ -175,7 +175,7 @@ def in_nearest_year(naive_us: int, near_us: int) -> int:
 
 def zone_difference_s(difference_us: int, lag_s: int) -> int | None:
     """Round a clock difference to a zone offset in seconds; None if it is not within `lag_s` of one."""
-    difference_s = round(difference_us / SECOND / QUARTER_S) * QUARTER_S
+    difference_s = round(difference_us / ZONE_STEP) * ZONE_STEP // SECOND
     is_near = abs(difference_us - difference_s * SECOND) <= lag_s * SECOND
     if is_near and abs(difference_s) <= _MAX_ZONE_DIFFERENCE_S:
         return difference_s
@@ -206,19 +206,21 @@ class CachedZone:
 
         An ambiguous time at the end of daylight saving time is taken as its first occurrence.
         """
-        quarter = naive_us // (QUARTER_S * SECOND)
+        quarter = naive_us // ZONE_STEP
         if quarter not in self._offsets:
-            moment = instant(quarter * QUARTER_S * SECOND)
+            moment = instant(quarter * ZONE_STEP)
             offset = moment.replace(tzinfo=self._zone).utcoffset() or timedelta(0)
             self._offsets[quarter] = int(offset.total_seconds())
             second_offset = moment.replace(tzinfo=self._zone, fold=1).utcoffset() or timedelta(0)
             if second_offset < offset:
-                self.repeated[quarter - self._offsets[quarter] // QUARTER_S] = (offset - second_offset).seconds * SECOND
+                self.repeated[quarter - self._offsets[quarter] * SECOND // ZONE_STEP] = (
+                    offset - second_offset
+                ).seconds * SECOND
         return naive_us - self._offsets[quarter] * SECOND
 
     def repeated_after(self, time_us: int) -> int:
         """Return the microseconds until the local time of a `to_utc` result repeats; 0 if it does not."""
-        return self.repeated.get(time_us // (QUARTER_S * SECOND), 0)
+        return self.repeated.get(time_us // ZONE_STEP, 0)
 
 
 def fixed_zone(offset_s: int) -> tzinfo:

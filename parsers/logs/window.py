@@ -11,7 +11,7 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from ha_report.cluster.time_tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, MAX_ZONE_OFFSET
+from ha_report.cluster.time_tolerances import AROUND_WINDOW, LARGEST_DISORDER, MAX_ZONE_OFFSET
 from ha_report.common.processes import has_threads
 from ha_report.common.times import SECOND, instant
 from parsers.logs.newlines import count_newlines
@@ -99,9 +99,7 @@ def _count_newlines(path: Path, begin: int, end: int) -> int:
 
 def _is_chronological(times: list[int]) -> bool:
     """Return whether there are enough times, and they are roughly ascending."""
-    return len(times) > _PROBES // 4 and all(
-        later >= earlier - HOSTS_OUT_OF_ORDER for earlier, later in pairwise(times)
-    )
+    return len(times) > _PROBES // 4 and all(later >= earlier - LARGEST_DISORDER for earlier, later in pairwise(times))
 
 
 def _widened_window(window: ReadWindow, moment: LineTime) -> tuple[int | None, int | None]:

@@ -5,7 +5,7 @@ from collections.abc import Collection, Hashable, Iterable, Mapping
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.time_tolerances import REPEATED_EVENT_SKEW_S, UNIQUE_EVENT_SKEW_S
+from ha_report.cluster.time_tolerances import LARGE_CLOCK_SKEW, ONE_MOMENT
 from ha_report.common.times import SECOND
 from parsers.logs.timestamps_and_year_rollover import zone_difference_s
 
@@ -59,7 +59,7 @@ def _times_by_node(events: Iterable[Event]) -> dict[str, _Times]:
         if event.kind in _SHARED_KINDS and event.writer and event.time_us is not None:
             event_times = times[event.writer][_event_key(event)]
             if len(event_times) <= _MAX_REPEATS and not (
-                event_times and abs(event.time_us - event_times[-1]) <= REPEATED_EVENT_SKEW_S * SECOND
+                event_times and abs(event.time_us - event_times[-1]) <= ONE_MOMENT
             ):
                 event_times.append(event.time_us)
     return times
@@ -84,11 +84,11 @@ def _zone_shift(node_times: Mapping[tuple[bool, Hashable], list[int]], peer: _Ti
         if max(len(node_times[key]), len(peer[key])) > _MAX_REPEATS:
             continue
         deltas = [theirs - ours for ours in node_times[key] for theirs in peer[key]]
-        if any(abs(delta_us) <= UNIQUE_EVENT_SKEW_S * SECOND for delta_us in deltas):
+        if any(abs(delta_us) <= LARGE_CLOCK_SKEW for delta_us in deltas):
             return 0, 1
         is_unique = key[0] and len(deltas) == 1
         differences = {
-            zone_difference_s(delta_us, UNIQUE_EVENT_SKEW_S if is_unique else REPEATED_EVENT_SKEW_S)
+            zone_difference_s(delta_us, LARGE_CLOCK_SKEW // SECOND if is_unique else ONE_MOMENT // SECOND)
             for delta_us in deltas
         }
         votes.update(filter(None, differences))

@@ -15,10 +15,10 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import SamplesIn, Window
 from ha_report.cluster.model.metrics import Metric
-from ha_report.cluster.time_tolerances import SAR_DAY
-from ha_report.common.times import MONTHS, SECOND, microseconds
+from ha_report.common.times import HOUR, MONTHS, SECOND, microseconds
 from parsers.logs.timestamps_and_year_rollover import DAY, CachedZone
 
+_SAR_DAY = 25 * HOUR  # a daily report ends with the first sample of the next day
 _BANNER = re.compile(r"Linux \S{1,99} \((\S{1,255})\)\s+(\d{1,4})([-/.年])(\d\d)[-/.月](\d{2,4})")
 _CLOCK = re.compile(r"([0-2]\d)[:.時时]([0-5]\d)[:.分]([0-5]\d)秒?(?: ([AP])M)?")
 _CLOCK_LENGTH = len("12:00:01 AM")
@@ -100,7 +100,7 @@ def period_of_daily_file(head: str, file: str, zone: tzinfo) -> Window:
     banner = _BANNER.search(head)
     if banner and _day_in_name(file) and (midnight_us := _midnight_us(banner, file)):
         to_utc = CachedZone(zone).to_utc
-        return Window(to_utc(midnight_us), to_utc(midnight_us + SAR_DAY))
+        return Window(to_utc(midnight_us), to_utc(midnight_us + _SAR_DAY))
     return Window()
 
 

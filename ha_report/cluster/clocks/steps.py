@@ -8,7 +8,7 @@ from ha_report.cluster.event_lookups import TimeIndex, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.time_order import untimed_first
-from ha_report.cluster.time_tolerances import CLOCKS_DIFFER_S, ROUNDING
+from ha_report.cluster.time_tolerances import NOTABLE_CLOCK_SKEW, ROUNDING
 from ha_report.common.times import SECOND
 
 _CLUSTER_DOWN = frozenset({"booted", "stack-stopped"})
@@ -114,5 +114,5 @@ def steps_in_running_cluster(events: Sequence[Event]) -> Iterator[ClockStep]:
                 is_running = event.kind in _CLUSTER_UP
             elif is_running and node and event.time_us is not None and event.value != previous:
                 previous, step_s = event.value, float(event.value_text)
-                if abs(step_s) >= CLOCKS_DIFFER_S:
+                if abs(step_s) >= NOTABLE_CLOCK_SKEW // SECOND:
                     yield ClockStep(event.time_us, node, round(step_s * SECOND))

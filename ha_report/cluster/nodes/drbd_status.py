@@ -11,7 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData, FileFacts, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import DrbdConnection, MachineFacts
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 
 STANDALONE = "StandAlone"  # dropped for a split brain or a failed authentication, or disconnected by hand
 UP_TO_DATE = "UpToDate"
@@ -51,7 +51,7 @@ class DrbdStatus(NamedTuple):
         """Say whether it is known to be the later one."""
         if self.source.file == other.source.file:
             return self.source.line > other.source.line
-        return self.time_us is not None and other.time_us is not None and self.time_us > other.time_us + ONE_GATHERING
+        return self.time_us is not None and other.time_us is not None and self.time_us > other.time_us + ONE_COLLECTION
 
     def is_connected_to(self, other: "DrbdStatus") -> bool:
         """Say whether it shows a connection to the node of another status."""

@@ -6,6 +6,7 @@ Sources: `memb_state_operational_enter()` of exec/totemsrp.c in corosync, which 
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import consensus_wait_us
 from ha_report.cluster.event_lookups import between, events_of, timed_events_of, written_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import StackFacts
@@ -13,7 +14,7 @@ from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.node_network import ip_of
 from ha_report.cluster.time_order import follows_within
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, COROSYNC_TO_PACEMAKER_LOSS, MEMBERSHIP_COMPLETE, ROUNDING
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROPAGATION_DELAY, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 
 LOST_STATES, MEMBER_STATES = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
@@ -58,13 +59,13 @@ def corosync_only_changes(data: ClusterData, reported: list[Event]) -> list[Even
         for event in timed_events_of(data, "membership", "node-left-unclean")
         for node_id, state in member_changes_in(event)
     )
-    return [change for change in changes if not _is_reported_by_pacemaker(change, reported)]
+    return [change for change in changes if not _is_reported_by_pacemaker(data, change, reported)]
 
 
-def _is_reported_by_pacemaker(change: TimedEvent, reported: list[Event]) -> bool:
+def _is_reported_by_pacemaker(data: ClusterData, change: TimedEvent, reported: list[Event]) -> bool:
     """Say whether Pacemaker reports a change, too.  Without names in corosync.conf, it has none for a node that joins."""
     time_us = change.time_us
-    near = between(reported, time_us - ROUNDING, time_us + MEMBERSHIP_COMPLETE)
+    near = between(reported, time_us - ROUNDING, time_us + consensus_wait_us(data))
     if change.value in MEMBER_STATES and change.node and name_if_known(change.node):
         return any(report.node != change.writer for report in near)
     return bool(near)
@@ -123,7 +124,7 @@ def _name_of_lost_node(event: Event, states: list[Event]) -> dict[str, str]:
     ids = [node_id for node_id, state in member_changes_in(event) if state == "lost"]
     if len(ids) != 1 or event.time_us is None:
         return {}
-    near = between(states, event.time_us, event.time_us + COROSYNC_TO_PACEMAKER_LOSS)
+    near = between(states, event.time_us, event.time_us + PROPAGATION_DELAY)
     lost = {report.node for report in near if report.value == "lost" and report.writer == event.writer and report.node}
     return {ids[0]: lost.pop()} if len(lost) == 1 else {}
 

@@ -12,7 +12,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.configuration import Address, Interface, NetworkFacts, Route
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_order import untimed_first, with_times
-from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 
 Ip = ipaddress.IPv4Address | ipaddress.IPv6Address
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
@@ -194,4 +194,4 @@ def route_to(network: NodeNetwork, ip: Ip) -> Route | None:
 def are_gathered_together(times_us: Iterable[int | None]) -> bool:
     """Say whether outputs show the same moment, as far as their times are known."""
     known_times = [time_us for time_us in times_us if time_us is not None]
-    return not known_times or max(known_times) - min(known_times) <= ONE_GATHERING
+    return not known_times or max(known_times) - min(known_times) <= ONE_COLLECTION

@@ -8,7 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.model.node_system import PackageChange, PathStatus, SudoCommand, SystemFacts
 from ha_report.cluster.time_order import follows_within, untimed_first
-from ha_report.cluster.time_tolerances import DENIAL_TO_FAILURE, LONGEST_UPGRADE
+from ha_report.cluster.time_tolerances import LONGEST_JOB, SIGN_TO_FAILURE
 from ha_report.common.times import SECOND
 
 
@@ -37,7 +37,7 @@ def denials_near(data: ClusterData, node: str | None, time_us: int | None) -> li
     """Return what auditd logged as denied on a node about that time."""
     if node is None or time_us is None:
         return []
-    near = (row for row in system_of(data, node).denials if abs(row.time_us - time_us) <= DENIAL_TO_FAILURE)
+    near = (row for row in system_of(data, node).denials if abs(row.time_us - time_us) <= SIGN_TO_FAILURE)
     return [Evidence(*row.source, row.text) for row in near]
 
 
@@ -72,7 +72,7 @@ def _distinct_changes(changes: Sequence[PackageChange]) -> list[PackageChange]:
 
 def _is_repeat(earlier: PackageChange, later: PackageChange) -> bool:
     is_alike = (earlier.action, earlier.new_version) == (later.action, later.new_version)
-    return is_alike and follows_within(earlier, later, LONGEST_UPGRADE)
+    return is_alike and follows_within(earlier, later, LONGEST_JOB)
 
 
 def _distinct_commands(commands: Iterable[SudoCommand]) -> Iterator[SudoCommand]:

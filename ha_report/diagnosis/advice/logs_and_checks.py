@@ -12,7 +12,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import looks_like_fence_device
-from ha_report.cluster.time_tolerances import LOG_READ_AFTER, LOG_READ_BEFORE, WHOLE_RUN_LOGGED
+from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, CLUSTER_REACTION, TROUBLE_ONSET
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import instant
@@ -127,7 +127,7 @@ def has_log(data: ClusterData, node: str | None, time_us: int | None, *names: st
         return False
     logs = (entry for entry in data.inputs if entry.node == node and entry.logs(time_us))
     return any(
-        entry.path in data.gathered or entry.logs(time_us - WHOLE_RUN_LOGGED)
+        entry.path in data.gathered or entry.logs(time_us - BASELINE_LOOK_BACK)
         for entry in logs
         if not names or entry.path.endswith(names)
     )
@@ -187,7 +187,7 @@ def _time_range_options(time_us: int | None, zone: tzinfo) -> tuple[str, ...]:
     """Return the options of journalctl for the time of a failure; if it is not known, for the latest lines."""
     if time_us is None:
         return ("--lines=50",)
-    moments = (("since", time_us - LOG_READ_BEFORE), ("until", time_us + LOG_READ_AFTER))
+    moments = (("since", time_us - TROUBLE_ONSET), ("until", time_us + CLUSTER_REACTION))
     return tuple(f"--{name}={instant(moment).astimezone(zone):%Y-%m-%d %H:%M:%S}" for name, moment in moments)
 
 

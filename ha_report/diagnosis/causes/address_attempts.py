@@ -9,7 +9,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.node_network import ip_of, network_at
-from ha_report.cluster.time_tolerances import ADDRESS_RESTARTED
+from ha_report.cluster.time_tolerances import CLUSTER_REACTION
 from ha_report.common.safe_regex import anchor_leading_runs, lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.can_start import start_faults
@@ -120,7 +120,7 @@ def start_without_nic(data: ClusterData, monitor: Failure) -> Failure | None:
         failure
         for failure in failures_at(data, monitor.resource, monitor.node)
         if failure.time_us is not None
-        and 0 <= failure.time_us - monitor.time_us <= ADDRESS_RESTARTED
+        and 0 <= failure.time_us - monitor.time_us <= CLUSTER_REACTION
         and may_be_findif(failure)
     )
     return next((failure for failure in later_failures if lacks_nic(attempt_of(data, failure))), None)

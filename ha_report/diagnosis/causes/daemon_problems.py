@@ -19,12 +19,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
-from ha_report.cluster.time_tolerances import (
-    CONSEQUENCE_REPORTED,
-    DAEMON_REACTION_TIME,
-    LATEST_JOIN,
-    START_OR_STOP_NOTICED,
-)
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, DAEMONS_RECONNECT, SIGN_TO_FAILURE, STACK_START_OR_STOP
 from ha_report.common.phrases import strip_trailing_punctuation
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -137,7 +132,9 @@ def _was_retried(data: ClusterData, event: Event) -> bool:
     """Say whether sbd only waited for its disk at boot: Pacemaker, which starts after it, followed."""
     if not has_time_and_writer(event) or "otherwise retrying" not in event.text:
         return False
-    starts = between(written_by(data, event.writer, ("stack-started",)), event.time_us, event.time_us + LATEST_JOIN)
+    starts = between(
+        written_by(data, event.writer, ("stack-started",)), event.time_us, event.time_us + STACK_START_OR_STOP
+    )
     return any(start.program == "pacemakerd" for start in starts)
 
 
@@ -190,7 +187,7 @@ def _is_expected(data: ClusterData, problem: DaemonProblem) -> bool:
     if len(unexpected) < symptom.least or (symptom.down == DAEMON_DOWN and _kept_running(data, problem.events[-1])):
         return True
     return symptom.departure and any(
-        abs(departure.time_us - event.time_us) <= START_OR_STOP_NOTICED
+        abs(departure.time_us - event.time_us) <= DAEMONS_RECONNECT
         for departure in departures(data)
         for event in problem.events
         if event.time_us is not None
@@ -202,14 +199,14 @@ def _kept_running(data: ClusterData, report: Event) -> bool:
     if not has_time_and_writer(report) or report.pid is None:
         return False
     kinds = ("membership", "dc-set", "stack-stopped")
-    soon = between(written_by(data, report.writer, kinds), report.time_us, report.time_us + DAEMON_REACTION_TIME)
+    soon = between(written_by(data, report.writer, kinds), report.time_us, report.time_us + SIGN_TO_FAILURE)
     later = [event for event in soon if event.file == report.file and event.line > report.line]
     return any(event.pid == report.pid for event in later) and all(event.kind != "stack-stopped" for event in later)
 
 
 def _is_near(events: list[Event], event: Event) -> bool:
     return event.time_us is not None and bool(
-        between(events, event.time_us - START_OR_STOP_NOTICED, event.time_us + START_OR_STOP_NOTICED)
+        between(events, event.time_us - DAEMONS_RECONNECT, event.time_us + DAEMONS_RECONNECT)
     )
 
 
@@ -233,7 +230,7 @@ def explains(cause: Symptom, symptom: Symptom) -> bool:
 def _overlaps_in_time(cause: DaemonProblem, problem: DaemonProblem) -> bool:
     if cause.first_us is None or problem.first_us is None or cause.last_us is None:
         return True
-    return cause.first_us - CONSEQUENCE_REPORTED <= problem.first_us <= cause.last_us + CONSEQUENCE_REPORTED
+    return cause.first_us - CAUSE_TO_EFFECT <= problem.first_us <= cause.last_us + CAUSE_TO_EFFECT
 
 
 def _with_consequences(
@@ -288,5 +285,5 @@ def _next_successful_start(data: ClusterData, last: Event) -> TimedEvent | None:
 
 def _joined_cluster_after(data: ClusterData, start: TimedEvent) -> bool:
     reports = events_of(data, "membership", "node-state", "controller-state")
-    joined = between(reports, start.time_us, start.time_us + LATEST_JOIN)
+    joined = between(reports, start.time_us, start.time_us + STACK_START_OR_STOP)
     return any(event.writer == start.writer for event in joined)

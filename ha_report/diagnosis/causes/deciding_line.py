@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.time_order import TimeRange, is_before, untimed_first, with_times
-from ha_report.cluster.time_tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
+from ha_report.cluster.time_tolerances import LASTING_STATE, PROCESS_REACTION, RELAYED_LOG_LAG
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -88,7 +88,7 @@ def _unrelated_lines(data: ClusterData, trouble: Trouble, lines: list[ProgramMes
     """Return the lines to rank last: the service kept running after them, or a similarly named program wrote them."""
     end = service_end(data, trouble)
     service_lines = [line for line in lines if line.origin is MessageOrigin.SERVICE and line.level < LogLevel.FATAL]
-    early = (line for line in service_lines if end and is_before(line, end.time_us - TIMEOUT_REACTION))
+    early = (line for line in service_lines if end and is_before(line, end.time_us - PROCESS_REACTION))
     return {
         *early,
         *(line for line in service_lines if _is_from_similar_name(trouble, line) or _NON_FATAL.search(line.words)),
@@ -226,9 +226,9 @@ def concurrent_error(
     data: ClusterData, trouble: Trouble, node: str | None, first_us: int | None, last_us: int | None
 ) -> ProgramMessage | None:
     """Return a new error of another program that accompanies a lasting problem from its first report to its last."""
-    if first_us is None or last_us is None or last_us - first_us < LASTING_TROUBLE:
+    if first_us is None or last_us is None or last_us - first_us < LASTING_STATE:
         return None
-    edges = (TimeRange(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us))
+    edges = (TimeRange(at - RELAYED_LOG_LAG, at + RELAYED_LOG_LAG) for at in (first_us, last_us))
     at_first, at_last = (related_messages(data, trouble, node, period, frozenset()) for period in edges)
     lasting = {without_varying_numbers(line.words) for line in at_last}
     errors = (line for line in at_first if without_varying_numbers(line.words) in lasting and _is_serious(line))
@@ -277,7 +277,7 @@ def last_progress(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:
     progress_lines = [
         line
         for time_us, line in with_times(lines)
-        if middle_us <= time_us <= period.end_us - TIMEOUT_REACTION
+        if middle_us <= time_us <= period.end_us - PROCESS_REACTION
         and line.level < LogLevel.ERROR
         and line.clarity is Clarity.NOTHING
         and (reports_progress(line.words) or without_varying_numbers(line.words) not in early)

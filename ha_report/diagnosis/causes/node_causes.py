@@ -4,13 +4,14 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.configured_tolerances import longest_detection_us, loss_detection_us
 from ha_report.cluster.event_lookups import between, events_of, quotes, timed_between
 from ha_report.cluster.model.changes import COMMAND, PACKAGE
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Panic
 from ha_report.cluster.nodes.token_timeout import token_timeout_at
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import LINK_DETECTION_TIME, LINK_REPORTED, LONGEST_TOKEN
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -201,18 +202,18 @@ class Suspect(NamedTuple):
 
 def links_down_us(data: ClusterData, time_us: int) -> int:
     """Return when the links went down, given when the cluster reported the loss after its token and consensus timeouts."""
-    events = timed_between(events_of(data, "link-lost"), time_us - LONGEST_TOKEN, time_us)
+    events = timed_between(events_of(data, "link-lost"), time_us - longest_detection_us(data), time_us)
     if not events:
         return time_us
     last_us = events[-1].time_us
-    return between(events, last_us - LINK_REPORTED, last_us)[0].time_us
+    return between(events, last_us - NEW_MEMBERSHIP, last_us)[0].time_us
 
 
 def suspect_of_loss(data: ClusterData, trouble: Trouble, nodes: Iterable[str], time_us: int) -> Suspect | None:
     """Return the last package change or disruptive command on one of the nodes, shortly before the links went down."""
     down_us, names = links_down_us(data, time_us), set(nodes)
     evidence = evidence_on(data, trouble)
-    recent = reversed(evidence.changes_in(TimeRange(down_us - LINK_DETECTION_TIME, down_us)))
+    recent = reversed(evidence.changes_in(TimeRange(down_us - loss_detection_us(data), down_us)))
     node_changes = (change for change in recent if change.node in names and change.kind in (COMMAND, PACKAGE))
     change = next(
         (change for change in node_changes if change.kind == PACKAGE or _DISRUPTIVE_PROGRAM.fullmatch(change.subject)),

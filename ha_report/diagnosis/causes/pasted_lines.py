@@ -15,7 +15,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS
 from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
-from ha_report.cluster.time_tolerances import PASTED_TOGETHER_S, PROGRAM_CLOCKS_S
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, LOG_LAG
 from ha_report.common.message_clarity import clarity
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -122,11 +122,11 @@ def lines_before(data: ClusterData, stamps: Iterable[PartialTimestamp], length_s
     indexes = set(index.get(None, ()))
     for stamp in stamps:
         days = {stamp.day, None} if stamp.day else {stamp.day, _ANY_DAY}
-        for minute in range((stamp.second - length_s) // 60, (stamp.second + PROGRAM_CLOCKS_S) // 60 + 1):
+        for minute in range((stamp.second - length_s) // 60, (stamp.second + LOG_LAG // SECOND) // 60 + 1):
             keys = (PartialTimestamp(minute * 60 % DAY_S, day) for day in days)
             near = (number for key in keys for number in index.get(key, ()))
             indexes |= {
-                number for number in near if (lines[number].stamp or stamp).is_near(stamp, length_s, PROGRAM_CLOCKS_S)
+                number for number in near if (lines[number].stamp or stamp).is_near(stamp, length_s, LOG_LAG // SECOND)
             }
     return [lines[number] for number in sorted(indexes)]
 
@@ -157,7 +157,9 @@ def _lines_near_troubles(data: ClusterData, lines: list[PastedLine]) -> Iterator
     stamps = chain(cluster_stamps, last_stamps, *(stamps_of(data, trouble) for trouble in failed))
     minutes = {_minute_of(stamp) for stamp in stamps if stamp}
     is_near = cache(
-        lambda minute: any(minute.is_near(other, PASTED_TOGETHER_S, PASTED_TOGETHER_S) for other in minutes)
+        lambda minute: any(
+            minute.is_near(other, CAUSE_TO_EFFECT // SECOND, CAUSE_TO_EFFECT // SECOND) for other in minutes
+        )
     )
     for line in lines:
         is_related = line.is_made_by_daemon or (line.writer and matches_program_name(line.writer.lower(), speakers))
@@ -167,7 +169,7 @@ def _lines_near_troubles(data: ClusterData, lines: list[PastedLine]) -> Iterator
 
 def is_at_the_end(data: ClusterData, time_us: int | None) -> bool:
     """Say whether the files contain nothing much later than `time_us`."""
-    return time_us is None or time_us + PASTED_TOGETHER_S * SECOND >= _latest_us(data)
+    return time_us is None or time_us + CAUSE_TO_EFFECT >= _latest_us(data)
 
 
 @per_cluster

@@ -5,7 +5,7 @@ import posixpath
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.drbd_status import STANDALONE, drbd_connections
-from ha_report.cluster.time_tolerances import STOP_FOLLOWS_MONITOR
+from ha_report.cluster.time_tolerances import CLUSTER_REACTION
 from ha_report.common.phrases import shortened
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
@@ -33,7 +33,7 @@ def failure_before(data: ClusterData, trouble: Trouble) -> Trouble | None:
     recent_monitors = (
         monitor
         for monitor in monitors
-        if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in failure_times_us(monitor))
+        if any(begin_us - CLUSTER_REACTION <= time_us <= end_us for time_us in failure_times_us(monitor))
     )
     return next((from_failures.trouble_of_failure(data, monitor) for monitor in recent_monitors), None)
 
@@ -43,7 +43,7 @@ def _recovery_begin_us(data: ClusterData, stop: Trouble, stop_begin_us: int) -> 
     for failure in failures_at(data, stop.resource, stop.node):
         if failure.operation == "demote" and failure.timed_out:
             period = from_failures.trouble_of_failure(data, failure).period
-            if period and period.begin_us <= stop_begin_us <= period.end_us + STOP_FOLLOWS_MONITOR:
+            if period and period.begin_us <= stop_begin_us <= period.end_us + CLUSTER_REACTION:
                 return period.begin_us
     return stop_begin_us
 

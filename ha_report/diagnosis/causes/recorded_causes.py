@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, RECORDER_TICKS, SAME_BOOT
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, RECORDER_TICKS
 from ha_report.common.phrases import duration_text, format_time, listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
@@ -271,7 +271,9 @@ def _sudden_stop(trouble: NodeTrouble, silence: NodeSilence, cause: Cause) -> Ca
     if logged_us and last.time_us + RECORDER_TICKS < logged_us < boot_time_us(start):
         return None  # only the recorder, or its disk, had stopped
     fenced = trouble.episode.fenced if trouble.episode else None
-    own_boot_until_us = min(fenced.begin_us - CLOCK_SKEW, trouble.time_us) if fenced else last.time_us + SAME_BOOT
+    own_boot_until_us = (
+        min(fenced.begin_us - CLOCK_SKEW, trouble.time_us) if fenced else last.time_us + LARGE_CLOCK_SKEW
+    )
     if boot_time_us(start) < own_boot_until_us:
         clause = Phrase("it ended abruptly and booted again, as after a crash or a reset")
     else:

@@ -16,7 +16,7 @@ from ha_report.cluster.model.changes import FILE, PACKAGE, Change
 from ha_report.cluster.model.core import OcfRc, Source, has_name
 from ha_report.cluster.nodes.node_lookups import listener_on
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
-from ha_report.cluster.time_tolerances import RECENT_COMMAND, TRIGGER_TO_EXIT
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, PROCESS_REACTION
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -137,7 +137,7 @@ def _activities_since_last_success(data: ClusterData, trouble: Trouble, *, looks
     onset_us = onset_of(data, resource, trouble.time_us)
     since_us = trouble.period.begin_us
     if looks_far_back and not (runs and runs[0].begin_us <= onset_us) and ends_of_earlier_runs(data, resource):
-        since_us = min(since_us, onset_us - RECENT_COMMAND)  # its last start precedes the logs
+        since_us = min(since_us, onset_us - CAUSE_TO_EFFECT)  # its last start precedes the logs
     elif runs and looks_far_back:
         first_us = runs[0].begin_us if runs[0].first.is_exact else START_OF_TIME
         since_us = last_good_start(data, resource, node, onset_us) or first_us
@@ -180,7 +180,7 @@ def _find_job_at_stop(search: _Search) -> Iterator[Trigger]:
     end = service_end(search.data, search.trouble)
     if end is None or end.by is not EndedBy.REQUEST or end.source is None:
         return
-    recent = (job for job in search.activities if job.change is None and end.time_us - job.begin_us <= TRIGGER_TO_EXIT)
+    recent = (job for job in search.activities if job.change is None and end.time_us - job.begin_us <= PROCESS_REACTION)
     running = (job for job in recent if was_running(job, end.time_us) and _is_rare(search, job) and not job.is_stop)
     begun = [job for job in running if job.texts[0][1].file != end.source.file or job.texts[0][1] < end.source]
     yield from map(Trigger, begun[-1:])

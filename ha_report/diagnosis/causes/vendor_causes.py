@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import COMMAND_ENDS_INSTANCE, JOB_STALLS_INSTANCE
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, QUICK_COMMAND
 from ha_report.common.phrases import format_time
 from ha_report.common.times import end_of_moment
 from ha_report.common.translation import Phrase
@@ -232,10 +232,10 @@ def _causes_of_stall(data: ClusterData, trouble: Trouble, known: Cause) -> Itera
 def _job_at(data: ClusterData, trouble: Trouble, time_us: int) -> Activity | None:
     """Return the only job that had begun shortly before a time, and was still running or had only just begun."""
     jobs = {}
-    for job in evidence_on(data, trouble).activities_since(time_us - JOB_STALLS_INSTANCE):
+    for job in evidence_on(data, trouble).activities_since(time_us - CAUSE_TO_EFFECT):
         age_us = time_us - job.begin_us
-        if job.change or job.is_stop or job.name.startswith("SAP") or not 0 <= age_us <= JOB_STALLS_INSTANCE:
+        if job.change or job.is_stop or job.name.startswith("SAP") or not 0 <= age_us <= CAUSE_TO_EFFECT:
             continue
-        if was_running(job, time_us) or age_us <= COMMAND_ENDS_INSTANCE:
+        if was_running(job, time_us) or age_us <= QUICK_COMMAND:
             jobs[job.name] = job
     return jobs.popitem()[1] if len(jobs) == 1 else None

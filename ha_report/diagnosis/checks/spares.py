@@ -21,8 +21,8 @@ from ha_report.cluster.nodes.service_needs import (
     ports_of,
     possible_hosts,
 )
-from ha_report.cluster.time_tolerances import EXPIRES_SOON
 from ha_report.common.phrases import format_date_time, listed
+from ha_report.common.times import DAY
 from ha_report.diagnosis.advice import add_order, cluster_daemons, networking, reprobe_command, system
 from ha_report.diagnosis.checks.cluster import (
     CheckedService,
@@ -47,6 +47,7 @@ from ha_report.diagnosis.probes.can_start import start_faults, start_proof
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.check_result import CheckLevel
 
+_EXPIRES_SOON = 30 * DAY  # what expires within this time is worth a warning
 _ACCOUNT_PARAMETERS = ("user", "pgdba")
 
 
@@ -214,7 +215,7 @@ def _check_certificates(data: ClusterData, service: CheckedService) -> Verdicts:
     now_us = data.window_us[1]
     for node in (*service.runs_on, *service.spares):
         for path, end_us, source in certificates_of(data, node, name):
-            expires_soon = now_us is not None and end_us < now_us + EXPIRES_SOON
+            expires_soon = now_us is not None and end_us < now_us + _EXPIRES_SOON
             if expires_soon:
                 yield Violation("ends", [source], resource=name, node=node, path=path, time=format_date_time(end_us))
             else:

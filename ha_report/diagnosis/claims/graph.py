@@ -13,8 +13,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
-from ha_report.cluster.time_tolerances import CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, EFFECTS_APART
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.causes.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
@@ -113,7 +114,7 @@ def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
         return False
     if not (error.time and message.time):
         return not are_of_different_incidents(error, message)
-    return can_follow(error, message, CONSEQUENCE_PRECEDES_S)
+    return can_follow(error, message, EFFECTS_APART // SECOND)
 
 
 def _is_same_message(line: Evidence, other: Evidence) -> bool:
@@ -144,7 +145,7 @@ def preceding_monitor_edges(data: ClusterData, claims: Claims) -> Iterator[Edge]
 def _precedes_with_same_cause(data: ClusterData, monitor: Finding, later: Finding) -> bool:
     is_inherited = any(tested.is_chosen and tested.kind == CauseKind.EARLIER.value for tested in later.claim.tested)
     is_same = _cause_of(data, monitor) is not None and _cause_of(data, monitor) == _cause_of(data, later)
-    is_soon = 0 <= seconds_between(monitor, later) <= CONSEQUENCE_FOLLOWS_S
+    is_soon = 0 <= seconds_between(monitor, later) <= CAUSE_TO_EFFECT // SECOND
     return (is_inherited or is_same) and (is_soon or can_follow(monitor, later))
 
 

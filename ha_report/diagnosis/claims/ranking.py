@@ -10,7 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, cluster_events
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.time_tolerances import OLD_FINDING
+from ha_report.cluster.time_tolerances import RECENT_PAST
 from ha_report.common.times import microseconds
 from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
 from ha_report.diagnosis.rule_definition import Rule
@@ -253,7 +253,7 @@ def _is_stale_monitor_failure(data: ClusterData, finding: Finding, latest: datet
         finding.resource is None
         or finding.time is None
         or latest is None
-        or latest - finding.time < timedelta(microseconds=OLD_FINDING)
+        or latest - finding.time < timedelta(microseconds=RECENT_PAST)
     ):
         return False
     name = base_name(finding.resource)

@@ -11,7 +11,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
 from ha_report.cluster.model.core import base_name, has_name
 from ha_report.cluster.nodes.node_network import base_interface_name, network_at
-from ha_report.cluster.time_tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, RECENT_PAST, SLOW_COMMAND
 from ha_report.common.phrases import format_date_time, format_time, listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -80,7 +80,7 @@ def _concerns(finding: Finding, resources: set[str], change: Change, end_us: int
         return _is_in_proof(finding, change)
     if change.kind == SETTING:
         return claim.topic is Topic.FENCING and bool(change.name and _FENCING_PROPERTY.match(change.name))
-    was_rejected = claim.topic is Topic.MESSAGE and end_us - change.time_us <= CHANGE_REJECTED
+    was_rejected = claim.topic is Topic.MESSAGE and end_us - change.time_us <= SLOW_COMMAND
     return not resources and (was_rejected or change.subject in nodes)
 
 
@@ -98,7 +98,7 @@ def _stop_commands(data: ClusterData, finding: Finding, resource: str, changes: 
 
 def _affects_stack(change: Change, end_us: int) -> bool:
     if change.kind == COMMAND and change.command:
-        return end_us - change.time_us <= RECENT_COMMAND and bool(_AFFECTS_STACK.search(change.command))
+        return end_us - change.time_us <= CAUSE_TO_EFFECT and bool(_AFFECTS_STACK.search(change.command))
     return change.kind == KERNEL or bool(_AFFECTS_STACK.search(change.subject))
 
 
@@ -138,7 +138,7 @@ def _change_part(data: ClusterData, group: Sequence[Change], time_us: int) -> Pa
     begin_us = min(other.time_us for other in last.values())
     if change.since_us is not None and change.kind not in NODE_KINDS:
         begin_us = change.since_us
-    formatter = format_time if abs(end_us - begin_us) < RECENT_CHANGE // 2 else format_date_time
+    formatter = format_time if abs(end_us - begin_us) < RECENT_PAST // 2 else format_date_time
     if begin_us // SECOND == change.time_us // SECOND:
         when = Phrase("at {time}", time=formatter(change.time_us))
     else:

@@ -3,7 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import TRIGGER_TO_EXIT, TROUBLE_ONSET
+from ha_report.cluster.time_tolerances import PROCESS_REACTION, TROUBLE_ONSET
 from ha_report.common.phrases import format_time
 from ha_report.common.times import end_of_moment, microseconds
 from ha_report.common.translation import Phrase
@@ -39,7 +39,7 @@ def jobs_under_way(data: ClusterData, trouble: Trouble) -> list[Part]:
     """Return the commands that people ran just before the first message, and the jobs that began then and have not ended."""
     if trouble.node is None or trouble.time_us is None:
         return []
-    since_us, until_us = trouble.time_us - TRIGGER_TO_EXIT, end_of_moment(trouble.time_us)
+    since_us, until_us = trouble.time_us - PROCESS_REACTION, end_of_moment(trouble.time_us)
     parts = []
     for activity in activities_before(data, trouble.node, end_of_logs(data), since_us):
         is_unfinished_job = activity.is_job and activity.end_us is None

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import MAX_FLAPPING_INTERVAL
+from ha_report.cluster.time_tolerances import RETRY_PAUSE
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import with_effects
@@ -81,6 +81,6 @@ def _recurring_groups(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
     for group in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.specifics)).values():
         places = {(fact.node, fact.others if fact.kind is FactKind.LINK_DOWN else ()) for fact in group}
         times = [fact.time_us for fact in group if fact.time_us]
-        is_spread = bool(times) and max(times) - min(times) > MAX_FLAPPING_INTERVAL
+        is_spread = bool(times) and max(times) - min(times) > RETRY_PAUSE
         if is_spread or sum(fact.occurrences for fact in group) > len(places):
             yield group

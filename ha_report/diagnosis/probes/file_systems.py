@@ -14,7 +14,7 @@ from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, prov
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import DISK_FULL_LOOK_BACK
+from ha_report.cluster.time_tolerances import LONG_JOB
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs, set_parameter, system
@@ -112,9 +112,7 @@ def _failed_tasks(inquiry: Inquiry) -> Iterator[tuple[str, str, ProgramMessage]]
     folders = sorted({posixpath.dirname(path) for text in texts for path in _FILE.findall(text)})
     if not folders or (end_us := inquiry.trouble.time_us) is None:
         return
-    for line in messages_in(
-        inquiry.data, inquiry.trouble, inquiry.node, TimeRange(end_us - DISK_FULL_LOOK_BACK, end_us)
-    ):
+    for line in messages_in(inquiry.data, inquiry.trouble, inquiry.node, TimeRange(end_us - LONG_JOB, end_us)):
         if (
             line.origin is MessageOrigin.SERVICE
             and "o space" not in line.words

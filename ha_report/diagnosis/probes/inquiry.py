@@ -14,7 +14,7 @@ from ha_report.cluster.model.probe_state import ProbeState
 from ha_report.cluster.nodes.access_results import need_tests_on
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.cluster.nodes.unit_setup import Unit, unit_name, unit_on
-from ha_report.cluster.time_tolerances import RECENT_CHANGE
+from ha_report.cluster.time_tolerances import RECENT_PAST
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.advice.command_type import concrete_values
@@ -156,7 +156,7 @@ class Inquiry(NamedTuple):
         runs = run_intervals_of(self.data, self.resource)
         if failed_us is None or changed_us is None or not runs:
             return False
-        margin_us = SECOND if runs[0].first.is_exact else RECENT_CHANGE
+        margin_us = SECOND if runs[0].first.is_exact else RECENT_PAST
         since_us = runs[0].begin_us - margin_us
         return since_us < changed_us <= failed_us and not self.is_unchanged(status)
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import ACTIVITY_LOOK_BACK
+from ha_report.cluster.time_tolerances import LONGEST_JOB
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -71,7 +71,7 @@ def _line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], failed_us: int) ->
     if not (numbers := "|".join(pids)):
         return None
     pattern = re.compile(rf"\[(?:{numbers})\]: |(?:process|PID:?) (?:{numbers})\b")
-    messages = inquiry.evidence.logged(TimeRange(failed_us - ACTIVITY_LOOK_BACK, failed_us), pattern.search)
+    messages = inquiry.evidence.logged(TimeRange(failed_us - LONGEST_JOB, failed_us), pattern.search)
     source = next((message.source for message in messages if voice.wrote(message)), None)
     return source or _line_of_last_start(inquiry, voice.unit, pattern)
 

@@ -32,7 +32,7 @@ from ha_report.cluster.nodes.token_timeout import (
     token_timeout_at,
 )
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.time_tolerances import PARALLEL_STARTS
+from ha_report.cluster.time_tolerances import ONE_MOMENT
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -76,7 +76,7 @@ def _verify_provider_not_first(inquiry: Inquiry) -> TestResult:
     local_runs = [
         run
         for run in runs
-        if time_us and run.node == inquiry.node and run.begin_us < time_us - PARALLEL_STARTS < (run.end_us or time_us)
+        if time_us and run.node == inquiry.node and run.begin_us < time_us - ONE_MOMENT < (run.end_us or time_us)
     ]
     if local_runs:
         fact = Phrase("{provider} was running on {node} at that time.", provider=provider.id, node=inquiry.node)

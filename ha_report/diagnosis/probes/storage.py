@@ -14,7 +14,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, between
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.nodes.node_paths import provider_of
-from ha_report.cluster.time_tolerances import STORAGE_ERROR_NOTICED
+from ha_report.cluster.time_tolerances import HANG_NOTICED
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -49,9 +49,7 @@ def storage_faults(inquiry: Inquiry, storage_events: list[Event]) -> Iterator[Fa
     trouble = inquiry.trouble
     if trouble.period is None:
         return
-    begin_us = min(
-        inquiry.last_good_start_us or trouble.period.begin_us - STORAGE_ERROR_NOTICED, trouble.period.begin_us
-    )
+    begin_us = min(inquiry.last_good_start_us or trouble.period.begin_us - HANG_NOTICED, trouble.period.begin_us)
     events = between(storage_events, begin_us, trouble.period.end_us + SECOND)
     node_events = [event for event in events if event.writer == inquiry.node]
     errors = [event for event in node_events if event.kind == "disk-error"]
@@ -90,7 +88,7 @@ def _hung_io_faults(
     ]
     suspended = [event for event in states[-1:] if event.value not in ("0", "no")]
     failed_us = inquiry.failed_us
-    recent = events if failed_us is None else between(events, failed_us - STORAGE_ERROR_NOTICED, END_OF_TIME)
+    recent = events if failed_us is None else between(events, failed_us - HANG_NOTICED, END_OF_TIME)
     tasks = (event for event in recent if event.kind == "task-blocked")
     blocked = [
         event for event in tasks if (match := _THREAD.fullmatch(event.reason_text)) and (match[1] or match[2]) in stack

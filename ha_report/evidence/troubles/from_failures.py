@@ -7,7 +7,7 @@ from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.config.service_names import service_names
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import JUST_BEFORE_TROUBLE
+from ha_report.cluster.time_tolerances import SIGN_TO_FAILURE
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import microseconds
@@ -130,7 +130,7 @@ def trouble_of_reports(
     speakers = frozenset({speaker.lower()}) if speaker else frozenset()
     period = None
     if first.time_us is not None:
-        period = TimeRange(first.time_us - JUST_BEFORE_TROUBLE, first.time_us)
+        period = TimeRange(first.time_us - SIGN_TO_FAILURE, first.time_us)
     has_recovered = cluster_recovered_after(data, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)
     return Trouble(
         kind=kind,

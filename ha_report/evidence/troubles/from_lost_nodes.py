@@ -3,8 +3,9 @@
 from dataclasses import dataclass, field
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import COROSYNC_TO_PACEMAKER_LOSS, LINK_DETECTION_TIME
+from ha_report.cluster.time_tolerances import PROPAGATION_DELAY
 from ha_report.evidence.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.facts.episodes import Episode, fact_of_boot, shutdown_of
 from ha_report.facts.model import Fact, ids_of
@@ -43,7 +44,7 @@ def trouble_of_episode(data: ClusterData, episode: Episode) -> NodeTrouble:
         resource=NO_RESOURCE,
         node=episode.node,
         time_us=noticed_us,
-        period=TimeRange(silent_us - LINK_DETECTION_TIME, noticed_us + COROSYNC_TO_PACEMAKER_LOSS),
+        period=TimeRange(silent_us - loss_detection_us(data), noticed_us + PROPAGATION_DELAY),
         agent=_SBD,
         speakers=frozenset({_SBD}),
         lasts=episode.fact.lasts,
@@ -57,7 +58,7 @@ def trouble_of_episode(data: ClusterData, episode: Episode) -> NodeTrouble:
 @per_cluster
 def trouble_of_boot(data: ClusterData, end: BootEnd) -> NodeTrouble:
     """Return the trouble of a machine that went down before a boot.  Its period is the machine's last moments."""
-    period = TimeRange(end.time_us - LINK_DETECTION_TIME, end.time_us)
+    period = TimeRange(end.time_us - loss_detection_us(data), end.time_us)
     return NodeTrouble(
         TroubleKind.LOST_NODE,
         NO_RESOURCE,
@@ -74,7 +75,7 @@ def trouble_of_boot(data: ClusterData, end: BootEnd) -> NodeTrouble:
 @per_cluster
 def trouble_of_split(data: ClusterData, partition: Partition) -> Trouble:
     """Return the trouble of a split.  It has no node, as the fault can be on either side."""
-    period = TimeRange(partition.begin_us - LINK_DETECTION_TIME, partition.begin_us)
+    period = TimeRange(partition.begin_us - loss_detection_us(data), partition.begin_us)
     facts = ids_of(fact_of_partition(data, partition))
     return Trouble(TroubleKind.SPLIT, NO_RESOURCE, None, partition.begin_us, period, facts=facts, is_state=True)
 

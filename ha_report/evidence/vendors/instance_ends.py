@@ -14,7 +14,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
-from ha_report.cluster.time_tolerances import COMMAND_ENDS_INSTANCE, INSTANCE_END_NOTICED
+from ha_report.cluster.time_tolerances import LONG_TIMEOUT, QUICK_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, end_of_moment
 from ha_report.evidence.troubles.model import Trouble
@@ -86,7 +86,7 @@ def instance_logs(data: ClusterData, trouble: Trouble) -> InstanceLogs:
     if trouble.operation == "monitor":
         for run in facts_during(data, (end_us - SECOND, end_us), FactKind.RAN, FactKind.PROMOTED):
             if (run.resource, run.node) == (trouble.resource, trouble.node) and run.end and run.end.earliest_us:
-                begin_us = min(begin_us, max(run.end.earliest_us, end_us - INSTANCE_END_NOTICED))
+                begin_us = min(begin_us, max(run.end.earliest_us, end_us - LONG_TIMEOUT))
         pauses = facts_during(data, trouble.period, FactKind.MAINTENANCE)
         begin_us = min([begin_us, *(pause.span[0] for pause in pauses if pause.node in (None, trouble.node))])
     window = Window(begin_us - begin_us % SECOND, end_of_moment(end_us))
@@ -226,7 +226,7 @@ def _command_before(instance: VendorInstance, end: InstanceEnd, commands: Sequen
     """Return the last command that came just before an end, and could have brought it about."""
     end_us = end_of_moment(end.message.time_us)
     for each in reversed(commands):
-        if not 0 <= end_us - each.message.time_us <= COMMAND_ENDS_INSTANCE:
+        if not 0 <= end_us - each.message.time_us <= QUICK_COMMAND:
             continue
         could_stop = instance.is_controlled_by(each.account) and _SHELL_OR_SCRIPT.search(each.command)
         if end.kind is EndKind.STOPPED and could_stop:

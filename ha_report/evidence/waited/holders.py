@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import RECENT_COMMAND
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.activities import Activity, activities_before
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
@@ -34,7 +34,7 @@ def freezer_of(data: ClusterData, node: str, wait: LastingWait) -> Activity | No
     last = wait.chain[-1]
     if kind_of(last) != "frozen-mount":
         return None
-    since_us = last.time_us - round(last.number("age") * 1e6) - RECENT_COMMAND
+    since_us = last.time_us - round(last.number("age") * 1e6) - CAUSE_TO_EFFECT
     for activity in reversed(activities_before(data, node, last.time_us, since_us)):
         text = " ".join(words for words, _ in activity.texts)
         if activity.begin_us >= since_us and _FREEZE_TOOL.search(text) and last.word("object") in Message(text).paths:

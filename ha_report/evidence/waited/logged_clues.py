@@ -10,7 +10,7 @@ from ha_report.cluster.event_lookups import between, results_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import JOB_HISTORY, ROUNDING, STOP_FOLLOWS_MONITOR
+from ha_report.cluster.time_tolerances import CLUSTER_REACTION, LONG_JOB, ROUNDING
 from ha_report.common.phrases import duration_text, format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, instant
@@ -42,7 +42,7 @@ def long_job_clues(data: ClusterData, trouble: Trouble, run: TimeRange) -> Itera
     if trouble.node is None:
         return
     boots = [boot.time_us for boot in boots_by_node(data).get(trouble.node, ()) if boot.time_us < run.begin_us]
-    period = TimeRange(max([run.begin_us - JOB_HISTORY, *boots]), run.end_us + STOP_FOLLOWS_MONITOR)
+    period = TimeRange(max([run.begin_us - LONG_JOB, *boots]), run.end_us + CLUSTER_REACTION)
     messages = system_messages(data, trouble.node, period, may_report_run)
     managed = {unit_name(resource.agent) for resource in configured_resources(data)}
     jobs = [job for job in (*cron_runs(messages), *unit_runs(messages)) if job.name not in managed]
@@ -86,7 +86,7 @@ def shared_file_clues(data: ClusterData, trouble: Trouble, run: TimeRange, comma
     paths = {word for word in command.split()[1:] if word.startswith("/") and not word.startswith("/dev/")}
     if trouble.node is None or not paths:
         return
-    period = TimeRange(run.begin_us - JOB_HISTORY, run.begin_us + ROUNDING)
+    period = TimeRange(run.begin_us - LONG_JOB, run.begin_us + ROUNDING)
     clues: dict[str, Clue] = {}
     for message in system_messages(data, trouble.node, period, may_report_run):
         job, shared = unit_job_in(message), paths.intersection(message.text.rstrip(".").split())
@@ -101,7 +101,7 @@ def shared_file_clues(data: ClusterData, trouble: Trouble, run: TimeRange, comma
 
 def interrupted_work_clues(data: ClusterData, trouble: Trouble, run: TimeRange) -> Iterator[Clue]:
     """Yield the errors of the service in the stop after a monitor, which often name the work that the stop cut short."""
-    later = between(results_of(data, trouble.resource), run.end_us, run.end_us + STOP_FOLLOWS_MONITOR)
+    later = between(results_of(data, trouble.resource), run.end_us, run.end_us + CLUSTER_REACTION)
     stopped_us = next(
         (event.time_us for event in later if event.node == trouble.node and event.operation == "stop"), None
     )

@@ -5,8 +5,9 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import longest_detection_us, loss_detection_us
 from ha_report.cluster.nodes.token_timeout import token_timeout_at
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, LINK_DETECTION_TIME, LONGEST_TOKEN, RECORDER_TICKS
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, RECORDER_TICKS
 from ha_report.common.phrases import duration_text, format_time
 from ha_report.common.times import MILLISECOND, SECOND
 from ha_report.common.translation import Phrase
@@ -49,7 +50,7 @@ def silence_of(data: ClusterData, trouble: Trouble) -> NodeSilence | None:
     if pause := _pause(data, node, since_us, noticed_us, token_us):
         return pause
     before = records_between(
-        data, node, since_us - LONGEST_TOKEN, noticed_us + RECORDER_TICKS, "sample", "start", "stop"
+        data, node, since_us - longest_detection_us(data), noticed_us + RECORDER_TICKS, "sample", "start", "stop"
     )
     samples = _until_restart(before, trouble.boot_end.boot.time_us - CLOCK_SKEW if trouble.boot_end else since_us)
     if not samples:
@@ -82,7 +83,7 @@ def _pause(data: ClusterData, node: str | None, since_us: int, noticed_us: int, 
 
 def stalled_samples(data: ClusterData, node: str, noticed_us: int) -> list[RecorderLine]:
     """Return the samples which show that a node could not hear the others just before it missed one."""
-    samples = records_between(data, node, noticed_us - LINK_DETECTION_TIME, noticed_us + RECORDER_TICKS, "sample")
+    samples = records_between(data, node, noticed_us - loss_detection_us(data), noticed_us + RECORDER_TICKS, "sample")
     return [line for line in samples if line.number("lateness") >= TICK_S or line.word("corosync") in _COROSYNC_HELD]
 
 
@@ -131,7 +132,8 @@ def _ran_on(data: ClusterData, node: str, samples: Sequence[RecorderLine]) -> No
     """Return that all was well on a node.  The clock of a paused virtual machine can stand still too, and jump later."""
     first_us, last_us = samples[0].time_us, samples[-1].time_us
     has_jumped = any(
-        line.number("jump") for line in records_between(data, node, first_us, last_us + LONGEST_TOKEN, "sample")
+        line.number("jump")
+        for line in records_between(data, node, first_us, last_us + longest_detection_us(data), "sample")
     )
     is_well = all(
         line.word("corosync") == "ran" and line.number("lateness") < 1 and not _shortage(line) for line in samples

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.time_tolerances import TOP_USER_HOLDS
+from ha_report.cluster.time_tolerances import SIGN_TO_FAILURE
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.evidence.troubles.model import Trouble
@@ -71,7 +71,7 @@ def top_user_for(data: ClusterData, node: str | None, wait: LastingWait) -> Reco
 
 def top_user(data: ClusterData, node: str | None, resource: str, time_us: int) -> RecorderLine | None:
     """Return the last line on the program that used most of "cpu", "io" or "memory" shortly before a time."""
-    tops = records_between(data, node, time_us - TOP_USER_HOLDS, time_us, "top")
+    tops = records_between(data, node, time_us - SIGN_TO_FAILURE, time_us, "top")
     tops = [top for top in tops if top.word("of") == resource]
     totals: Counter[str] = Counter()
     for top in tops:

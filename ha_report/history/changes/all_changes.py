@@ -21,12 +21,7 @@ from ha_report.cluster.model.changes import (
     Change,
 )
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
-from ha_report.cluster.time_tolerances import (
-    COMMAND_CHANGES_CIB,
-    COMMAND_CHANGES_FILE,
-    LONGEST_COMMAND,
-    NAMED_COMMAND_CHANGES_CIB,
-)
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ONE_MOMENT, SLOW_COMMAND
 from ha_report.common.times import SECOND
 from ha_report.history.changes.machines import node_changes
 from ha_report.history.changes.tickets_and_dates import rule_date_changes, ticket_changes
@@ -130,11 +125,11 @@ def _commands_before_effects(change: Change) -> int:
 def _could_have_made(command: Change, change: Change) -> bool:
     """Say whether an earlier command on the same node could have made the change."""
     delay_us, words = change.time_us - command.time_us, command.command_text.split()
-    if change.since_us is not None or change.kind == RULE or delay_us > LONGEST_COMMAND:
+    if change.since_us is not None or change.kind == RULE or delay_us > CAUSE_TO_EFFECT:
         return False
     if change.kind in CONFIGURATION_KINDS or change.kind == TICKET:
         names_subject = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
-        max_delay_us = NAMED_COMMAND_CHANGES_CIB if names_subject else COMMAND_CHANGES_CIB
+        max_delay_us = SLOW_COMMAND if names_subject else ONE_MOMENT
         return command.subject in _CIB_TOOLS and delay_us <= max_delay_us
     if change.kind == PACKAGE:
         return _affects_package(command.subject, words, change)
@@ -142,7 +137,7 @@ def _could_have_made(command: Change, change: Change) -> bool:
         return command.subject in _BOOT_TOOLS or words == ["systemctl", "reboot"]
     if change.effect != CHANGED and command.subject in _ATTRIBUTE_TOOLS:
         return False
-    return change.subject in words and (delay_us <= COMMAND_CHANGES_FILE or command.subject in _EDITORS)
+    return change.subject in words and (delay_us <= SLOW_COMMAND or command.subject in _EDITORS)
 
 
 def _affects_package(program: str, words: Sequence[str], change: Change) -> bool:

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.changes import ADDED, RESOURCE, SETTING, Change
-from ha_report.cluster.time_tolerances import INPUT_BEHIND_DIFF
+from ha_report.cluster.time_tolerances import CLUSTER_REACTION
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.changes.cib_diffs import DAEMONS, Patch, patches_of
 from ha_report.history.changes.limits import MAX_COMPARED_CIBS
@@ -87,7 +87,7 @@ class _ConfigurationTracker:
     def apply_cib(self, cib: SavedCib) -> list[Change]:
         """Make a saved CIB the current configuration, and return the changes that no logged diff showed."""
         epoch = cib.revision.epoch
-        if epoch < self._epoch and not (cib.is_input and cib.seen_us > self._time_us + INPUT_BEHIND_DIFF):
+        if epoch < self._epoch and not (cib.is_input and cib.seen_us > self._time_us + CLUSTER_REACTION):
             return []
         tree = self._first_cib[1] if cib is self._first_cib[0] else self._read(cib)
         changes = []

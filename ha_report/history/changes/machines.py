@@ -7,7 +7,7 @@ from ha_report.cluster.model.changes import BOOT, CHANGED, COMMAND, FILE, KERNEL
 from ha_report.cluster.model.node_system import PathStatus, SystemFacts
 from ha_report.cluster.nodes.node_paths import is_database_file
 from ha_report.cluster.nodes.node_system import system_of
-from ha_report.cluster.time_tolerances import FILE_INSTALL_TIME
+from ha_report.cluster.time_tolerances import QUICK_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.files.sudo_arguments import LEFT_OUT, SHELL_CALL
@@ -67,7 +67,7 @@ def _file_changes(facts: SystemFacts) -> Iterator[Change]:
         if status.kind == "file" and not (_RUNTIME_DATA.match(status.path) or is_database_file(status.path)):
             yield Change(modified_us, FILE, "modified", status.path, sources=(status.source,))
         is_as_shipped = _owner_and_mode(status) == "root:root 0755" and _SYSTEM_DIRECTORY.fullmatch(status.path)
-        if changed_us is not None and changed_us > modified_us + FILE_INSTALL_TIME and not is_as_shipped:
+        if changed_us is not None and changed_us > modified_us + QUICK_COMMAND and not is_as_shipped:
             yield Change(
                 changed_us, FILE, CHANGED, status.path, after=_owner_and_mode(status), sources=(status.source,)
             )

@@ -5,6 +5,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import consensus_wait_us, longest_detection_us, loss_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_about, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
@@ -14,11 +15,8 @@ from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import (
     CLOCK_SKEW,
     FENCING_PENDING,
-    LINK_DETECTION_TIME,
-    LONGEST_STOP,
-    LONGEST_TOKEN,
+    LONG_TRANSITION,
     LOSS_REPORTED,
-    MEMBERSHIP_COMPLETE,
     NEW_MEMBERSHIP,
     ONE_MOMENT,
     ROUNDING,
@@ -253,7 +251,7 @@ def _was_disconnected_without_quorum(data: ClusterData, absence: Absence) -> boo
     time_us = absence.noticed_us
     if time_us is None:
         return False
-    reports = (logged_by(data, node, time_us - LONGEST_STOP, time_us, "quorum") for node in absence.observers)
+    reports = (logged_by(data, node, time_us - LONG_TRANSITION, time_us, "quorum") for node in absence.observers)
     return any(quorum and quorum[-1].value in ("lost", "non-primary") for quorum in reports)
 
 
@@ -322,11 +320,11 @@ def _last_seen_online_us(data: ClusterData, absence: Absence, online: NodePeriod
     if not seen_us:
         return None
     if not first.is_exact:  # a status shows a dead node as online until its loss is noticed
-        seen_us = last_of(seen_us - MEMBERSHIP_COMPLETE, online.begin_us)
+        seen_us = last_of(seen_us - consensus_wait_us(data), online.begin_us)
     quorum = logged_by(data, absence.node, online.begin_us or START_OF_TIME, seen_us, "quorum")
     may_be_cut_off = quorum and quorum[-1].value in ("lost", "non-primary")
     if may_be_cut_off and absence.onset in (Onset.UNKNOWN, Onset.ABRUPT):
-        seen_us = last_of(quorum[-1].time_us - LONGEST_TOKEN, online.begin_us)
+        seen_us = last_of(quorum[-1].time_us - longest_detection_us(data), online.begin_us)
     return _in_contact_until(data, absence, seen_us)
 
 
@@ -340,7 +338,7 @@ def _in_contact_until(data: ClusterData, absence: Absence, alive_us: int | None)
     ):
         return alive_us
     in_ring_us = absence.departure and in_ring_until(data, absence.departure)
-    return min(alive_us, in_ring_us or (last.time_us or alive_us) - LINK_DETECTION_TIME)
+    return min(alive_us, in_ring_us or (last.time_us or alive_us) - loss_detection_us(data))
 
 
 def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:

@@ -24,7 +24,7 @@ from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.model.node_system import ListedBoot, SystemFacts
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.node_system import system_of
-from ha_report.cluster.time_tolerances import BEFORE_KERNEL_BANNER_S, KERNEL_REPLAYED, ROUNDING, SAME_BOOT
+from ha_report.cluster.time_tolerances import FASTEST_REBOOT, LARGE_CLOCK_SKEW, LOG_LAG, ROUNDING
 from ha_report.common.times import SECOND
 from ha_report.history.time_bounds import last_of
 from ha_report.logs.lines.timestamps import DAY_S, second_of_day_in
@@ -111,7 +111,7 @@ def _journal_begins_late(boots: list[ListedBoot]) -> bool:
     """
     if len(boots) <= 1 or any(row.last_us is not None for row in boots[:-1]):
         return False
-    return boots[-1].last_us is not None and boots[-1].first_us - boots[-2].first_us > SAME_BOOT
+    return boots[-1].last_us is not None and boots[-1].first_us - boots[-2].first_us > LARGE_CLOCK_SKEW
 
 
 def _is_listed_again(earlier: ListedBoot, row: ListedBoot) -> bool:
@@ -128,10 +128,10 @@ def _boot_reports(data: ClusterData, node: str, journal_boots: list[ListedBoot])
             boot_events += timed_between(journal_starts, stop.time_us, END_OF_TIME)[:1]
     begin_us, end_us = _logged_since_us(data), data.window_us[1]
     for before, row in zip([None, *journal_boots], journal_boots, strict=False):
-        if (before or kernel_starts) and begin_us and end_us and begin_us <= row.first_us <= end_us + SAME_BOOT:
+        if (before or kernel_starts) and begin_us and end_us and begin_us <= row.first_us <= end_us + LARGE_CLOCK_SKEW:
             yield Boot(node, row.first_us, row.source, None, last_us=before.last_us if before else None)
             if not kernel_starts:
-                boot_events += timed_between(journal_starts, row.first_us, row.first_us + KERNEL_REPLAYED)[:1]
+                boot_events += timed_between(journal_starts, row.first_us, row.first_us + FASTEST_REBOOT)[:1]
     for boot_event in dict.fromkeys(boot_events):
         if not _has_wrong_clock(data, boot_event):
             yield Boot(node, boot_event.time_us, Source(boot_event.file, boot_event.line), boot_event.value)
@@ -157,8 +157,8 @@ def _has_wrong_clock(data: ClusterData, boot_event: TimedEvent) -> bool:
 def _is_same_boot(reports: list[Boot], start: Boot) -> bool:
     in_file = [boot for boot in reports if boot.source.file == start.source.file]
     if not in_file:
-        return start.time_us - reports[0].time_us <= SAME_BOOT
-    max_delay_us = KERNEL_REPLAYED if start.kernel else 0
+        return start.time_us - reports[0].time_us <= LARGE_CLOCK_SKEW
+    max_delay_us = FASTEST_REBOOT if start.kernel else 0
     return start.time_us - in_file[0].time_us <= max_delay_us
 
 
@@ -186,7 +186,7 @@ def _with_tail_within(data: ClusterData, boot: Boot, distance: int) -> Boot:
     lines = list(seconds)
     while lines:
         silence_s = (booted_s - seconds[lines[-1]]) % DAY_S
-        if not (boot.kernel and (silence_s <= BEFORE_KERNEL_BANNER_S or silence_s > DAY_S - BEFORE_KERNEL_BANNER_S)):
+        if not (boot.kernel and (silence_s <= LOG_LAG // SECOND or silence_s > DAY_S - LOG_LAG // SECOND)):
             is_time_certain = _date_text(lines[-1]) == _date_text(first) or booted_s < silence_s < _HOUR_S
             last_us = (boot.time_us // SECOND - silence_s) * SECOND if is_time_certain else None
             return boot._replace(tail=tuple(lines[-_TAIL_LINES:]), last_us=last_us)

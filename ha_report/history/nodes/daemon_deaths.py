@@ -23,7 +23,7 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.time_tolerances import AFTER_SPLIT, DAEMON_OUTAGE, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
+from ha_report.cluster.time_tolerances import DAEMONS_RECONNECT, DEATH_NOTICED, ROUNDING, STACK_START_OR_STOP
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.signs_of_life import silent_since
@@ -60,8 +60,10 @@ def corosync_deaths(data: ClusterData) -> Iterator[TimedEvent]:
         if not _CLUSTER_LAYER.search(event.value_text):
             continue
         previous_us, last_loss_times[event.writer] = last_loss_times.get(event.writer), time_us
-        starts = logged_by(data, event.writer, time_us - ORDERLY_STOP, time_us - ROUNDING, "stack-started")
-        since_us = max([time_us - ORDERLY_STOP, *(start.time_us for start in starts if start.program == COROSYNC)])
+        starts = logged_by(data, event.writer, time_us - STACK_START_OR_STOP, time_us - ROUNDING, "stack-started")
+        since_us = max(
+            [time_us - STACK_START_OR_STOP, *(start.time_us for start in starts if start.program == COROSYNC)]
+        )
         was_stopped = any(stop.writer == event.writer for stop in between(stops, since_us, time_us))
         if not was_stopped and (previous_us is None or previous_us < since_us):
             report = fatal_signal_report(data, event)
@@ -95,9 +97,9 @@ def corosync_stops_under_pacemaker(data: ClusterData) -> dict[Event, list[Event]
             if event.writer == stop.writer
         ]
         starts = timed_between(
-            written_by(data, stop.writer, ("stack-started",)), time_us - ORDERLY_STOP, time_us - ROUNDING
+            written_by(data, stop.writer, ("stack-started",)), time_us - STACK_START_OR_STOP, time_us - ROUNDING
         )
-        before = between(stops, max([time_us - ORDERLY_STOP, *(start.time_us for start in starts)]), time_us)
+        before = between(stops, max([time_us - STACK_START_OR_STOP, *(start.time_us for start in starts)]), time_us)
         if lost and all(event.program == COROSYNC for event in before if event.writer == stop.writer):
             reports_by_stop[stop] = distinct_events(lost)
     return reports_by_stop
@@ -119,12 +121,12 @@ def _is_near_partition(data: ClusterData, event: Event) -> bool:
 @per_cluster
 def _partition_index(data: ClusterData) -> TimeIndex[Departure]:
     cut_off = (departure for departure in departures(data) if departure.kind == "cut off")
-    return TimeIndex(cut_off, lambda split: (split.time_us, (split.back_us or split.time_us) + AFTER_SPLIT))
+    return TimeIndex(cut_off, lambda split: (split.time_us, (split.back_us or split.time_us) + DAEMONS_RECONNECT))
 
 
 def outage_of_daemon(death: TimedEvent) -> tuple[int, int]:
     """Return the time in which a daemon that died may have been out of service: it can hang before it is killed."""
-    return death.time_us - DAEMON_OUTAGE, death.time_us + DAEMON_OUTAGE
+    return death.time_us - DAEMONS_RECONNECT, death.time_us + DAEMONS_RECONNECT
 
 
 def causing_death(data: ClusterData, departure: Departure) -> Event | None:

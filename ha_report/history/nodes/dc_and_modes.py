@@ -13,10 +13,7 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
-from ha_report.cluster.time_tolerances import (
-    DC_GAP,
-    ROUNDING,
-)
+from ha_report.cluster.time_tolerances import PROCESS_REACTION, ROUNDING
 from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, Span
 from ha_report.history.statuses import statuses
 
@@ -78,7 +75,7 @@ def dc_times(data: ClusterData, node: str, periods: Iterable[NodePeriod]) -> lis
             return False  # this election decided between two DCs
         gap_us = span.begin_us - run[-1].end_us
         return gap_us <= ROUNDING or (
-            gap_us <= DC_GAP and not any_between(other_dc_times, run[-1].end_us, span.begin_us)
+            gap_us <= PROCESS_REACTION and not any_between(other_dc_times, run[-1].end_us, span.begin_us)
         )
 
     return [run[0]._replace(end_us=run[-1].end_us) for run in in_runs(spans, is_same_term)]

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import longest_shutdown_us
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     between,
@@ -28,14 +29,7 @@ from ha_report.cluster.nodes.membership_changes import (
     second_losses,
 )
 from ha_report.cluster.nodes.remote_nodes import remote_nodes, states_of_remote
-from ha_report.cluster.time_tolerances import (
-    CLOCK_SKEW,
-    LOSS_REPORTED,
-    NEW_MEMBERSHIP,
-    ONE_MOMENT,
-    ROUNDING,
-    SHUTDOWN_ESCALATION,
-)
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT, ROUNDING
 
 _DAEMONS_WITH_PEER_CACHE = ("attrd", "cib", "stonith-ng", "pacemaker-attrd", "pacemaker-based", "pacemaker-fenced")
 
@@ -138,7 +132,7 @@ def _is_new_departure(data: ClusterData, node: str, reports: list[TimedEvent], e
     has_kept_running = is_new_reporter and peer_losses(
         data, node, {other.writer for other in reports}, last_us, last_us
     )
-    return has_restarted or bool(has_kept_running) or time_us - reports[0].time_us > SHUTDOWN_ESCALATION
+    return has_restarted or bool(has_kept_running) or time_us - reports[0].time_us > longest_shutdown_us(data)
 
 
 def confirmed_start(data: ClusterData, node: str, reports: Sequence[TimedEvent], until_us: int) -> TimedEvent | None:

@@ -7,6 +7,7 @@ the other nodes.  A node that crashed logs nothing more.
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import consensus_wait_us, longest_detection_us, longest_shutdown_us
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     START_OF_TIME,
@@ -26,16 +27,7 @@ from ha_report.cluster.nodes.membership_changes import (
     node_names,
 )
 from ha_report.cluster.nodes.remote_nodes import has_lost_connection, remote_nodes
-from ha_report.cluster.time_tolerances import (
-    DEADTIME,
-    FENCING_RESULT_SPREAD,
-    LONGEST_TOKEN,
-    LOSS_REPORTED,
-    NEW_MEMBERSHIP,
-    ONE_MOMENT,
-    ROUNDING,
-    SHUTDOWN_ESCALATION,
-)
+from ha_report.cluster.time_tolerances import LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT, PROPAGATION_DELAY, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.nodes.boots import next_boot, without_pacemaker_since
 from ha_report.history.nodes.departure_reports import departure_reports, peer_losses
@@ -82,7 +74,7 @@ def leave_message(data: ClusterData, departure: Departure) -> Event | None:
     if departure.kind != "lost" or version < _REPORTS_MISSING_LEAVE or not kinds <= {*_FENCING_DECISIONS}:
         return None
     time_us = departure.time_us
-    if not kinds or between(events_of(data, "token-lost"), time_us - LONGEST_TOKEN, time_us):
+    if not kinds or between(events_of(data, "token-lost"), time_us - longest_detection_us(data), time_us):
         return None
     near = between(events_of(data, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
     last_lines = dict(sorted((event.file, event.line) for event in (*near, *departure.reports)))
@@ -122,7 +114,7 @@ def _classify_departure(
 
 def _down_unnoticed_us(data: ClusterData, node: str, since_us: int, time_us: int) -> int | None:
     """Return the latest time at which a node can have gone down, if it restarted before the others noticed."""
-    begin_us = max(since_us, time_us - LONGEST_TOKEN)
+    begin_us = max(since_us, time_us - longest_detection_us(data))
     boot = next_boot(data, node, begin_us)
     if boot and boot.last_us and boot.time_us <= time_us + ROUNDING:
         last_us, restart_us = boot.last_us, boot.time_us
@@ -137,7 +129,7 @@ def _down_unnoticed_us(data: ClusterData, node: str, since_us: int, time_us: int
         return None
     states = timed_between(events_of(data, "node-state"), max(last_us - ONE_MOMENT, since_us + ONE_MOMENT), time_us - 1)
     states = [event for event in states if event.value in LOST_STATES or event.time_us > last_us + ROUNDING]
-    if time_us - last_us > LONGEST_TOKEN or any(event.node == node != event.writer for event in states):
+    if time_us - last_us > longest_detection_us(data) or any(event.node == node != event.writer for event in states):
         return None
     alive_us = max(last_us, since_us)  # `last_us` may be rounded down to before it joined
     signs = timed_between(events_of(data, "fencing-device-result", "link-lost"), alive_us, restart_us - 1)
@@ -158,10 +150,12 @@ def _shutdown_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]
     A node that restarts at once can log its start, in whole seconds, before the others log that it left.
     """
     node, time_us = departure.node, departure.time_us
-    starts = logged_by(data, node, time_us - SHUTDOWN_ESCALATION, time_us - ROUNDING, "stack-started")
-    begin = max([time_us - SHUTDOWN_ESCALATION, departure.since_us - ROUNDING, *(start.time_us for start in starts)])
-    restarts = logged_by(data, node, time_us - ROUNDING + 1, time_us + DEADTIME, "stack-started")
-    down_us = min([time_us + DEADTIME, *(max(start.time_us, time_us) for start in restarts)])
+    starts = logged_by(data, node, time_us - longest_shutdown_us(data), time_us - ROUNDING, "stack-started")
+    begin = max(
+        [time_us - longest_shutdown_us(data), departure.since_us - ROUNDING, *(start.time_us for start in starts)]
+    )
+    restarts = logged_by(data, node, time_us - ROUNDING + 1, time_us + consensus_wait_us(data), "stack-started")
+    down_us = min([time_us + consensus_wait_us(data), *(max(start.time_us, time_us) for start in restarts)])
     down_us, end = (min(limit_us, departure.back_us or limit_us) for limit_us in (down_us, time_us + ONE_MOMENT))
     if peer_losses(data, node, {report.writer for report in departure.reports}, time_us, time_us):
         down_us = end = time_us  # it kept running after its loss, so a later shutdown is unrelated
@@ -182,7 +176,10 @@ def _shutdown_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]
 
 def _was_fenced_meanwhile(data: ClusterData, departure: Departure, begin_us: int) -> bool:
     """Say whether the cluster had a node fenced while it shut down, as after a failed stop, or just before."""
-    since_us, until_us = max(begin_us - LOSS_REPORTED, departure.since_us), departure.time_us + LONGEST_TOKEN
+    since_us, until_us = (
+        max(begin_us - LOSS_REPORTED, departure.since_us),
+        departure.time_us + longest_detection_us(data),
+    )
     return bool(
         logged_about(data, departure.node, since_us, departure.time_us + NEW_MEMBERSHIP, *_FENCING_DECISIONS)
     ) and any(
@@ -226,7 +223,7 @@ def _still_running_proof(data: ClusterData, departure: Departure) -> list[TimedE
 
 def _successful_fencings(data: ClusterData, departure: Departure) -> list[Fencing]:
     """Return the successful fencings of a node since it had last joined, up to its return."""
-    since_us = max(departure.since_us + ROUNDING, departure.time_us - LONGEST_TOKEN)
+    since_us = max(departure.since_us + ROUNDING, departure.time_us - longest_detection_us(data))
     attempts = fencings_while_away(data, since_us, departure.back_us)
     return [
         fencing
@@ -260,7 +257,7 @@ def _fenced_while_member_proof(data: ClusterData, departure: Departure) -> list[
     requests = (
         attempt.request
         for attempt in _successful_fencings(data, departure)
-        if attempt.end_us <= departure.time_us + FENCING_RESULT_SPREAD
+        if attempt.end_us <= departure.time_us + PROPAGATION_DELAY
     )
     pending = [attempt.line for attempt in requests if attempt and attempt.time_us < since_us]  # from before it joined
     missed_us = departure.reports[0].time_us - ONE_MOMENT
@@ -293,7 +290,7 @@ def _unclean_loss_proof(data: ClusterData, departure: Departure, time_us: int) -
     links = [
         event
         for event in timed_between(
-            events_of(data, "link-lost"), max(time_us - LONGEST_TOKEN, departure.since_us), time_us
+            events_of(data, "link-lost"), max(time_us - longest_detection_us(data), departure.since_us), time_us
         )
         if event.value in ids and event.writer != node
     ]

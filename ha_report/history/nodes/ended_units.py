@@ -16,7 +16,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_SCHEDULER_RUN, ROUNDING, UNIT_REPORTED
+from ha_report.cluster.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ROUNDING, SCHEDULER_RUN
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import MILLISECOND
 
@@ -68,7 +68,7 @@ def unit_exits_found_by_monitors(data: ClusterData, results: Iterable[Event]) ->
             unit, good_us = unit_name(agent_of(data, result.base_resource)), previous.time_us or START_OF_TIME
             since_us = good_us
             if previous.operation == "start":
-                since_us -= UNIT_REPORTED
+                since_us -= MONITOR_RUN
             recent_ends = timed_between(ends, since_us, result.time_us)
             unit_ends = (
                 end
@@ -92,7 +92,7 @@ def exit_since_last_monitor(data: ClusterData, resource: str, node: str | None, 
     interval_ms = max((row.interval_ms or 0 for row in configured.operations if row.name == "monitor"), default=0)
     since_us = failed_us - interval_ms * MILLISECOND - MONITOR_RUN
     lines = timed_between(_operation_lines(data, resource, node), since_us, failed_us)
-    since_us = max([since_us, *(line.time_us - UNIT_REPORTED for line in lines if line.operation == "start")])
+    since_us = max([since_us, *(line.time_us - MONITOR_RUN for line in lines if line.operation == "start")])
     ends = logged_by(data, node, since_us, failed_us, "unit-failed")
     return next((end for end in reversed(ends) if unit_name(f"systemd:{end.value}") == unit), None)
 
@@ -102,7 +102,7 @@ def unmonitored_exit(data: ClusterData, resource: str, node: str | None, failed_
     unit = unit_name(agent_of(data, resource))
     if not (unit and node):
         return None
-    lines, soon_us = _operation_lines(data, resource, node), failed_us - ONE_SCHEDULER_RUN
+    lines, soon_us = _operation_lines(data, resource, node), failed_us - SCHEDULER_RUN
     if {line.operation for line in timed_between(lines, soon_us, failed_us) if line.kind == "operation-requested"} != {
         "monitor"
     }:

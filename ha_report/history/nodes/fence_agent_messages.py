@@ -5,14 +5,10 @@ A fence agent writes to stderr, which the fencer logs under the agent's or the d
 """
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import fence_agent_run_us, one_fencing_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, file_rank, time_or_end
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.time_tolerances import (
-    AGENT_AFTER_RESULT,
-    AGENT_BEFORE_RESULT,
-    CLOCK_SKEW,
-    FENCE_DEVICE_TO_RESULT,
-)
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, RELAYED_LOG_LAG
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.operations.folded_failures import agent_message
@@ -47,7 +43,7 @@ def fence_agent_messages_before(data: ClusterData, result: Event) -> list[Event]
     lines, end_us = fence_agent_messages(data), result.time_us
     if end_us is None:
         return lines
-    return [*between(lines, end_us - AGENT_BEFORE_RESULT, end_us), *between(lines, END_OF_TIME, END_OF_TIME)]
+    return [*between(lines, end_us - fence_agent_run_us(data), end_us), *between(lines, END_OF_TIME, END_OF_TIME)]
 
 
 def results_after(data: ClusterData, message: Event) -> list[Event]:
@@ -55,7 +51,7 @@ def results_after(data: ClusterData, message: Event) -> list[Event]:
     results = events_of(data, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
     if message.time_us is None:
         return []
-    return between(results, message.time_us, message.time_us + FENCE_DEVICE_TO_RESULT)
+    return between(results, message.time_us, message.time_us + one_fencing_us(data))
 
 
 def fence_agent_text(event: Event) -> str:
@@ -83,7 +79,7 @@ def fence_agent_messages_of(data: ClusterData, failure: Failure) -> tuple[Event,
         related += [event for event in events if event.program == _SBD and event.writer in (failure.node, None)]
     if failure.time_us is None:
         return tuple(related)
-    begin, end = failure.time_us - AGENT_BEFORE_RESULT, failure.time_us + AGENT_AFTER_RESULT
+    begin, end = failure.time_us - fence_agent_run_us(data), failure.time_us + RELAYED_LOG_LAG
     near = [event for event in related if event.time_us is None or begin <= event.time_us <= end]
     return tuple(near or related)
 

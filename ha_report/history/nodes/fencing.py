@@ -8,6 +8,7 @@ from functools import partial
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import one_fencing_us
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     START_OF_TIME,
@@ -27,11 +28,10 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.membership_changes import join_times
 from ha_report.cluster.time_tolerances import (
     CLOCK_SKEW,
-    FENCE_DEVICE_TO_RESULT,
     FENCING_PENDING,
-    FENCING_RESULT_SPREAD,
-    MAX_FENCING_RETRY_GAP,
     ONE_MOMENT,
+    PROPAGATION_DELAY,
+    RETRY_PAUSE,
     ROUNDING,
     SETTLED,
 )
@@ -176,7 +176,7 @@ def _group_requests(data: ClusterData, node: str, lines: list[TimedEvent]) -> It
     def is_repeat(run: list[TimedEvent], line: TimedEvent) -> bool:
         last_us, time_us = run[-1].time_us, line.time_us
         has_ended = time_us - last_us > ROUNDING and any_between(ends, last_us + 1, time_us)
-        return time_us - last_us <= MAX_FENCING_RETRY_GAP and not has_ended
+        return time_us - last_us <= RETRY_PAUSE and not has_ended
 
     for run in in_runs(lines, is_repeat):
         time_us = run[0].time_us
@@ -227,7 +227,7 @@ def _continues_fencing(data: ClusterData, node: str, run: list[TimedEvent], even
     last_us, time_us = run[-1].time_us, event.time_us
     if time_us - last_us <= ROUNDING:
         return True
-    if time_us - last_us > MAX_FENCING_RETRY_GAP:
+    if time_us - last_us > RETRY_PAUSE:
         return False
     has_rejoined = any_between(join_times(data, node), last_us + ROUNDING, time_us - ROUNDING)
     if not _ends_in_success(run):
@@ -250,19 +250,19 @@ def _build_fencing(data: ClusterData, node: str, run: list[TimedEvent], request:
     if successes:  # a failure after them only reports a request that the success had made needless
         run = between(run, START_OF_TIME, successes[-1].time_us)
     begin, end = run[0].time_us, run[-1].time_us
-    since_us = begin - FENCE_DEVICE_TO_RESULT
+    since_us = begin - one_fencing_us(data)
     if request:
         since_us = max(since_us, request.time_us - ROUNDING)
-    near = timed_between(events_of(data, "fencing-device-result"), since_us, end + FENCING_RESULT_SPREAD)
+    near = timed_between(events_of(data, "fencing-device-result"), since_us, end + PROPAGATION_DELAY)
     devices = [event for event in distinct_events(near) if event.node == node]
     device_failures = [event for event in devices if not device_worked(event)]
     agent_messages = fence_agent_messages(data)
     agent_lines = [
-        *between(agent_messages, begin - FENCE_DEVICE_TO_RESULT, end + ROUNDING),
+        *between(agent_messages, begin - one_fencing_us(data), end + ROUNDING),
         *between(agent_messages, END_OF_TIME, END_OF_TIME),
     ]
     failed = [event for event in run if not fencing_succeeded(event)]
-    impossible = logged_about(data, node, begin - FENCING_RESULT_SPREAD, end, "fencing-impossible")
+    impossible = logged_about(data, node, begin - PROPAGATION_DELAY, end, "fencing-impossible")
     abandoned = logged_about(data, node, since_us, end, "fencing-abandoned")
     clients = [
         client_match
@@ -295,7 +295,7 @@ def _build_fencing(data: ClusterData, node: str, run: list[TimedEvent], request:
 def _reset_us(data: ClusterData, node: str, devices: list[TimedEvent], since_us: int, result_us: int) -> int | None:
     """Return when a device reset a node, if the result came only after its boot, or waited for a new membership."""
     resets = [answer.time_us for answer in devices if device_worked(answer) and answer.time_us < result_us]
-    boot = next_boot(data, node, max(result_us - FENCE_DEVICE_TO_RESULT, since_us))
+    boot = next_boot(data, node, max(result_us - one_fencing_us(data), since_us))
     if boot and boot.time_us < result_us and resets and resets[0] < boot.time_us:
         return resets[0]
     is_late = resets and result_us - resets[-1] > ROUNDING and follows_new_membership(data, result_us)
@@ -308,11 +308,11 @@ def follows_new_membership(data: ClusterData, time_us: int) -> bool:
 
 
 def _request_of(data: ClusterData, node: str, result_us: int) -> FenceRequest | None:
-    """Return the last request before a result; None if its last repeat is older than MAX_FENCING_RETRY_GAP."""
+    """Return the last request before a result; None if its last repeat is older than RETRY_PAUSE."""
     requests = fence_requests(data).get(node, [])
     until_us = result_us if result_us % ROUNDING else result_us + ROUNDING  # a time in whole seconds is rounded down
     index = bisect_right(requests, until_us, key=lambda request: request.time_us)
-    if index and result_us - requests[index - 1].last_us <= MAX_FENCING_RETRY_GAP:
+    if index and result_us - requests[index - 1].last_us <= RETRY_PAUSE:
         return requests[index - 1]
     return None
 
@@ -321,7 +321,7 @@ def _rejoined_us(data: ClusterData, node: str, result_us: int) -> int | None:
     """Return when a node joined after the last request to fence it, which may have failed only afterwards."""
     request_times = _request_times(data, node)
     index = bisect_right(request_times, result_us - ROUNDING)
-    is_recent = index and result_us - request_times[index - 1] <= FENCE_DEVICE_TO_RESULT
+    is_recent = index and result_us - request_times[index - 1] <= one_fencing_us(data)
     away_us = request_times[index - 1] + ROUNDING if is_recent else result_us
     back_us = _next_join_us(data, node, away_us)
     return back_us and max(back_us, result_us)

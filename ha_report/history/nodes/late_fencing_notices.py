@@ -1,8 +1,9 @@
 """Recognises a node that boots before its fencing is confirmed, hears of it, and stops Pacemaker."""
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import logged_about, logged_by
-from ha_report.cluster.time_tolerances import FENCING_PENDING, LONGEST_TOKEN, NEW_MEMBERSHIP, ONE_MOMENT, ROUNDING
+from ha_report.cluster.time_tolerances import FENCING_PENDING, NEW_MEMBERSHIP, ONE_MOMENT, ROUNDING
 from ha_report.history.model import Membership
 from ha_report.history.nodes.away_periods import AwayPeriods
 from ha_report.history.nodes.departures import Departure
@@ -23,7 +24,9 @@ def exited_on_late_fencing_notice(
     if time_us is None or run.before is None or first.state in (Membership.BOOTED, Membership.STARTING):
         return False
     was_notified = logged_by(data, node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
-    delay_us = NEW_MEMBERSHIP if fenced else LONGEST_TOKEN  # the notice of an earlier fencing awaits the token
+    delay_us = (
+        NEW_MEMBERSHIP if fenced else longest_detection_us(data)
+    )  # the notice of an earlier fencing awaits the token
     if was_notified and logged_by(data, node, time_us - delay_us, time_us, "stack-started"):
         return True
     is_clean_exit = departure is not None and departure.kind in ("shutdown", "left")  # so it was not reset now

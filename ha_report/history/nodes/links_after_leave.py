@@ -1,10 +1,11 @@
 """Recognises the lines about a knet link that went down only because corosync had been stopped at its other end."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
-from ha_report.cluster.time_tolerances import LINK_DETECTION_TIME, ROUNDING
+from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.nodes.departures import Departure, departures
 
@@ -23,6 +24,6 @@ def follows_clean_leave(data: ClusterData, event: Event) -> bool:
 @per_cluster
 def _clean_leaves(data: ClusterData) -> TimeIndex[Departure]:
     def span_of(leave: Departure) -> tuple[int, int]:
-        return leave.time_us - ROUNDING, min(leave.time_us + LINK_DETECTION_TIME, leave.back_us or END_OF_TIME)
+        return leave.time_us - ROUNDING, min(leave.time_us + loss_detection_us(data), leave.back_us or END_OF_TIME)
 
     return TimeIndex((leave for leave in departures(data) if leave.kind in ("shutdown", "left")), span_of)

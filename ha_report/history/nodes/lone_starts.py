@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, logged_by
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.history.log_times import LogTimes
 from ha_report.history.nodes.departures import Departure
 from ha_report.history.nodes.partitions import departures_of_absent
@@ -24,7 +24,7 @@ def is_alone(data: ClusterData, times: LogTimes, node: str, time_us: int) -> boo
     starts = (start for start in _lone_starts(data).overlapping(time_us, time_us) if start.departure.node == node)
     witnesses = {report.writer for start in starts for report in start.departure.reports if report.writer}
     # The logs of one gathering end a little apart.
-    return any(times.covers(each, time_us) or times.covers(each, time_us - ONE_GATHERING) for each in witnesses)
+    return any(times.covers(each, time_us) or times.covers(each, time_us - ONE_COLLECTION) for each in witnesses)
 
 
 @per_cluster

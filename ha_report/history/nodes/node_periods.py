@@ -8,7 +8,7 @@ from operator import itemgetter
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import SCHEDULER_INPUT, Source
-from ha_report.cluster.time_tolerances import LOGGING_AFTER_STOP, ROUNDING, STATUS_AGE
+from ha_report.cluster.time_tolerances import ROUNDING, SHUTDOWN_DELAY, STATUS_AGE
 from ha_report.history.log_times import LogTimes
 from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, begin_order
 from ha_report.history.nodes.node_sightings import (
@@ -112,8 +112,8 @@ def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
         )
         is_unchanged = (age_us <= STATUS_AGE and (before.is_exact or is_joining)) or _is_vaguer_state(old, new)
     elif sighting.basis == WRITES_LOG:
-        has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > LOGGING_AFTER_STOP
-        is_exiting = old == Membership.OFFLINE and before.is_exact and age_us <= LOGGING_AFTER_STOP
+        has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > SHUTDOWN_DELAY
+        is_exiting = old == Membership.OFFLINE and before.is_exact and age_us <= SHUTDOWN_DELAY
         is_unchanged = is_exiting or (
             not (has_stopped and _is_same_log(before, sighting)) and old not in _ENDED_BY_ANY_ACTIVITY
         )
@@ -125,7 +125,7 @@ def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
         has_joined = (is_unseen or is_reported) and age_us > STATUS_AGE
         is_unchanged = old in AWAY_STATES - _ENDED_BY_ANY_ACTIVITY and not has_joined
     else:
-        is_new_loss = new == Membership.LOST and age_us > LOGGING_AFTER_STOP  # it was back, though no line shows that
+        is_new_loss = new == Membership.LOST and age_us > SHUTDOWN_DELAY  # it was back, though no line shows that
         is_unchanged = (_is_vaguer_state(old, new) and not is_new_loss) or (
             sighting.basis == REJOINED and old == Membership.STARTING
         )

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
+from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     START_OF_TIME,
@@ -21,14 +22,7 @@ from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, OcfRc, Sourc
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.membership_changes import LOST_STATES
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
-from ha_report.cluster.time_tolerances import (
-    CLOCK_SKEW,
-    FENCING_PENDING,
-    LONGEST_TOKEN,
-    LOSS_REPORTED,
-    NEW_MEMBERSHIP,
-    ROUNDING,
-)
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, LOSS_REPORTED, NEW_MEMBERSHIP, ROUNDING
 from ha_report.history.log_times import CONTROLLER_EVENTS, LogTimes
 from ha_report.history.model import AWAY_STATES, Membership
 from ha_report.history.nodes.boots import Boot, boots_by_node, without_pacemaker_since
@@ -154,7 +148,9 @@ def _from_corosync_deaths(data: ClusterData) -> Iterator[Sighting]:
     """Yield a node as offline when its corosync died, if no other node reports the loss."""
     for death in corosync_deaths(data):
         time_us = death.time_us
-        states = logged_about(data, death.writer, time_us - LOSS_REPORTED, time_us + LONGEST_TOKEN, "node-state")
+        states = logged_about(
+            data, death.writer, time_us - LOSS_REPORTED, time_us + longest_detection_us(data), "node-state"
+        )
         if death.writer and not any(event.value in LOST_STATES for event in states):
             yield _sighting_from(death, death.writer, Membership.OFFLINE, LOGGED, time_us)
 

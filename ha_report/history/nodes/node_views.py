@@ -12,7 +12,7 @@ from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.model.configuration import MembersSeen, StackFacts
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Snapshot
 from ha_report.cluster.time_order import is_after, latest_rows
-from ha_report.cluster.time_tolerances import GATHERING_BY_HAND
+from ha_report.cluster.time_tolerances import COLLECTION_BY_HAND
 
 
 class View(NamedTuple):
@@ -57,7 +57,7 @@ def last_views(data: ClusterData) -> tuple[View, ...]:
     outputs = [snapshot for snapshot in data.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes]
     outputs = outputs or [cib for cib in data.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state]
     # Lists of nodes that were copied without the heading have no time: then all count as simultaneous.
-    last = latest_rows(outputs, GATHERING_BY_HAND) or outputs
+    last = latest_rows(outputs, COLLECTION_BY_HAND) or outputs
     files = Counter(snapshot.file for snapshot in last)
     views = {}
     for output in last:

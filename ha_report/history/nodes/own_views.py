@@ -10,7 +10,7 @@ from dataclasses import replace
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Snapshot
 from ha_report.cluster.time_order import follows_within
-from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 
 
 def has_not_joined(snapshot: Snapshot) -> bool:
@@ -34,7 +34,7 @@ def without_states(snapshot: Snapshot) -> Snapshot:
 def views_of_cluster(snapshots: Sequence[Snapshot]) -> list[Snapshot]:
     """Return the snapshots without the own views of nodes, if the last gathering has a status from a partition with quorum."""
     timed = [snapshot for snapshot in snapshots if snapshot.time_us and not snapshot.input_name]
-    last = [snapshot for snapshot in timed if follows_within(snapshot, timed[-1], ONE_GATHERING)]
+    last = [snapshot for snapshot in timed if follows_within(snapshot, timed[-1], ONE_COLLECTION)]
     quorate = next((each for each in reversed(last) if each.cluster.quorum and each.cluster.dc), None)
     if quorate is None:
         return list(snapshots)

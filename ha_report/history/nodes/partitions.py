@@ -19,7 +19,7 @@ from ha_report.cluster.time_tolerances import (
     LOSS_REPORTED,
     NEW_MEMBERSHIP,
     ONE_MOMENT,
-    QUORUM_REGAINED,
+    PROPAGATION_DELAY,
     ROUNDING,
 )
 from ha_report.common.numerals import natural_sort_key
@@ -147,7 +147,7 @@ def _away_times(data: ClusterData) -> TimeIndex[Departure]:
 
 def _regained_quorum_at_once(data: ClusterData, node: str, begin_us: int) -> bool:
     """Say whether a node lost quorum only until the new membership was complete, as with Heartbeat."""
-    last = logged_by(data, node, begin_us - LOSS_REPORTED, begin_us + QUORUM_REGAINED, "quorum")[-1:]
+    last = logged_by(data, node, begin_us - LOSS_REPORTED, begin_us + PROPAGATION_DELAY, "quorum")[-1:]
     return any(event.value in ("(re)attained", "acquired", "primary") for event in last)
 
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import sbd_settings
+from ha_report.cluster.configured_tolerances import longest_detection_us, longest_shutdown_us
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, timed_between, written_by
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.model.node_system import Panic
@@ -18,19 +19,16 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import (
+    CAUSE_TO_EFFECT,
     CLOCK_SKEW,
-    DUMP_SAVED,
-    EARLIEST_JOIN,
-    IMMEDIATE_SHUTDOWN_DELAY,
-    LOGGER_TO_BOOT,
-    LOGGING_AFTER_STOP,
-    LONGEST_SHUTDOWN,
-    LONGEST_TOKEN,
+    LONGEST_BOOT,
+    NEW_MEMBERSHIP,
+    QUICK_COMMAND,
     ROUNDING,
-    SCHEDULED_SHUTDOWN_DELAY,
-    SHUTDOWN_ANNOUNCED,
+    SHUTDOWN_DELAY,
 )
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import DAY
 from ha_report.common.translation import Phrase
 from ha_report.history.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.history.nodes.departures import Departure, departures
@@ -144,8 +142,10 @@ def boot_after(data: ClusterData, departure: Departure) -> Boot | None:
     """Return the first boot of a node that left, if its cluster has not started in between."""
     starts = written_by(data, departure.node, ("stack-started",))
     running = written_by(data, departure.node, ("stack-started", "controller-state"))  # a log can begin after the start
-    joined = timed_between(running, departure.time_us - LONGEST_TOKEN, departure.time_us - EARLIEST_JOIN)
-    since_us = max([departure.time_us - LONGEST_TOKEN, departure.since_us, *(start.time_us for start in joined)])
+    joined = timed_between(running, departure.time_us - longest_detection_us(data), departure.time_us - NEW_MEMBERSHIP)
+    since_us = max(
+        [departure.time_us - longest_detection_us(data), departure.since_us, *(start.time_us for start in joined)]
+    )
     boot = next_boot(data, departure.node, since_us)
     if boot is None or boot.time_us > (departure.back_us or END_OF_TIME):
         return None
@@ -201,10 +201,10 @@ def _is_end_logged(data: ClusterData, boot: Boot) -> bool:
 
 def panic_of(data: ClusterData, node: str, alive_us: int, down_us: int) -> Panic | None:
     """Return the panic that was saved after a machine was last seen, and at most shortly after it was down."""
-    later = next_boot(data, node, down_us + LONGEST_TOKEN)
-    since_us, until_us = alive_us - LOGGING_AFTER_STOP, down_us + DUMP_SAVED
+    later = next_boot(data, node, down_us + longest_detection_us(data))
+    since_us, until_us = alive_us - SHUTDOWN_DELAY, down_us + 2 * LONGEST_BOOT  # kdump boots a kernel of its own
     if later and later.last_us:
-        until_us = min(until_us, later.last_us - LOGGING_AFTER_STOP)
+        until_us = min(until_us, later.last_us - SHUTDOWN_DELAY)
     panics = system_of(data, node).panics
     return next((row for row in panics if row.saved_us is not None and since_us <= row.saved_us <= until_us), None)
 
@@ -228,15 +228,13 @@ def _fencing_while_running(data: ClusterData, boot: Boot, departure: Departure |
         return None
     attempts = fencings_while_away(
         data,
-        max(departure.time_us - LONGEST_TOKEN, departure.since_us),
-        departure.back_us or boot.time_us + LONGEST_TOKEN,
+        max(departure.time_us - longest_detection_us(data), departure.since_us),
+        departure.back_us or boot.time_us + longest_detection_us(data),
     )
     successes = (
         fencing for fencing in attempts if fencing.node == boot.node and fencing.succeeded and not fencing.by_hand
     )
-    return next(
-        (fencing for fencing in successes if not is_later(boot.last_us, fencing.end_us + LOGGING_AFTER_STOP)), None
-    )
+    return next((fencing for fencing in successes if not is_later(boot.last_us, fencing.end_us + SHUTDOWN_DELAY)), None)
 
 
 @per_cluster
@@ -247,12 +245,14 @@ def _sbd_events(data: ClusterData, node: str) -> list[Event]:
 def _final_sbd_reports(data: ClusterData, boot: Boot) -> dict[str, TimedEvent]:
     """Return sbd's first line about each problem that it reported in the last minute before the machine went down."""
     events = timed_between(_sbd_events(data, boot.node), boot.previous_us or START_OF_TIME, boot.time_us - 1)
-    recent = timed_between(events, (boot.last_us or boot.time_us - LONGEST_TOKEN) - LOGGING_AFTER_STOP, boot.time_us)
+    recent = timed_between(
+        events, (boot.last_us or boot.time_us - longest_detection_us(data)) - SHUTDOWN_DELAY, boot.time_us
+    )
     sbd_reports = {
         name: event for name, regex in _SBD_MESSAGES.items() for event in reversed(recent) if regex.search(event.text)
     }
     if "disk" in sbd_reports:  # the cluster may have been unhealthy for a long time, which sbd reports once
-        earlier = timed_between(events, sbd_reports["disk"].time_us - DUMP_SAVED, sbd_reports["disk"].time_us - 1)
+        earlier = timed_between(events, sbd_reports["disk"].time_us - CAUSE_TO_EFFECT, sbd_reports["disk"].time_us - 1)
         if quorum_losses := [event for event in earlier if _SBD_MESSAGES["quorum"].search(event.text)]:
             sbd_reports.setdefault("quorum", quorum_losses[-1])
         if sbd_reports.keys() == {"disk"} and any(_SBD_MESSAGES["disk"].search(event.text) for event in earlier):
@@ -277,7 +277,7 @@ def _sbd_reset_reasons(data: ClusterData, boot: Boot, sbd_reports: Mapping[str, 
 
 def _clean_shutdown_line(boot: Boot) -> Source | None:
     lines = [line for line in boot.tail if _CLEAN_SHUTDOWN.search(line.text)]
-    has_booted_soon = boot.last_us is not None and boot.time_us - boot.last_us <= LOGGER_TO_BOOT
+    has_booted_soon = boot.last_us is not None and boot.time_us - boot.last_us <= LONGEST_BOOT
     # The logger may be stopped before the last steps, or on its own long before a crash.
     if has_booted_soon or any("Stopped target " in line.text for line in boot.tail):
         lines += (line for line in boot.tail[-1:] if "syslogd" in line.text and "exiting on signal 15" in line.text)
@@ -287,7 +287,7 @@ def _clean_shutdown_line(boot: Boot) -> Source | None:
 def _request_before(data: ClusterData, boot: Boot) -> ShutdownRequest | None:
     since_us = boot.previous_us or START_OF_TIME
     if boot.last_us:
-        since_us = max(since_us, boot.last_us - LONGEST_SHUTDOWN)
+        since_us = max(since_us, boot.last_us - longest_shutdown_us(data))
     request = shutdown_between(data, boot.node, since_us, boot.time_us)
     line = _clean_shutdown_line(boot)
     if request is None and line and boot.last_us:
@@ -327,7 +327,7 @@ def _with_likely_requester(request: ShutdownRequest, messages: list[LogMessage])
     """Return a shutdown with the program that announced it; else with the job that was running."""
     finished = set()
     for message in reversed(messages):
-        program, is_near = message.program or "systemd", message.time_us >= request.time_us - SHUTDOWN_ANNOUNCED
+        program, is_near = message.program or "systemd", message.time_us >= request.time_us - QUICK_COMMAND
         if (
             is_near
             and request.of_machine
@@ -354,7 +354,7 @@ def _started_job(message: LogMessage) -> str | None:
 
 def _messages_before(data: ClusterData, node: str, request: ShutdownRequest, booted_us: int) -> list[LogMessage]:
     """Return the jobs and announcements of the last minute before a shutdown."""
-    period = TimeRange(max(request.time_us - IMMEDIATE_SHUTDOWN_DELAY, booted_us), request.time_us)
+    period = TimeRange(max(request.time_us - SHUTDOWN_DELAY, booted_us), request.time_us)
     messages = system_messages(
         data, node, period, lambda line: may_report_job(line) or _REBOOT_ANNOUNCEMENT.search(line)
     )
@@ -366,20 +366,17 @@ def _shutdown_requests(
     data: ClusterData, node: str, booted_us: int, time_us: int, pattern: re.Pattern[str]
 ) -> Iterator[tuple[int, Phrase, Source]]:
     """Yield the requests that can have led to a shutdown at a time; shutdown(8) and an upgrade can schedule one."""
-    since_us = max(booted_us, time_us - SCHEDULED_SHUTDOWN_DELAY)
+    since_us = max(booted_us, time_us - DAY)
     for event in timed_between(written_by(data, node, ("shutdown-asked",)), since_us, time_us + ROUNDING):
         asked_us = event.time_us
-        if pattern is _REBOOT_COMMAND and (
-            asked_us >= time_us - IMMEDIATE_SHUTDOWN_DELAY or event.value == "reboot-required"
-        ):
+        if pattern is _REBOOT_COMMAND and (asked_us >= time_us - SHUTDOWN_DELAY or event.value == "reboot-required"):
             yield asked_us, _REQUESTERS[event.value_text], Source(event.file, event.line)
     for row in system_of(data, node).sudo_commands:
         if row.time_us is None or not since_us <= row.time_us <= time_us + ROUNDING:
             continue
         match = pattern.match(row.command)
         if match and (
-            row.time_us >= time_us - IMMEDIATE_SHUTDOWN_DELAY
-            or (match.groupdict().get("timed") and " -c" not in row.command)
+            row.time_us >= time_us - SHUTDOWN_DELAY or (match.groupdict().get("timed") and " -c" not in row.command)
         ):
             command = row.command.partition(" ")[0].rpartition("/")[2] + "".join(row.command.partition(" ")[1:])
             yield row.time_us, Phrase("{user} ran {command}", user=row.user, command=command), row.source

@@ -7,17 +7,20 @@ from bisect import bisect_right
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, time_or_end, timed_between, written_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.membership_changes import node_names
 from ha_report.cluster.nodes.token_timeout import SECOND_MS
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_TOKEN, ROUNDING, TOKEN_HOLD_FACTOR
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import MILLISECOND
 from ha_report.history.nodes.departures import Departure
 
+# A token rests on an idle ring for a fifth of its timeout, so it may have passed a node that much before the last one saw it.
+_TOKEN_HOLD_FACTOR = 1.25
 _SIGN_OF_LIFE_KINDS = (
     "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
     "link-state", "token-lost", "fencing-requested", "fail-count", "stack-stopping", "operation-requested",
@@ -65,7 +68,7 @@ def in_ring_until(data: ClusterData, departure: Departure) -> int | None:
     """
     warnings = [events[0] for events in _token_waits(data, departure)]
     times = [
-        event.time_us - round(int(match[1] or match[2]) * MILLISECOND * TOKEN_HOLD_FACTOR)
+        event.time_us - round(int(match[1] or match[2]) * MILLISECOND * _TOKEN_HOLD_FACTOR)
         for event in _missing_tokens(data, departure) or warnings
         if (match := _TOKEN_WAIT.search(event.text))
     ]
@@ -118,7 +121,7 @@ def _without_stale_warning(events: list[TimedEvent]) -> list[TimedEvent]:
 
 
 def _observer_events_before_loss(data: ClusterData, departure: Departure, *kinds: str) -> Iterator[TimedEvent]:
-    begin_us = max(departure.since_us, departure.time_us - LONGEST_TOKEN)
+    begin_us = max(departure.since_us, departure.time_us - longest_detection_us(data))
     observers = {report.writer for report in departure.reports}
     return (
         event

@@ -5,7 +5,7 @@ import re
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_about, timed_between
 from ha_report.cluster.model.core import Evidence, FailedOperation, Source, base_name
-from ha_report.cluster.time_tolerances import LOG_LAG, UNKNOWN_TIMEOUT
+from ha_report.cluster.time_tolerances import LOG_LAG, LONG_TIMEOUT
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.reader.positions import lines_from, lines_upwards
 
@@ -17,7 +17,7 @@ _RUN_EVENTS = ("operation-started", "operation-requested", "operation-result")
 def begin_of_run(data: ClusterData, operation: FailedOperation, end_us: int) -> int | None:
     """Return when the run that ended at `end_us` began; None if the last logged request already has an earlier result."""
     events = timed_between(
-        events_about(data, [base_name(operation.resource)], *_RUN_EVENTS), end_us - UNKNOWN_TIMEOUT, end_us
+        events_about(data, [base_name(operation.resource)], *_RUN_EVENTS), end_us - LONG_TIMEOUT, end_us
     )
     for event in reversed(events):
         if event.operation != operation.operation or operation.node not in (event.node, event.writer):

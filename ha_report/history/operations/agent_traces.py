@@ -7,7 +7,7 @@ from datetime import datetime
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.time_tolerances import RECENT_COMMAND, ROUNDING
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import instant
 from ha_report.history.operations.model import Failure
@@ -29,7 +29,7 @@ def trace_of(data: ClusterData, failure: Failure) -> str | None:
         return None
     earliest, latest = (
         _as_in_name(instant(time_us).astimezone(data.zone))
-        for time_us in (failure.time_us - RECENT_COMMAND, failure.time_us + ROUNDING)
+        for time_us in (failure.time_us - CAUSE_TO_EFFECT, failure.time_us + ROUNDING)
     )
     traces = {}
     for entry in data.inputs:

@@ -2,7 +2,7 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, JOB_TO_MONITOR
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, SIGN_TO_FAILURE
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import microseconds
 from ha_report.history.operations.model import Failure
@@ -22,6 +22,6 @@ def is_recurring_monitor(failure: Failure) -> bool:
 def jobs_before(data: ClusterData, failure: Failure) -> list[list[ScheduledJob]]:
     """For each of the monitor's first failures, return the jobs that started since its previous run."""
     failure_times = [microseconds(run.time) for run in failure.operations if run.time is not None][:_MAX_FAILURES]
-    look_back_us = min((failure.first.interval_ms or 10_000) * 1000 + CLOCK_SKEW, JOB_TO_MONITOR)
+    look_back_us = min((failure.first.interval_ms or 10_000) * 1000 + CLOCK_SKEW, SIGN_TO_FAILURE)
     runs = (scheduled_jobs(data, failure.node, TimeRange(time_us - look_back_us, time_us)) for time_us in failure_times)
     return [[job for job in jobs if not _SYSSTAT.search(job.name)] for jobs in runs]

@@ -19,12 +19,12 @@ from typing import NamedTuple
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, any_between, time_or_end
 from ha_report.cluster.model.core import COMPLETE, TIMED_OUT, Event, OcfRc, OperationRecord, base_name
 from ha_report.cluster.time_tolerances import (
+    LARGE_CLOCK_SKEW,
     LOG_LAG,
+    LONG_TIMEOUT,
     MAX_ZONE_OFFSET,
-    RECORDS_ACROSS_ZONES,
+    RELAYED_LOG_LAG,
     ROUNDING,
-    SNAPSHOT_LAG,
-    UNKNOWN_TIMEOUT,
     ZONE_STEP,
 )
 from ha_report.common.times import SECOND
@@ -127,10 +127,10 @@ class Execution:
             return LOG_LAG
         durations = [ms for ms in (self._duration_ms, record.exec_ms) if ms is not None]
         if durations:
-            return SNAPSHOT_LAG + max(durations) * 1000
+            return LARGE_CLOCK_SKEW + max(durations) * 1000
         if self._timed_out or record.status == TIMED_OUT:
-            return UNKNOWN_TIMEOUT
-        return SNAPSHOT_LAG
+            return LONG_TIMEOUT
+        return LARGE_CLOCK_SKEW
 
     def _differs_by_time_zone(self, record: OperationRecord, distance_us: int) -> bool:
         """Say whether a snapshot and a log seem to have the same time, but in different time zones."""
@@ -138,7 +138,7 @@ class Execution:
         if len(kinds) == 1 or record.call is None or self.call is None:
             return False
         remainder_us = min(distance_us % ZONE_STEP, ZONE_STEP - distance_us % ZONE_STEP)
-        return distance_us <= MAX_ZONE_OFFSET and remainder_us <= RECORDS_ACROSS_ZONES
+        return distance_us <= MAX_ZONE_OFFSET and remainder_us <= RELAYED_LOG_LAG
 
 
 def _reporter_key(record: OperationRecord) -> tuple[str, ...] | None:
@@ -227,9 +227,9 @@ def _repeated_execution(
 def _max_distances(records: list[OperationRecord]) -> tuple[int, int]:
     """Return the longest time between two records of one execution: for any records, and for those with a call."""
     duration_ms = max((record.exec_ms for record in records if record.exec_ms), default=0)
-    max_distance_us = SNAPSHOT_LAG + duration_ms * 1000
+    max_distance_us = LARGE_CLOCK_SKEW + duration_ms * 1000
     if any(record.status == TIMED_OUT for record in records):
-        max_distance_us = max(max_distance_us, UNKNOWN_TIMEOUT)
+        max_distance_us = max(max_distance_us, LONG_TIMEOUT)
     if len({record.moment for record in records}) == 1:
         max_distance_us = LOG_LAG
     kinds = {record.reported_by in SNAPSHOT_REPORTERS for record in records if record.call is not None}

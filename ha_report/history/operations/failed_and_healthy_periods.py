@@ -18,9 +18,7 @@ from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import (
     BASELINE_LOOK_BACK,
     DEFAULT_TIMEOUT,
-    LONGEST_MONITOR_INTERVAL,
     ROUNDING,
-    START_SETTLED,
     TROUBLE_ONSET,
     USUAL_TIMEOUT,
 )
@@ -53,7 +51,7 @@ def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
         return TimeRange(begin_of_run(data, failure.first, end_us) or end_us - duration_us, end_us)
     begin_us = end_us - duration_us
     if failure.first.interval_ms:
-        begin_us -= min(failure.first.interval_ms * 1000, LONGEST_MONITOR_INTERVAL)
+        begin_us -= min(failure.first.interval_ms * 1000, TROUBLE_ONSET)
     if unit_exit := unmonitored_exit(data, failure.resource, failure.node, end_us):
         begin_us = min(begin_us, unit_exit.time_us - ROUNDING)
     starts = _start_times(data, failure.resource, failure.node)
@@ -173,7 +171,7 @@ def _good_runs(data: ClusterData, resource: str, node: str | None) -> list[RunIn
 
 def _failed_soon_after_start(interval: RunInterval) -> bool:
     is_short = (
-        interval.first.is_exact and interval.end_us is not None and interval.end_us - interval.begin_us < START_SETTLED
+        interval.first.is_exact and interval.end_us is not None and interval.end_us - interval.begin_us < TROUBLE_ONSET
     )
     return is_short and interval.after is not None and interval.after.cause is PeriodCause.FAILURE
 

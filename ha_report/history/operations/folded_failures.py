@@ -23,11 +23,7 @@ from ha_report.cluster.model.core import (
     base_name,
 )
 from ha_report.cluster.time_order import is_after
-from ha_report.cluster.time_tolerances import (
-    OUTPUT_AFTER_RESULT,
-    OUTPUT_BEFORE_RESULT,
-    OUTPUT_BEFORE_TIMEOUT,
-)
+from ha_report.cluster.time_tolerances import ONE_MOMENT, PROCESS_REACTION, SIGN_TO_FAILURE
 from ha_report.common.message_clarity import without_harmless_errors
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.safe_regex import lazy_compile
@@ -140,14 +136,14 @@ def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
     """Return what the agent logged in the first failed run, each text once, in order."""
     if failure.time_us is None:
         return _agent_lines_by_position(data, failure) or _pasted_agent_lines(data, failure)
-    look_back_us = OUTPUT_BEFORE_TIMEOUT if failure.timed_out else OUTPUT_BEFORE_RESULT
+    look_back_us = SIGN_TO_FAILURE if failure.timed_out else ONE_MOMENT
     begin = failure.time_us - look_back_us
     if failure.timed_out:
         began = begin_of_run(data, failure.first, failure.time_us)
         if began is not None:
             begin = began - SECOND  # the agent's times have no fraction
     kinds = (*_AGENT_KINDS, *_FENCE_DEVICE_KINDS) if failure.is_fence_device else _AGENT_KINDS
-    lines = map(_with_printed_level, between(events_of(data, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
+    lines = map(_with_printed_level, between(events_of(data, *kinds), begin, failure.time_us + PROCESS_REACTION))
     near = [event for event in lines if not is_noise(event)]
     events = [event for event in near if _may_belong_to(event, failure)]
     if failure.timed_out and is_result_logged(
@@ -178,7 +174,7 @@ def _pasted_agent_lines(data: ClusterData, failure: Failure) -> tuple[Event, ...
     failed_us, events = failure.time_us, _pasted_by_resource(data).get(failure.resource, [])
     if failed_us is not None and is_result_logged(data, failure):
         events = [
-            *between(events, failed_us - OUTPUT_BEFORE_TIMEOUT, failed_us + OUTPUT_AFTER_RESULT),
+            *between(events, failed_us - SIGN_TO_FAILURE, failed_us + PROCESS_REACTION),
             *between(events, END_OF_TIME, END_OF_TIME),
         ]
         events = [event for event in events if not (failure.timed_out and _is_logged_by_agent_after(event, failed_us))]
@@ -202,7 +198,7 @@ def is_result_logged(data: ClusterData, failure: Failure) -> bool:
     failed_us = failure.time_us
     if failed_us is None:
         return False
-    span = failed_us - OUTPUT_AFTER_RESULT, failed_us + OUTPUT_AFTER_RESULT
+    span = failed_us - PROCESS_REACTION, failed_us + PROCESS_REACTION
     results = between(results_of(data, failure.resource), *span)
     return any(event.program and Source(event.file, event.line) in failure.sources for event in results)
 

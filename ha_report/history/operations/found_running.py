@@ -12,7 +12,7 @@ from ha_report.cluster.config.lookups import clone_of, parents_of
 from ha_report.cluster.event_lookups import between, events_of, file_rank, results_of
 from ha_report.cluster.model.core import Event, OcfRc, base_name
 from ha_report.cluster.time_order import untimed_first
-from ha_report.cluster.time_tolerances import PROBE_AND_DECISION
+from ha_report.cluster.time_tolerances import CLUSTER_REACTION
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.history.nodes.conflicting_memberships import separated_nodes
@@ -101,7 +101,7 @@ def _was_started(data: ClusterData, probe: Event, start: Event | None) -> bool:
 def _creation_event(data: ClusterData, name: str, time_us: int) -> Event | None:
     """Return the line that shows that the resource, its group or clone had just been configured."""
     names = {name, *(resource.id for resource in parents_of(data, name))}
-    for event in between(events_of(data, "transition-aborted"), time_us - PROBE_AND_DECISION, time_us):
+    for event in between(events_of(data, "transition-aborted"), time_us - CLUSTER_REACTION, time_us):
         match = _CREATED.search(event.reason_text)
         if match is not None and match[1] in names:
             return event
@@ -109,7 +109,7 @@ def _creation_event(data: ClusterData, name: str, time_us: int) -> Event | None:
 
 
 def _active_twice_event(data: ClusterData, name: str, time_us: int) -> Event | None:
-    near = between(events_of(data, "active-twice"), time_us - SECOND, time_us + PROBE_AND_DECISION)
+    near = between(events_of(data, "active-twice"), time_us - SECOND, time_us + CLUSTER_REACTION)
     return next(
         (event for event in near if event.resource and base_name(event.resource.rpartition(":")[2]) == name), None
     )

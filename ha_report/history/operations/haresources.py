@@ -12,7 +12,7 @@ from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import follows_within, untimed_first
-from ha_report.cluster.time_tolerances import ONE_AGENT_RUN
+from ha_report.cluster.time_tolerances import USUAL_TIMEOUT
 from ha_report.common.safe_regex import lazy_compile
 
 _TARGET = lazy_compile(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
@@ -62,7 +62,7 @@ def failed_scripts(data: ClusterData) -> list[FailedScript]:
         _build_failed_script(data, name, node, run)
         for (name, node), events in scripts.items()
         if name is not None
-        for run in in_runs(events, lambda run, event: follows_within(run[-1], event, ONE_AGENT_RUN))
+        for run in in_runs(events, lambda run, event: follows_within(run[-1], event, USUAL_TIMEOUT))
     ]
 
 

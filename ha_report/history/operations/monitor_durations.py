@@ -8,7 +8,7 @@ from ha_report.cluster.config.service_names import VENDOR_AGENTS
 from ha_report.cluster.event_lookups import TimeIndex, events_about
 from ha_report.cluster.model.configuration import ConfiguredOperation
 from ha_report.cluster.model.core import TIMED_OUT, FailedOperation, OcfRc
-from ha_report.cluster.time_tolerances import LOG_LAG, LONGEST_OPERATION, MONITOR_RUN, VENDOR_MONITOR_RUN
+from ha_report.cluster.time_tolerances import LOG_LAG, LONGEST_OPERATION, MONITOR_RUN, SLOW_COMMAND
 from ha_report.common.times import MILLISECOND, microseconds
 from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.operations.failed_and_healthy_periods import timeout_ms_in
@@ -29,7 +29,7 @@ def monitor_delay_us(data: ClusterData, resource: str, node: str, good_us: int |
     run_us = failed_run_us(data, resource, node, failed_us)
     least_us = MONITOR_RUN
     if _is_vendors(data, resource):
-        least_us += VENDOR_MONITOR_RUN + run_us
+        least_us += SLOW_COMMAND + run_us
     return max(least_us, usual_us + max(run_us, usual_us))
 
 

@@ -7,7 +7,7 @@ monitor fails is restarted.
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import between, events_about, events_of, failed_by_resource
 from ha_report.cluster.model.core import FailedOperation, OcfRc, Source, base_name
-from ha_report.cluster.time_tolerances import FAILURE_HANDLED, ONE_SCHEDULER_RUN
+from ha_report.cluster.time_tolerances import CLUSTER_REACTION, SCHEDULER_RUN
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, microseconds
 
@@ -44,14 +44,14 @@ def _has_only_later_records(data: ClusterData, failed: FailedOperation) -> bool:
         time_us = times.get(source, times.get(Source(source.file, 0)))
         if time_us is None:
             return False
-        if time_us - begin < FAILURE_HANDLED and (source not in undated or _has_planned_action(data, failed, time_us)):
+        if time_us - begin < CLUSTER_REACTION and (source not in undated or _has_planned_action(data, failed, time_us)):
             return False
     return True
 
 
 def _has_planned_action(data: ClusterData, failed: FailedOperation, time_us: int) -> bool:
     """Say whether the scheduler planned an action for the resource at `time_us`, which means that the failure is new."""
-    near = between(events_of(data, "action-planned"), time_us - SECOND, time_us + ONE_SCHEDULER_RUN)
+    near = between(events_of(data, "action-planned"), time_us - SECOND, time_us + SCHEDULER_RUN)
     return any(event.resource and base_name(event.resource) == base_name(failed.resource) for event in near)
 
 

@@ -19,7 +19,7 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, OcfRc, base_name
-from ha_report.cluster.time_tolerances import FAILURES_APART, OUTPUT_BEFORE_RESULT, ROUNDING, SERIES_APART, SETTLED
+from ha_report.cluster.time_tolerances import ONE_MOMENT, RECURRENCE_PAUSE, RETRY_PAUSE, ROUNDING, SETTLED
 from ha_report.common.times import microseconds
 from ha_report.logs.lines.message_form import without_varying_numbers
 
@@ -32,7 +32,7 @@ def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation
         return True
     first_us, second_us = microseconds(first.time), microseconds(second.time)
     starts = _lasting_starts(data, base_name(first.resource))
-    return second_us - first_us <= FAILURES_APART and not any_between(starts, first_us, second_us - SETTLED)
+    return second_us - first_us <= RECURRENCE_PAUSE and not any_between(starts, first_us, second_us - SETTLED)
 
 
 def recovery_after(data: ClusterData, resource: str, time_us: int) -> int | None:
@@ -69,7 +69,7 @@ def _series(data: ClusterData, resource: str) -> Iterator[tuple[int, int]]:
     """Yield the times of the first and the last failure of each series."""
     for operation, runs in _runs_of_one_cause(data, resource).items():
         for times in runs:
-            for quick in in_runs(times, lambda quick, time_us: time_us - quick[-1] <= SERIES_APART):
+            for quick in in_runs(times, lambda quick, time_us: time_us - quick[-1] <= RETRY_PAUSE):
                 # A start is tried on each node in turn, and the instances of a clone can fail together.
                 pause_us = ROUNDING if operation == "monitor" else SETTLED
                 if 1 + sum(after - before > pause_us for before, after in pairwise(quick)) >= MIN_SERIES:
@@ -96,7 +96,7 @@ def _runs_of_one_cause(data: ClusterData, resource: str) -> dict[str, list[list[
 
 def _first_error(errors: list[Event], failed: FailedOperation, time_us: int) -> str:
     """Return the agent's first error in a failed run, without the node's name; empty if the files have none."""
-    for event in between(errors, time_us - OUTPUT_BEFORE_RESULT, time_us):
+    for event in between(errors, time_us - ONE_MOMENT, time_us):
         if failed.node and event.writer == failed.node:
             return (event.reason or event.value or event.text).replace(failed.node, "")
     return failed.exit_reason or ""

@@ -20,7 +20,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.cluster.time_order import follows_within, known_times, untimed_first
-from ha_report.cluster.time_tolerances import EARLIEST_JOIN, ONE_AGENT_RUN, ONE_MOMENT
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_MOMENT, USUAL_TIMEOUT
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, utc
 from ha_report.history.operations.haresources import is_from_haresources_script
@@ -79,7 +79,7 @@ def _is_recovered_monitor(data: ClusterData, run: list[Event]) -> bool:
     exits = [event for event in run if event.operation == "monitor" and event.interval_ms and event.reason]
     if not exits or (time_us := exits[-1].time_us) is None:
         return False
-    results = between(results_of(data, exits[-1].base_resource), time_us + SECOND, time_us + ONE_AGENT_RUN)
+    results = between(results_of(data, exits[-1].base_resource), time_us + SECOND, time_us + USUAL_TIMEOUT)
     return any(event.operation == "start" and event.writer == exits[-1].writer for event in results)
 
 
@@ -133,7 +133,7 @@ def _group_into_runs(events: Iterable[Event]) -> Iterator[list[Event]]:
     for event in events:
         key = (event.base_resource, event.node or event.writer, event.operation)
         run = open_runs.get(key)
-        if run is not None and follows_within(run[-1], event, ONE_AGENT_RUN):
+        if run is not None and follows_within(run[-1], event, USUAL_TIMEOUT):
             run.append(event)
         else:
             open_runs[key] = [event]
@@ -151,7 +151,7 @@ def _without_duplicates(runs: list[list[Event]]) -> Iterator[list[Event]]:
         key, begin_us = _resource_and_node(run), run[0].time_us
         if begin_us is None:
             return key in untimed
-        return any_between(begins.get(key, []), begin_us - ONE_AGENT_RUN, begin_us + ONE_AGENT_RUN)
+        return any_between(begins.get(key, []), begin_us - USUAL_TIMEOUT, begin_us + USUAL_TIMEOUT)
 
     return (run for run in runs if run[0].operation is not None or not is_near_known_run(run))
 
@@ -164,7 +164,7 @@ def is_replayed_count(data: ClusterData, line: Event) -> bool:
     """Say whether a fail count may be old: a node that joins logs those of its peers as if they were new."""
     if line.kind != "fail-count" or line.time_us is None or line.writer in (None, line.node):
         return False
-    return bool(logged_by(data, line.writer, line.time_us - EARLIEST_JOIN, line.time_us, "stack-started"))
+    return bool(logged_by(data, line.writer, line.time_us - NEW_MEMBERSHIP, line.time_us, "stack-started"))
 
 
 def _failed_us(data: ClusterData, line: Event) -> int | None:

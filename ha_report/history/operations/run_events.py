@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import START_OF_TIME, between, events_of, logged_by, results_of
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.time_tolerances import LONGEST_OPERATION, ONE_MOMENT, PERIODIC_REPORT, STATUS_UPDATE_DELAY
+from ha_report.cluster.time_tolerances import LONGEST_OPERATION, ONE_MOMENT, PERIODIC_REPORT, PROPAGATION_DELAY
 from ha_report.common.times import SECOND
 from ha_report.history.operations.failed_and_healthy_periods import period_of
 from ha_report.history.operations.model import Failure
@@ -31,7 +31,7 @@ def timeout_events_of(data: ClusterData, failure: Failure) -> list[Event]:
     """Return the executor's timeout lines that may belong to this run.  A status dates a run by its start."""
     if (time_us := failure.time_us) is None:
         return []
-    return between(events_of(data, "agent-timeout"), time_us - STATUS_UPDATE_DELAY, time_us + LONGEST_OPERATION)
+    return between(events_of(data, "agent-timeout"), time_us - PROPAGATION_DELAY, time_us + LONGEST_OPERATION)
 
 
 def results_before(data: ClusterData, failure: Failure) -> Iterator[Event]:

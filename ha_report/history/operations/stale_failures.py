@@ -11,7 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import resource_of, states_of
 from ha_report.cluster.model.core import PROMOTED, RUNNING, Source
 from ha_report.cluster.time_order import latest_rows, with_times
-from ha_report.cluster.time_tolerances import STALE_FAILURE, STATUSES_OF_ALL_NODES
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ONE_COLLECTION
 from ha_report.history.model import ResourcePeriod
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
@@ -47,9 +47,9 @@ def stale_failures(data: ClusterData) -> Iterator[StaleFailure]:
 def _old_status_lines(data: ClusterData) -> Iterator[tuple[Source, int]]:
     """Yield the line and the time of each old operation in the last outputs of crm_mon, of all nodes."""
     statuses = (status for status in data.snapshots if status.format.startswith("crm_mon"))
-    for status_us, status in with_times(latest_rows(statuses, STATUSES_OF_ALL_NODES)):
+    for status_us, status in with_times(latest_rows(statuses, ONE_COLLECTION)):
         for failed_us, record in with_times(status.operations):
-            if status_us - failed_us >= STALE_FAILURE:
+            if status_us - failed_us >= CAUSE_TO_EFFECT:
                 yield record.source, failed_us
 
 

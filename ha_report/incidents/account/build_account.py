@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_RESULT_SPREAD
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROPAGATION_DELAY
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
@@ -77,7 +77,7 @@ def _position_among(others: Sequence[AccountLink], link: AccountLink) -> tuple[i
     time_us, rank = position_of(link)
     if link.kind is FactKind.FENCING_NOTIFIED or (link.kind, link.role) == (FactKind.ABSENT, LinkRole.RESPONSE):
         fencings = (position_of(each)[0] for each in others if each.kind is FactKind.FENCED and each.node == link.node)
-        time_us = next((each + 1 for each in fencings if 0 < each - time_us <= FENCING_RESULT_SPREAD), time_us)
+        time_us = next((each + 1 for each in fencings if 0 < each - time_us <= PROPAGATION_DELAY), time_us)
     return time_us, rank
 
 

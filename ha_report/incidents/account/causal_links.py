@@ -10,8 +10,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.node_paths import path_ancestors
-from ha_report.cluster.time_tolerances import CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
-from ha_report.common.times import microseconds
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, EFFECTS_APART
+from ha_report.common.times import SECOND, microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.specifics import Operation
 from ha_report.incidents.account.cause_tests import TESTS
@@ -100,6 +100,6 @@ def _was_broken_then(data: ClusterData, cause: Finding, effect: Finding) -> bool
         return False
     is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
     # A shared object ties services that no constraint does, and that therefore have separate incidents.
-    is_near = -CONSEQUENCE_PRECEDES_S <= seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
-    is_in_time = is_near or can_follow(cause, effect, CONSEQUENCE_PRECEDES_S)
+    is_near = -EFFECTS_APART // SECOND <= seconds_between(cause, effect) <= CAUSE_TO_EFFECT // SECOND
+    is_in_time = is_near or can_follow(cause, effect, EFFECTS_APART // SECOND)
     return cause.resource != effect.resource and is_in_time and not is_over

@@ -8,8 +8,8 @@ from math import inf
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLOCK_SKEW_S, CONSEQUENCE_PRECEDES_S
-from ha_report.common.times import microseconds
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, EFFECTS_APART
+from ha_report.common.times import SECOND, microseconds
 from ha_report.facts.all_facts import fact_with_id, facts_of_node
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import FactKind, order_of
@@ -35,7 +35,7 @@ def _is_error_on_absent_node(data: ClusterData, cause: Finding, effect: Finding)
     It must precede an event, but a state can have a cause from any time.
     """
     is_state = effect.time is None or effect.claim.depth == Depth.STATE or effect.claim.topic == Topic.HELD_BACK
-    is_in_time = is_state or can_follow(cause, effect, CLOCK_SKEW_S, inf)
+    is_in_time = is_state or can_follow(cause, effect, CLOCK_SKEW // SECOND, inf)
     if cause.claim.over_us and (is_state or (effect.time and microseconds(effect.time) > cause.claim.over_us)):
         return False
     return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(data, effect)
@@ -50,7 +50,7 @@ def _is_about_unexplained_resource(data: ClusterData, cause: Finding, effect: Fi
 
 def _is_right_after_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
     """Say whether the cause hit a node just before its loss.  One incident can have several losses of that node."""
-    is_right_after = can_follow(cause, effect) and seconds_between(cause, effect) <= CONSEQUENCE_PRECEDES_S
+    is_right_after = can_follow(cause, effect) and seconds_between(cause, effect) <= EFFECTS_APART // SECOND
     return is_right_after and cause.node in affected_nodes(data, effect)
 
 
@@ -79,7 +79,7 @@ def _is_storage_after_split_brain(data: ClusterData, cause: Finding, effect: Fin
     if not (trouble and any(event.kind == "drbd-split-brain" for event in trouble.reports)):
         return False
     is_storage = effect.resource and agent_type(agent_of(data, effect.resource)) in ("Filesystem", "drbd")
-    is_in_time = not (cause.time and effect.time) or can_follow(cause, effect, CLOCK_SKEW_S, inf)
+    is_in_time = not (cause.time and effect.time) or can_follow(cause, effect, CLOCK_SKEW // SECOND, inf)
     return bool(is_storage) and is_in_time and effect.claim.is_cause_unknown
 
 

@@ -4,7 +4,7 @@ import re
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import COMMAND, CONSTRAINT
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, NAMED_COMMAND_CHANGES_CIB, SETTLED
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -41,13 +41,13 @@ def constraint_of(data: ClusterData, fact: Fact) -> str:
 
 def confirming_command(data: ClusterData, confirmation: Fact) -> Fact | None:
     """Return the command that declared a node to be off."""
-    commands = _commands_before(data, order_of(confirmation), NAMED_COMMAND_CHANGES_CIB, _CONFIRM)
+    commands = _commands_before(data, order_of(confirmation), SLOW_COMMAND, _CONFIRM)
     return next((fact for fact in commands if confirmation.node in _CONFIRM.findall(command_of(data, fact))), None)
 
 
 def clearing_command(data: ClusterData, ban: Fact) -> Fact | None:
     """Return the clean-up of a resource that ended its ban."""
-    commands = _commands_before(data, ban.span[1], NAMED_COMMAND_CHANGES_CIB, _CLEAN_UP)
+    commands = _commands_before(data, ban.span[1], SLOW_COMMAND, _CLEAN_UP)
     return next(
         (
             fact

@@ -7,7 +7,7 @@ from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, CONSTRAINT, FILE, NODE_KINDS, TICKET
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.fence_devices import fence_devices
-from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING, SETTLED
+from ha_report.cluster.time_tolerances import ROUNDING, SETTLED, SLOW_COMMAND
 from ha_report.common.phrases import listed
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
@@ -228,7 +228,7 @@ def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) 
     for facts in group_similar(sorted(clean_ups, key=order_of))[-_MAX_CLEAN_UPS:]:
         time_us = order_of(facts[0])
         is_ending = ending is not None and (ending.change_kind == COMMAND or ending.kind is FactKind.CLEANED_UP)
-        if ending and is_ending and abs(time_us - order_of(ending)) <= NAMED_COMMAND_CHANGES_CIB:
+        if ending and is_ending and abs(time_us - order_of(ending)) <= SLOW_COMMAND:
             continue
         link = _action_link(data, LinkRole.REPAIR, facts)
         retried = {str(fact.resource) for fact in facts if last_failed_us.get((fact.resource, fact.node), 0) > time_us}

@@ -8,7 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, Change, describe_change
-from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_UPGRADE
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, EFFECTS_APART
 from ha_report.common.phrases import format_date_time, listed
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
@@ -87,7 +87,7 @@ def _batches(changes: Sequence[Change]) -> list[_Batch]:
     latest: dict[tuple[object, ...], _Batch] = {}
     for change in changes:
         kind = "configuration" if change.kind in CONFIGURATION_KINDS else change.kind
-        max_gap_us = {PACKAGE: ONE_UPGRADE, FILE: ONE_UPGRADE, "configuration": 0}.get(kind, -1)
+        max_gap_us = {PACKAGE: EFFECTS_APART, FILE: EFFECTS_APART, "configuration": 0}.get(kind, -1)
         batch = latest.get(key := (kind, change.node, change.user, change.command))
         if batch is None or change.time_us - batch.changes[-1].time_us > max_gap_us:
             batches.append(batch := _Batch(kind, []))

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
-from ha_report.cluster.time_tolerances import BRIEF_OUTAGE, ROUNDING
+from ha_report.cluster.time_tolerances import LASTING_STATE, ROUNDING
 from ha_report.facts.all_facts import facts_following, facts_of
 from ha_report.facts.effects import TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind
@@ -85,7 +85,7 @@ def _needs_step(data: ClusterData, outage: Fact) -> bool:
         return False
     if outage.kind is FactKind.UNSEEN:
         return outage.lasts and outage.stop_cause in (StopCause.FAILURE, StopCause.LOST_NODE)
-    return not facts_following(data, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > BRIEF_OUTAGE
+    return not facts_following(data, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > LASTING_STATE
 
 
 def _node_boundaries(data: ClusterData) -> Iterator[FactBoundary]:

@@ -11,20 +11,20 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import Window
-from ha_report.cluster.time_tolerances import BACK_FOR_DAY, BACK_FOR_YEAR, LINES_OUT_OF_ORDER
+from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, ZONE_STEP
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.common.times import SECOND, instant, microseconds
+from ha_report.common.times import DAY, HOUR, SECOND, instant, microseconds
 from ha_report.files.vendor_traces import TRACES_FILE, may_hold_traces, place_of
 from ha_report.logs.lines.timestamps import DAY_S, PartialTimestamp, stamp_of
 from ha_report.logs.reader.text_file import TextFile, TextPage
 
+# Without an event, a time that lacks its year or its day is the nearest to the end of the files minus these.
+_BACK_FOR_YEAR, _BACK_FOR_DAY = 180 * DAY, 11 * HOUR
 SERVICE_LOGS_FILE = "service_logs.txt"
 MAX_CONTINUATION_LINES = 30  # lines without a time that belong to the line before them, as those of a stack trace do
 _HEAD_LENGTH = 60  # characters in which a line has its time
 _SAMPLE_LINES = 200  # lines that show whether a file is a log
 _FEW_PAGES = 16  # a file of up to so many may be several logs in one, in no order
-_HOUR = 3600 * SECOND
-_QUARTER_HOUR_S = 900  # zones differ by multiples of it
 _TIME_WITH_ZONE = lazy_compile(
     r"(?<![\d:])(?P<hour>\d?\d):(?P<minute>\d\d):(?P<second>\d\d)(?!:?\d)(?:[.,](?P<fraction>\d{1,6})\d*)?"
     r"(?: ?(?P<zone>Z|UTC|GMT|[+-][01]\d:?[0-5]\d)\b)?"
@@ -194,9 +194,9 @@ class LineTimes:
             event = self._events[max(earlier_events - 1, 0)]
             near_us, zone = event[1], _zone_named(written_zone) or self._zone_at(event)
         else:
-            near_us = self._end_us - (BACK_FOR_YEAR if len(date) > 1 else BACK_FOR_DAY)
+            near_us = self._end_us - (_BACK_FOR_YEAR if len(date) > 1 else _BACK_FOR_DAY)
             zone = _zone_named(written_zone) or self._zone
-        return _begin_of_hour(date, hour, zone, near_us - near_us % _HOUR)
+        return _begin_of_hour(date, hour, zone, near_us - near_us % HOUR)
 
     def _zone_of_event(self, event: tuple[int, int]) -> tzinfo:
         """Return the zone in which the line of an event is written."""
@@ -215,7 +215,8 @@ def _zone_of_head(head: str, time_s: int) -> timezone | None:
     stamp = stamp_of(head)
     if stamp is None:
         return None
-    ahead_s = round((stamp.second - time_s % DAY_S) / _QUARTER_HOUR_S) * _QUARTER_HOUR_S % DAY_S
+    step_s = ZONE_STEP // SECOND
+    ahead_s = round((stamp.second - time_s % DAY_S) / step_s) * step_s % DAY_S
     local_time = instant((time_s + ahead_s) * SECOND)
     is_behind_utc = stamp.day != (local_time.month, local_time.day) if stamp.day else ahead_s > DAY_S // 2
     return timezone(timedelta(seconds=ahead_s - DAY_S if is_behind_utc and ahead_s else ahead_s))

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.model.core import Evidence, LineFields, Source
-from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, LINES_SLIGHTLY_OUT_OF_ORDER
+from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, ONE_MOMENT
 from ha_report.logs.reader.input_logs import InputLog, input_logs
 from ha_report.logs.reader.line_times import LineTimes, overlaps
 from ha_report.logs.reader.log_text import LineFilter, MessageParser, may_have_words, short_host
@@ -165,7 +165,7 @@ class LogReader:
 @per_cluster
 def log_reader(data: ClusterData) -> LogReader:
     """Return the reader for reports."""
-    return LogReader(input_logs(data), data.fields_of, nodes_of(data), LINES_SLIGHTLY_OUT_OF_ORDER)
+    return LogReader(input_logs(data), data.fields_of, nodes_of(data), ONE_MOMENT)
 
 
 @per_cluster

@@ -11,7 +11,7 @@ from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
 from ha_report.cluster.nodes.node_system import denials_near
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import JOBS_END_WITHIN, RELATED_LINES
+from ha_report.cluster.time_tolerances import LONG_JOB, SIGN_TO_FAILURE
 from ha_report.common.times import SECOND, end_of_moment
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.log_text import LineFilter
@@ -87,7 +87,7 @@ def _systemd_messages(data: ClusterData, node: str, period: TimeRange) -> list[L
     def is_from_systemd(line: str) -> bool:
         return " systemd[1]: " in line or " systemd: " in line
 
-    after = TimeRange(period.end_us // SECOND * SECOND + SECOND, period.end_us + JOBS_END_WITHIN)
+    after = TimeRange(period.end_us // SECOND * SECOND + SECOND, period.end_us + LONG_JOB)
     return [
         *_read_system_logs(data, node, period, is_from_systemd, from_end=True),
         *_read_system_logs(data, node, after, is_from_systemd, from_end=False),
@@ -114,8 +114,8 @@ def system_lines(data: ClusterData, node: str | None, time_us: int | None, patte
     messages = []
     if time_us is not None:
         before, after = (
-            TimeRange(time_us - RELATED_LINES, time_us),
-            TimeRange(time_us + SECOND, time_us + RELATED_LINES),
+            TimeRange(time_us - SIGN_TO_FAILURE, time_us),
+            TimeRange(time_us + SECOND, time_us + SIGN_TO_FAILURE),
         )
         messages += system_messages(data, node, before, matches)
         messages += system_messages(data, node, after, matches, from_end=False)

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
-from ha_report.cluster.time_tolerances import TWINS_APART
+from ha_report.cluster.time_tolerances import LOGGERS_APART
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.logs.reader.message import LogMessage
@@ -50,7 +50,7 @@ def without_twins(messages: Iterable[LogMessage], *, backwards: bool) -> Iterato
 
 def _is_late_twin(message: LogMessage, copies: list[LogMessage]) -> bool:
     """Say whether a new second began while a message was on its way to another log."""
-    is_close = any(abs(message.time_us - copy.time_us) <= TWINS_APART for copy in copies)
+    is_close = any(abs(message.time_us - copy.time_us) <= LOGGERS_APART for copy in copies)
     return is_close and all(copy.lines[0].file != message.lines[0].file for copy in copies)
 
 

@@ -13,7 +13,7 @@ from itertools import pairwise
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.nodes.unit_setup import unit_described_as
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
-from ha_report.cluster.time_tolerances import LONG_UNIT_JOB
+from ha_report.cluster.time_tolerances import QUICK_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.logs.reader.message import LogMessage
@@ -73,7 +73,7 @@ def _long_jobs(messages: Iterable[LogMessage]) -> set[str]:
         verb, description = _described_job(message) or ("", "")
         if verb == "Starting":
             began_us[description] = message.time_us
-        elif verb in _ENDING_VERBS and message.time_us - began_us.pop(description, message.time_us) >= LONG_UNIT_JOB:
+        elif verb in _ENDING_VERBS and message.time_us - began_us.pop(description, message.time_us) >= QUICK_COMMAND:
             long_jobs.add(description)
         elif end := _OTHER_END.fullmatch(message.text, 0, MAX_QUOTE_LENGTH):
             began_us.pop(end["description"], None)

@@ -7,7 +7,7 @@ from itertools import islice, pairwise
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import Window
-from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTLED, TROUBLE_ONSET
+from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, SETTLED, TROUBLE_ONSET
 from ha_report.common.times import SECOND
 from ha_report.evidence.routine import UsualMessages, varied_lines
 from ha_report.files.vendor_traces import is_vendor_trace
@@ -169,7 +169,7 @@ def _logs_without_traces(reader: LogReader) -> list[str]:
 def _without_overlaps(focuses: Iterable[Focus]) -> list[Surroundings]:
     surroundings: list[Surroundings] = []
     for around in map(Surroundings, sorted(focuses)):
-        if surroundings and around.centre_us - surroundings[-1].centre_us <= RECOVERY_SETTLED:
+        if surroundings and around.centre_us - surroundings[-1].centre_us <= SETTLED:
             surroundings[-1].end_us = max(surroundings[-1].end_us, around.end_us)
             surroundings[-1].is_told |= around.is_told
         else:

@@ -14,7 +14,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import events_at
 from ha_report.cluster.model.core import Evidence, Source
-from ha_report.cluster.time_tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, SETTLED
 from ha_report.common.numerals import natural_sort_key
 from ha_report.common.phrases import listed
 from ha_report.common.times import instant, microseconds, utc
@@ -106,7 +106,7 @@ def _window(data: ClusterData) -> tuple[datetime | None, datetime | None]:
     if begin is None or end is None:
         return begin, end
     later += [instant(entry.last_time_us) for entry in data.inputs if entry.last_time_us is not None]
-    latest_end = end + max((end - begin) / 4, timedelta(microseconds=STATUS_AFTER_INCIDENT))
+    latest_end = end + max((end - begin) / 4, timedelta(microseconds=SETTLED))
     return begin, max([end, *(time for time in later if time <= latest_end)])
 
 
@@ -234,10 +234,10 @@ def _focus_window(
         return None
     first = last = centre
     for time in reversed([time for time in sorted_times if time < centre]):
-        if first - time <= timedelta(microseconds=PROBLEMS_TOGETHER):
+        if first - time <= timedelta(microseconds=CAUSE_TO_EFFECT):
             first = time
     for time in [time for time in sorted_times if time > centre]:
-        if time - last <= timedelta(microseconds=PROBLEMS_TOGETHER):
+        if time - last <= timedelta(microseconds=CAUSE_TO_EFFECT):
             last = time
     # The state lines name the outages that last, so their beginnings are in view, too.
     lasting = [
@@ -247,7 +247,7 @@ def _focus_window(
     recoveries = (
         bar.end for lane in lanes for bar in lane.bars if bar.state == "down" and bar.begin <= last and bar.end < end
     )
-    last = max([last, *(time for time in recoveries if time - last <= timedelta(microseconds=PROBLEMS_TOGETHER))])
+    last = max([last, *(time for time in recoveries if time - last <= timedelta(microseconds=CAUSE_TO_EFFECT))])
     margin = max((last - first) / 4, timedelta(seconds=5))
     focus = max(first - margin, begin), min(last + margin, end)
     return focus if focus[1] - focus[0] < (end - begin) * LONGEST_FOCUS else None

@@ -21,7 +21,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_order import with_times
-from ha_report.cluster.time_tolerances import PLAN_REPEATED
+from ha_report.cluster.time_tolerances import CLUSTER_REACTION
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import instant, microseconds
 from ha_report.facts.all_facts import facts_of
@@ -222,7 +222,7 @@ def decision_marks(data: ClusterData, failures: Mapping[str, Sequence[Mark]]) ->
         previous_plan, time_us = last_plans.get(name, (None, 0))
         last_plans[name] = plan, event.time_us
         if event.time_us <= first_activity.get(name, event.time_us) or (
-            previous_plan == plan and event.time_us - time_us < PLAN_REPEATED
+            previous_plan == plan and event.time_us - time_us < CLUSTER_REACTION
         ):
             continue
         if event.operation == "Stop" and not (name in running and running[name].touches(event.time_us, event.time_us)):

@@ -11,7 +11,8 @@ from itertools import pairwise
 from tempfile import SpooledTemporaryFile
 from typing import IO, NamedTuple
 
-from ha_report.cluster.time_tolerances import VIEWER_LAG_S
+from ha_report.cluster.time_tolerances import RELAYED_LOG_LAG
+from ha_report.common.times import SECOND
 from parsers.logs.timestamps_and_year_rollover import DAY, LineTime, in_nearest_year, timed_lines, zone_difference_s
 from parsers.text.forms.model import Lines, NumberedLine
 from parsers.text.written_times import WrittenTime, interpretations_of
@@ -170,6 +171,6 @@ def _add_clues(viewer_time: LineTime, line: str, facts: ExportFacts) -> None:
     naive_us = logged_time.time_us if logged_time.dated else in_nearest_year(logged_time.time_us, viewer_time.time_us)
     if abs(naive_us - viewer_time.time_us) <= DAY:
         facts.dates.append(naive_us)
-        offset_s = zone_difference_s(naive_us - viewer_time.time_us, VIEWER_LAG_S)
+        offset_s = zone_difference_s(naive_us - viewer_time.time_us, RELAYED_LOG_LAG // SECOND)
         if viewer_time.absolute and offset_s is not None:
             facts.offsets.append(offset_s)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.time_tolerances import LOG_LINES_APART
+from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER
 from ha_report.common.safe_regex import lazy_compile
 from parsers.logs.line_headers import LineReader
 from parsers.logs.timestamps_and_year_rollover import timed_lines
@@ -50,7 +50,7 @@ def _is_newest_first(head: str) -> bool:
             back.append(-step_us)
         if forward > len(back) + _MIN_STEPS:
             return False
-    return len(back) >= max(_MIN_STEPS, forward * _DOMINANCE) and min(back) <= LOG_LINES_APART
+    return len(back) >= max(_MIN_STEPS, forward * _DOMINANCE) and min(back) <= LINES_OUT_OF_ORDER
 
 
 def _time_steps(head: str) -> Iterator[int]:

@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from ha_report.cluster.model.node_system import Need
 from ha_report.cluster.nodes.access_results import DIRECTORY, EXISTS, SOCKET
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, is_log_path, is_volatile
-from ha_report.cluster.time_tolerances import AGENT_PREPARES_S
+from ha_report.cluster.time_tolerances import QUICK_COMMAND
+from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.inquiry import Fault
 from ha_report.diagnosis.probes.paths import probe_path, step_to_create_at_boot
@@ -98,7 +99,7 @@ def _may_be_prepared(service: SpareComparison, path: str) -> bool:
     status, started_s = service.active.ownership(path), service.measured("started")
     if status is None or not started_s or DIRECTORY in service.active.access(path):
         return False
-    return bool(service.unit.all("ExecStartPre")) and abs(status.modified_s - started_s) <= AGENT_PREPARES_S
+    return bool(service.unit.all("ExecStartPre")) and abs(status.modified_s - started_s) <= QUICK_COMMAND // SECOND
 
 
 def _fault_if_path_is_needed(service: SpareComparison, need: Need, missing: str) -> Fault | None:
@@ -171,7 +172,7 @@ def _predates_start(service: SpareComparison, path: str) -> bool:
     if status is None or not started_s:
         return True
     made_s = status.created_s if DIRECTORY in service.active.access(path) else status.modified_s
-    preparation_s = AGENT_PREPARES_S if service.on_spare("makes") else 0
+    preparation_s = QUICK_COMMAND // SECOND if service.on_spare("makes") else 0
     return made_s < started_s - preparation_s
 
 

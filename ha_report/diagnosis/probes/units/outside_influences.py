@@ -7,7 +7,7 @@ import re
 
 from ha_report.cluster.model.node_system import UnitSetting
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import UNIT_AFTERMATH, UNITS_STOP_TOGETHER
+from ha_report.cluster.time_tolerances import CLUSTER_REACTION, PROCESS_REACTION
 from ha_report.common.phrases import abbreviated_list, format_time
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
@@ -126,7 +126,7 @@ def queued_start_fault(service: UnitInquiry) -> Fault | None:
     is_order_known = after and all("." in name for name in pending)
     if not awaited_units and not is_order_known:
         awaited_units = pending
-    later = journal_of(inquiry.data, inquiry.trouble, service.node, TimeRange(end_us, end_us + UNIT_AFTERMATH))
+    later = journal_of(inquiry.data, inquiry.trouble, service.node, TimeRange(end_us, end_us + CLUSTER_REACTION))
     late_start = first_match(
         rf"^Starting (?:{re.escape(service.unit.name)}|Cluster Controlled {re.escape(trouble.agent_type)}\.)",
         later,
@@ -212,7 +212,7 @@ def systemd_stop_fault(service: UnitInquiry) -> Fault | None:
     nearby = [
         line
         for line in service.journal
-        if abs(line.time_us - stop.time_us) <= UNITS_STOP_TOGETHER and line not in service.systemd_lines
+        if abs(line.time_us - stop.time_us) <= PROCESS_REACTION and line not in service.systemd_lines
     ]
     for names, pattern in (
         (_DEPENDENCY_SETTINGS, r"^(?:Stopp\w+|Unmount\w+) {0}|{0}: (?:Main process exited|Deactivated|Succeeded)"),

@@ -5,7 +5,7 @@ Sources: src/core/service.c, unit.c and job.c of systemd 219 to 256; mm/oom_kill
 
 import re
 
-from ha_report.cluster.time_tolerances import UNIT_EXITS_AT_ONCE
+from ha_report.cluster.time_tolerances import SERVICE_STARTUP
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import set_timeout, system, units
 from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
@@ -189,7 +189,7 @@ def immediate_exit_fault(service: UnitInquiry) -> Fault | None:
         service.search_log(r"^(?:Start(?:ed|ing)|Finished) "),
         service.search_log(r": (?:Deactivated successfully|Succeeded)\."),
     )
-    if not (began and ended) or not 0 <= ended[1].time_us - began[1].time_us <= UNIT_EXITS_AT_ONCE:
+    if not (began and ended) or not 0 <= ended[1].time_us - began[1].time_us <= SERVICE_STARTUP:
         return None
     stopping = service.search_log(r"^Stopping ")
     if service.messages or (stopping and stopping[1].source < ended[1].source) or ended[1].source < began[1].source:

@@ -13,7 +13,7 @@ from ha_report.cluster.model.node_system import UnitSetting
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.cluster.nodes.unit_setup import Unit, unit_on, with_unit_name
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import MIN_UNIT_UPTIME
+from ha_report.cluster.time_tolerances import SERVICE_STARTUP
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, units
@@ -175,7 +175,7 @@ class UnitInquiry(NamedTuple):
         if until_us is None:
             return None
         runs = run_intervals_of(self.inquiry.data, self.inquiry.resource)
-        stable = (run for run in runs if min(run.end_us or until_us, until_us) - run.begin_us > MIN_UNIT_UPTIME)
+        stable = (run for run in runs if min(run.end_us or until_us, until_us) - run.begin_us > SERVICE_STARTUP)
         return max((run.begin_us for run in stable if node in (None, run.node)), default=None)
 
     def origin(self, setting: UnitSetting | None, *compared: str) -> Iterator[Part]:

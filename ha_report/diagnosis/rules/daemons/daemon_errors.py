@@ -10,7 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence, base_name
 from ha_report.cluster.time_order import is_after, known_times
-from ha_report.cluster.time_tolerances import EDGE_OF_TROUBLE, ONE_GATHERING
+from ha_report.cluster.time_tolerances import ONE_BURST, ONE_COLLECTION
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND, utc
 from ha_report.common.translation import Phrase
@@ -190,10 +190,10 @@ def _is_still_reported(data: ClusterData, problem: DaemonProblem) -> bool:
     if end_us is None or problem.restarted or not (problem.node and is_node_up(data, problem.node)):
         return False
     times = sorted({time_us // SECOND * SECOND for time_us in known_times(problem.events)})
-    if len(times) < _FEWEST_REPORTS or times[-1] - times[0] < EDGE_OF_TROUBLE:
+    if len(times) < _FEWEST_REPORTS or times[-1] - times[0] < ONE_BURST:
         return False
     pause_us = min(times[-1] - times[-2], times[-2] - times[-3])
-    return end_us - times[-1] <= pause_us + ONE_GATHERING
+    return end_us - times[-1] <= pause_us + ONE_COLLECTION
 
 
 def _concurrent_error_parts(data: ClusterData, trouble: Trouble, problem: DaemonProblem) -> Iterator[Part]:

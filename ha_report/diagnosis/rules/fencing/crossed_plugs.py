@@ -47,7 +47,7 @@ def _misdirected_fencings(
         return
     for victim, episode in episodes(data).items():
         results = (
-            event for node in writers for event in logged_during(data, node, reset_span(episode), *_RESULT_KINDS)
+            event for node in writers for event in logged_during(data, node, reset_span(data, episode), *_RESULT_KINDS)
         )
         successes = [
             result for result in results if fencing_succeeded(result) or (result.rc == 0 and result.value == device)

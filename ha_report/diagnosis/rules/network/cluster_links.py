@@ -8,6 +8,7 @@ then keep resources away from the node.
 from collections.abc import Collection, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     START_OF_TIME,
@@ -22,7 +23,6 @@ from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.link_status import link_statuses
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, name_if_known, node_names
-from ha_report.cluster.time_tolerances import LONGEST_TOKEN
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -248,7 +248,9 @@ def _no_link_finding(data: ClusterData, event: Event) -> Finding:
 def _reunited_us(data: ClusterData, node: str | None, peer: str, lost_us: int) -> int | None:
     """Return when a status shows both ends of a lost link as members, after the cluster must have noticed the loss."""
     away = (period.begin_us for period in history_of(data).nodes.get(peer, ()) if period.state in AWAY_STATES)
-    noticed_us = min([lost_us + LONGEST_TOKEN, *(begin_us for begin_us in away if begin_us and begin_us > lost_us)])
+    noticed_us = min(
+        [lost_us + longest_detection_us(data), *(begin_us for begin_us in away if begin_us and begin_us > lost_us)]
+    )
     later = [view for view in last_views(data) if view.is_after(noticed_us)]
     if later and all(node in view.members and peer in view.members for view in later):
         return later[0].snapshot.time_us

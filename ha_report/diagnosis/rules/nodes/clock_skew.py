@@ -10,7 +10,7 @@ from ha_report.cluster.model.configuration import CollectedNode
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import WriterEvent
 from ha_report.cluster.nodes.membership_changes import joined_between
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_OPERATION, NOTABLE_CLOCK_SKEW
 from ha_report.common.phrases import duration_text, plural
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
@@ -22,6 +22,7 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Finding, Part
 
+_CLOCKS_FAR_APART_S = 60  # a larger difference is an error
 _TWO_NODES = 2
 _MIN_SAMPLES = 2  # pairs of lines that must agree
 
@@ -38,7 +39,7 @@ def _measured_skew_findings(data: ClusterData) -> Iterator[Finding]:
     else:
         reference_s = min(offsets, key=abs, default=0)
     for node, offset_s in clocks.items():
-        if abs(offset_s - reference_s) >= CLOCKS_DIFFER_S:
+        if abs(offset_s - reference_s) >= NOTABLE_CLOCK_SKEW // SECOND:
             yield _clock_finding(data, node, offset_s - reference_s)
 
 
@@ -59,7 +60,7 @@ def _clock_finding(data: ClusterData, node: CollectedNode, difference_s: float) 
         CERTAIN,
     )
     draft = Finding(
-        severity="error" if abs(difference_s) >= CLOCKS_FAR_APART_S else "warning",
+        severity="error" if abs(difference_s) >= _CLOCKS_FAR_APART_S else "warning",
         parts=(Part(Aspect.MEANING, impact),),
         evidence=quotes(data, [node.source]),
         remedy=(
@@ -88,7 +89,7 @@ def _logged_skew_findings(data: ClusterData) -> Iterator[Finding]:
         offsets.sort()
         median = (offsets[(len(offsets) - 1) // 2] + offsets[len(offsets) // 2]) / 2  # `statistics` is slow to load
         is_ahead = (
-            min(offsets) > CLOCKS_DIFFER_S * SECOND and min(differences.get((node, dc), [0])) <= 0
+            min(offsets) > NOTABLE_CLOCK_SKEW and min(differences.get((node, dc), [0])) <= 0
         )  # if both directions lag, the nodes are just slow
         if len(offsets) >= _MIN_SAMPLES and (median < -CLOCK_SKEW or is_ahead):
             clocks = {"node": node, "dc": dc, "length": duration_text(round(abs(median) / SECOND))}

@@ -8,7 +8,7 @@ from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, STOP_AFTER_DEMOTE
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLUSTER_REACTION
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, reprobe_command, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
@@ -99,7 +99,7 @@ def _follow_up_failures(data: ClusterData, reported: list[Failure]) -> list[Fail
         and (
             failure.time_us is None
             or first.time_us is None
-            or -CLOCK_SKEW <= failure.time_us - first.time_us <= STOP_AFTER_DEMOTE
+            or -CLOCK_SKEW <= failure.time_us - first.time_us <= CLUSTER_REACTION
         )
         and (failure.rc == OcfRc.RUNNING_PROMOTED or failure.operation == "demote")
     ]

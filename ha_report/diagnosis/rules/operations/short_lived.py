@@ -13,7 +13,7 @@ from ha_report.cluster.event_lookups import has_time, quotes, results_of
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.time_tolerances import START_SETTLED
+from ha_report.cluster.time_tolerances import TROUBLE_ONSET
 from ha_report.common.phrases import duration_text, listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, microseconds, utc
@@ -121,7 +121,7 @@ def _short_runs(data: ClusterData, resource: str, resource_failures: list[Failur
             end_us = microseconds(operation.time)
             index = bisect_right(starts[failure.node], end_us, key=lambda event: event.time_us)
             start = starts[failure.node][index - 1] if index else None
-            if start and end_us - start.time_us <= START_SETTLED and (start.node, start.time_us) not in used:
+            if start and end_us - start.time_us <= TROUBLE_ONSET and (start.node, start.time_us) not in used:
                 used.add((start.node, start.time_us))
                 yield ShortRun(start, end_us, failure)
 

@@ -16,7 +16,7 @@ from ha_report.cluster.event_lookups import file_rank, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.time_order import known_times
-from ha_report.cluster.time_tolerances import FAILURES_TOGETHER
+from ha_report.cluster.time_tolerances import EFFECTS_APART
 from ha_report.common.numerals import whole_number
 from ha_report.common.phrases import abbreviated_list_of
 from ha_report.common.translation import Phrase
@@ -315,10 +315,10 @@ def _failed_together(data: ClusterData, result: Hashable) -> dict[Failure, str]:
     counts: Counter[str] = Counter()
     others_by_failure = {}
     for now_us, failure in zip(times, same_result, strict=True):
-        while end < len(times) and times[end] <= now_us + FAILURES_TOGETHER:
+        while end < len(times) and times[end] <= now_us + EFFECTS_APART:
             counts[same_result[end].resource] += 1
             end += 1
-        while times[first] < now_us - FAILURES_TOGETHER:
+        while times[first] < now_us - EFFECTS_APART:
             gone = same_result[first].resource
             first += 1
             counts[gone] -= 1
