@@ -54,16 +54,20 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         from ha_report.answer import data_at_risk  # noqa: PLC0415 - only with replication
 
         warnings = data_at_risk.warnings_for(data, subject.incident)
-        texts = (data_at_risk.text_beside(answer.headline.sentence, warning) for warning in warnings)
+        texts = (data_at_risk.text_beside(answer.headline.finding, warning) for warning in warnings)
         answer = answer._replace(data_warnings=tuple(texts))
         extra = AccountSteps(saving=data_at_risk.saving_steps(data))
-        has_lost_writes = data_at_risk.tells_of_lost_writes(warnings)
+        has_lost_writes = data_at_risk.warns_of_lost_writes(warnings)
     if subject.incident:
         account = account_of(data, subject.incident, subject.findings, course_of(data, subject.incident))
-        tells_of_replicas = has_lost_writes or any(each.claim.is_about_replicas for each in answer.findings)
-        course = account.course._replace(replication=()) if tells_of_replicas else account.course
+        covers_replicas = has_lost_writes or any(each.claim.is_about_replicas for each in answer.findings)
+        course = account.course._replace(replication=()) if covers_replicas else account.course
         links = events.events_of(account, answer.state_lines, answer.findings)
-        answer = answer._replace(events=links, notes=tuple(events.notes_on_recovery(subject.incident, course, links)))
+        answer = answer._replace(
+            events=links,
+            longest_phase=events.longest_phase(subject.incident, course, links),
+            remarks=tuple(events.remarks_on_recovery(course)),
+        )
         extra = extra._replace(
             undoing=steps_from_account.undoing_steps(data, account, own),
             preventing=steps_from_account.fence_race_steps(data, account),
@@ -75,14 +79,16 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
 
 def _state_lines(data: ClusterData, state: ServiceState, headline: Headline, choice: Choice) -> tuple[StateLine, ...]:
     incident = choice.subject.incident
+    # Any failure would contradict the line "nothing failed in this period", and a healthy headline says so itself.
+    has_failures = bool(data.failed_operations or headline.finding or incident or headline.is_healthy)
     lines = state_lines_of(
         data,
         state,
-        has_failures=bool(data.failed_operations or headline.finding or incident or headline.is_healthy),
+        has_failures=has_failures,
         is_healthy=headline.is_healthy,
         is_sure=not _may_not_serve(data, headline.finding),
         has_logs=has_logs(data),
-        told=incident,
+        headline_incident=incident,
         is_about_present=choice.is_about_present,
     )
     return *lines, *(StateLine("caveat", None, caveat) for caveat in data.caveats)
@@ -90,9 +96,12 @@ def _state_lines(data: ClusterData, state: ServiceState, headline: Headline, cho
 
 def _may_not_serve(data: ClusterData, finding: Finding | None) -> bool:
     """Say whether a service runs although it complains, or on the node where it has an error that is not over."""
-    if finding and finding.claim.is_live_warning:
+    if finding is None:
+        return False
+    if finding.claim.is_live_warning:
         return True
-    if finding is None or finding.severity != "error" or finding.resource is None or finding.claim.over_us:
+    is_lasting_error = finding.severity == "error" and not finding.claim.over_us
+    if finding.resource is None or not is_lasting_error:
         return False
     return finding.node in resource_location(data, finding.resource).running
 
@@ -112,7 +121,8 @@ def _other_troubles(
 
 def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:
     """Say whether a warning rests on a line that already proves the headline or what followed it."""
-    is_mere_warning = finding.claim.is_live_warning or (finding.severity == "warning" and not finding.remedy)
+    has_nothing_to_do = finding.severity == "warning" and not finding.remedy
+    is_mere_warning = finding.claim.is_live_warning or has_nothing_to_do
     return is_mere_warning and not shown.isdisjoint(finding.evidence)
 
 

@@ -21,7 +21,7 @@ _THING = lazy_compile(r"/[\w./@+-]*\w|\b\d+(?:\.\d+){3}\b")  # a path or an addr
 _TURNS = ("waited", "said", "differs", "unusual", "done")
 _UNIT_END = lazy_compile(r"process exited, code=(?:exited, status=(?P<status>\d+)|\w+, status=\d+/(?P<signal>\w+))")
 _GIST_LENGTH = 100  # characters
-_PREFIX_LENGTH = 24  # characters of a message, such as its level, that a quotation may lack and still tell it
+_PREFIX_LENGTH = 24  # characters of a message, such as its level, that a quotation may lack and still stand for it
 
 
 def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Finding]:
@@ -55,10 +55,12 @@ def _with_places(finding: Finding, evidence: TroubleEvidence) -> TroubleEvidence
 
 
 def _chosen_clues(finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
-    """Return the clues that are worth their room, the most telling first."""
+    """Return the clues that are worth their room, the most revealing first."""
     places = {}
     for turn, name in enumerate(_TURNS):
-        new = [clue for clue in _worthwhile(name, finding, evidence) if not _is_told(name, clue, finding.parts)]
+        new = [
+            clue for clue in _worthwhile(name, finding, evidence) if not _is_in_explanation(name, clue, finding.parts)
+        ]
         new = _without_repeats(new, finding)
         for number, clue in enumerate(new):
             position = number // 2 if name == "said" else number
@@ -73,30 +75,32 @@ def _chosen_clues(finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
 def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
     """Return the clues of a part by rank.  The surer the cause of a failure, the closer to it they must be."""
     clues = sorted(evidence.parts[name], key=lambda clue: clue.rank)
-    telling = [clue for clue in clues if not clue.is_minor]
+    major = [clue for clue in clues if not clue.is_minor]
     minor = [clue for clue in clues if clue.is_minor][:_MINOR_CLUES]
     if finding.resource is None:  # why a machine went down is often in a line that does not sound like an error
         is_open = name == "said" and not finding.is_cause_settled
-        return [*telling, *minor] if name == "unusual" or is_open else telling
+        return [*major, *minor] if name == "unusual" or is_open else major
     if finding.basis.names_cause and name == "said":
-        return [clue for clue in telling if _adds_to_quotation(clue, finding)]
-    if name in ("unusual", "waited") and finding.basis is Basis.STATED and _rests_on_own_log(finding):
+        return [clue for clue in major if _adds_to_quotation(clue, finding)]
+    is_stated_by_service = finding.basis is Basis.STATED and _rests_on_own_log(finding)
+    if name in ("unusual", "waited") and is_stated_by_service:
         return []
     if not finding.is_cause_settled:
-        return [*telling, *_minor_clues(name, finding, evidence)]
+        return [*major, *_minor_clues(name, finding, evidence)]
     if name == "waited":
-        return telling
+        return major
     culprit = finding.claim.faulty or ""
     is_traceable = culprit.isdecimal() or _THING.search(culprit)  # a port, a path or an address
     if name in ("done", "differs") and not is_traceable:
-        return telling[:1]
+        return major[:1]
     things = set(_THING.findall(" ".join((culprit, *(clue.text for clue in evidence.said)))))
-    return [clue for clue in telling if not things.isdisjoint(_THING.findall(clue.text))]
+    return [clue for clue in major if not things.isdisjoint(_THING.findall(clue.text))]
 
 
 def _adds_to_quotation(clue: Clue, finding: Finding) -> bool:
     """Say whether a message matters beside the one that proves a cause: another program wrote it, or it is an error."""
-    if clue.program == "systemd" and clue.text.startswith("Stopping ") and _rests_on_own_log(finding):
+    is_stop_of_unit = clue.program == "systemd" and clue.text.startswith("Stopping ")
+    if is_stop_of_unit and _rests_on_own_log(finding):
         return False
     is_of_same_writer = any(part.words and part.speaker == clue.program for part in finding.parts)
     return not is_of_same_writer or level_of(clue.proof[0].text) >= LogLevel.ERROR
@@ -117,19 +121,20 @@ def _minor_clues(name: str, finding: Finding, evidence: TroubleEvidence) -> list
         return [clue for clue in minor if clue.is_by_person][:_MINOR_CLUES]
     has_complaint = any(not clue.is_minor and clue.program != "systemd" for clue in evidence.said)
     is_unexplained = finding.basis is Basis.NONE and not finding.open_question
-    return minor[:_MINOR_CLUES] if not has_complaint or (name == "said" and is_unexplained) else []
+    may_be_in_remark = name == "said" and is_unexplained  # the complaints have led nowhere
+    return minor[:_MINOR_CLUES] if may_be_in_remark or not has_complaint else []
 
 
 def _without_repeats(clues: Sequence[Clue], finding: Finding) -> list[Clue]:
     """Drop the messages that say no more than the headline, a quotation of the finding, or a better clue."""
-    told = {_gist(part.words) for part in finding.parts if part.words}
+    gists = {_gist(part.words) for part in finding.parts if part.words}
     kept = []
     for clue in clues:
         if clue.program is None:
             kept.append(clue)
-        elif not (_is_in_headline(clue, finding) or any(map(_gist(clue.text).startswith, filter(None, told)))):
+        elif not (_is_in_headline(clue, finding) or any(map(_gist(clue.text).startswith, filter(None, gists)))):
             kept.append(clue)
-            told.add(_gist(clue.text))
+            gists.add(_gist(clue.text))
     return kept
 
 
@@ -146,22 +151,24 @@ def _is_in_headline(clue: Clue, finding: Finding) -> bool:
         return f"SIG{end['signal']}" in said if end["signal"] else f"status {end['status']}" in said
     words = " ".join(clause_of(clue.text).split())
     has_quoted_line = any(part.words and not set(part.proof).isdisjoint(clue.proof) for part in finding.parts)
-    return words in said or (has_quoted_line and words[-_PREFIX_LENGTH:] in said)
+    is_quoted_in_part = has_quoted_line and words[-_PREFIX_LENGTH:] in said
+    return words in said or is_quoted_in_part
 
 
-def _is_told(name: str, clue: Clue, told: Sequence[Part]) -> bool:
+def _is_in_explanation(name: str, clue: Clue, parts: Sequence[Part]) -> bool:
     if clue.program is None:
-        return any(_tells(part, name, clue) for part in told)
+        return any(_covers(part, name, clue) for part in parts)
     words = " ".join(clue.text.split()).rstrip(".! ")
     ending = words[min(_PREFIX_LENGTH, len(words) // 3) :]
-    passage = " ".join(part.words for part in told if part.words)  # a message may be quoted line by line
-    texts = (passage, *(part.words or part.sentence for part in told))
-    is_quoted = any(part.words and clue.proof[-1] in part.proof and "…" not in part.words for part in told)
+    passage = " ".join(part.words for part in parts if part.words)  # a message may be quoted line by line
+    texts = (passage, *(part.words or part.sentence for part in parts))
+    unabridged = (part for part in parts if part.words and "…" not in part.words)
+    is_quoted = any(clue.proof[-1] in part.proof for part in unabridged)
     return is_quoted or any(ending in " ".join(text.split()) for text in texts)
 
 
-def _tells(part: Part, name: str, clue: Clue) -> bool:
-    """Say whether a part rests on the same lines as a clue.  That a file changed or differs does not tell how."""
+def _covers(part: Part, name: str, clue: Clue) -> bool:
+    """Say whether a part rests on the same lines as a clue.  That a file changed or differs does not say how."""
     if set(part.proof).isdisjoint(clue.proof):
         return False
     if (setting := clue.proof[0].text.strip()) in clue.text:

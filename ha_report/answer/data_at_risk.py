@@ -6,7 +6,9 @@ from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.copies.data_warnings import DataRisk, DataWarning, data_warnings
 from ha_report.diagnosis.advice.save_copies import protecting_steps
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.incidents.model import Incident
+from ha_report.results.finding import Finding
 from reports.findings.planned_steps import PlannedStep, steps_in
 
 
@@ -15,9 +17,10 @@ def warnings_for(data: ClusterData, incident: Incident | None) -> list[DataWarni
     return [warning for warning in data_warnings(data) if warning.lasts or _is_part_of(incident, warning)]
 
 
-def text_beside(headline: str, warning: DataWarning) -> str:
-    """Return the text of a warning, or only who has the data if the headline tells how it was lost."""
-    if warning.kind is not DataRisk.LOST_WRITES or not warning.nodes or not warning.text.startswith(headline):
+def text_beside(headline: Finding | None, warning: DataWarning) -> str:
+    """Return the text of a warning, or only who has the data if the headline's finding says how it was lost."""
+    is_recoverable_loss = warning.kind is DataRisk.LOST_WRITES and bool(warning.nodes)
+    if not (is_recoverable_loss and _is_about_promotion_of(warning, headline)):
         return warning.text
     return Phrase(
         "Only {nodes} may still have changes to {resource} that the primary lacks.",
@@ -26,7 +29,13 @@ def text_beside(headline: str, warning: DataWarning) -> str:
     )
 
 
-def tells_of_lost_writes(warnings: list[DataWarning]) -> bool:
+def _is_about_promotion_of(warning: DataWarning, finding: Finding | None) -> bool:
+    """Say whether a finding is about the very promotion of an outdated copy that a warning is about."""
+    trouble = finding.claim.trouble_id if finding else None
+    return trouble is not None and (trouble.kind, trouble.time_us) == (TroubleKind.REPLICATION.value, warning.time_us)
+
+
+def warns_of_lost_writes(warnings: list[DataWarning]) -> bool:
     """Say whether a warning already says how a takeover went."""
     return any(warning.kind is DataRisk.LOST_WRITES for warning in warnings)
 
@@ -37,7 +46,7 @@ def saving_steps(data: ClusterData) -> list[PlannedStep]:
 
 
 def _is_part_of(incident: Incident | None, warning: DataWarning) -> bool:
-    """Without an incident, the loss came with planned work, and no other output would tell of it."""
+    """Without an incident, the loss came with planned work, and no other output would mention it."""
     if incident is None or warning.time_us is None:
         return True
     return incident.span[0] <= warning.time_us <= incident.span[1] + SETTLED

@@ -149,6 +149,9 @@ def weight_of(kind: str, level: str | None, severity: str, *, is_probe: bool) ->
     """Return how much an event that is not an error matters to a reader: 2 much, 1 little, 0 routine."""
     if _contains_any(kind, ROUTINE_KINDS):
         return 0
-    if severity == "warning" or (not is_probe and _contains_any(kind, IMPORTANT_KINDS)):
+    is_important = not is_probe and _contains_any(
+        kind, IMPORTANT_KINDS
+    )  # every node probes every resource at its start
+    if severity == "warning" or is_important:
         return 2
     return 0 if level in ROUTINE_LEVELS else 1

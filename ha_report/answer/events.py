@@ -37,11 +37,12 @@ def events_of(
     stated = {fact for line in state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
     shown_ids = set(map(id, shown))
     links = [
-        link if finding and id(finding) not in shown_ids and _adds_cause(link, finding) else link._replace(title=None)
+        link if _adds_cause(link, finding, shown_ids) else link._replace(title=None)
         for link, finding in account.explained_links
         if not _is_said_above(ExplainedLink(link, finding), stated, shown_ids)
     ]
-    if len(links) == 1 and links[0].role is LinkRole.FAULT and is_vague(links[0].time):
+    is_fault_alone = [link.role for link in links] == [LinkRole.FAULT]
+    if is_fault_alone and is_vague(links[0].time):
         return ()  # it would repeat the headline, and not even date it
     return tuple(main_links(links, MAX_EVENTS))
 
@@ -55,15 +56,19 @@ def _is_said_above(explained: ExplainedLink, stated: set[str], shown_ids: Collec
         return not is_dated or _is_worded_as_finding(link)
     if is_dated:
         return False
-    return link.role is LinkRole.FAULT or link.is_restated or stated.issuperset(link.statement.facts)
+    if link.role is LinkRole.FAULT:  # without a time, it only repeats the headline
+        return True
+    return link.is_restated or stated.issuperset(link.statement.facts)
 
 
 def _is_worded_as_finding(link: AccountLink) -> bool:
     return link.kind in (None, FactKind.FENCING_NOTIFIED)
 
 
-def _adds_cause(link: AccountLink, finding: Finding) -> bool:
-    """Say whether the title of a finding says more than its link."""
+def _adds_cause(link: AccountLink, finding: Finding | None, shown_ids: Collection[int]) -> bool:
+    """Say whether the title of a link's finding says more than the link, and is not shown above it."""
+    if finding is None or id(finding) in shown_ids:
+        return False
     has_reason = finding.basis is not Basis.NONE or finding.open_question is not None
     return has_reason and not _is_worded_as_finding(link)
 
@@ -82,21 +87,21 @@ def planned_events(data: ClusterData) -> tuple[AccountLink, ...]:
     return tuple(sorted(dated.values(), key=position_of)[-MAX_EVENTS:])
 
 
-def notes_on_recovery(
-    incident: Incident, course: RecoveryCourse, events: Sequence[AccountLink]
-) -> Iterator[tuple[str, str]]:
-    """Yield labels and texts: the longest phase of an outage that is over, a fence race, and the replicas."""
-    main = incident.main_outage
-    if main and main.end and (text := _longest_phase(course, events)):
-        yield Phrase("Why so long"), text
+def remarks_on_recovery(course: RecoveryCourse) -> Iterator[tuple[str, str]]:
+    """Yield labels and texts on a fence race, and on the replicas."""
     for label, statements in ((Phrase("Fence race"), course.race), (Phrase("Replication"), course.replication)):
         if statements:
             yield label, Phrase.joined(statement.sentence for statement in statements)
 
 
-def _longest_phase(course: RecoveryCourse, events: Sequence[AccountLink]) -> str | None:
-    """Return the longest phase, if it is long and the files show what it was, with those reasons that are no events."""
-    if course.longest is None or course.longest is PhaseKind.UNKNOWN or max(course.weights_us) < NOTABLE_PHASE:
+def longest_phase(incident: Incident, course: RecoveryCourse, events: Sequence[AccountLink]) -> str | None:
+    """Return the longest phase of a past outage, if it is long and known, with those reasons that are no events."""
+    main = incident.main_outage
+    if main is None or main.end is None:
+        return None
+    if course.longest is None or course.longest is PhaseKind.UNKNOWN:
+        return None
+    if max(course.weights_us) < NOTABLE_PHASE:
         return None
     phase = Phrase("{sentence}.", sentence=phase_text(course.longest, dict(course.phases)[course.longest]))
     statements = {event.statement for event in events}

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of, states_of
 from ha_report.common.translation import Phrase
-from ha_report.copies.hana_replication import PRIMARY, HanaSite, active_primary, hana_databases, sites_at
+from ha_report.copies.hana_replication import HanaSite, active_primary, hana_databases, sites_at
 from ha_report.copies.model import CopyState
 from ha_report.copies.states import copy_at
 from ha_report.history.last_state import resource_location
@@ -23,18 +23,18 @@ def takeover_lines(data: ClusterData, without_replica: Collection[str]) -> dict[
         site, sid = others[0], database.sid.upper()
         if obstacle := _obstacle(data, resource, site):
             lines[resource] = StateLine("doubtful", Phrase("HANA {sid} cannot fail over", sid=sid), obstacle)
-        elif (
-            copy_at(data, resource, site.node).state is CopyState.IN_SYNC
-            and site.runs
-            and resource not in without_replica
-        ):
+        elif resource not in without_replica and _runs_in_sync(data, resource, site):
             text = Phrase("running on {node}, in sync (SOK)", node=site.node)
             lines[resource] = StateLine("good", Phrase("Secondary of HANA {sid}", sid=sid), text)
     return lines
 
 
+def _runs_in_sync(data: ClusterData, resource: str, site: HanaSite) -> bool:
+    return bool(site.runs) and copy_at(data, resource, site.node).state is CopyState.IN_SYNC
+
+
 def _obstacle(data: ClusterData, resource: str, site: HanaSite) -> str | None:
-    if site.role == PRIMARY and site.runs is False:
+    if site.is_unregistered:
         return Phrase("{node} is not registered as a secondary", node=site.node)
     if site.runs is False or site.node not in resource_location(data, resource).running:
         return Phrase("no secondary is running on {node}", node=site.node)

@@ -49,7 +49,8 @@ def opening_statement(account: IncidentAccount) -> Statement:
     if fault.kind in OUTAGES and course.obstacles:
         last = course.obstacles[-1]
         return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
-    if fault.kind in OUTAGES and course.ended_by is None and not account.has_trigger:
+    has_clue = course.ended_by is not None or account.has_trigger  # what somebody did before it or to end it
+    if fault.kind in OUTAGES and not has_clue:
         return fault.statement._replace(text=Phrase("{what}; the files do not show why", what=fault.statement.text))
     stopped = [link.node for link in account.links if link.role is LinkRole.TRIGGER and link.node]
     if fault.kind is FactKind.NO_QUORUM and stopped:
@@ -70,7 +71,7 @@ def sequels_of(data: ClusterData, subject: Subject, fault: Finding | None) -> It
         explained.update(finding.claim.outages)
         if not is_about_fault(data, subject.incident, finding):
             yield Sequel(Phrase("Still in the way") if finding.claim.outages else Phrase("Then"), finding)
-        elif explains_more and root_of(finding, subject.findings) is not fault:  # else it retells the headline
+        elif explains_more and root_of(finding, subject.findings) is not fault:  # else it repeats the headline
             is_obstacle = finding.claim.topic is Topic.HELD_BACK
             yield Sequel(Phrase("Still in the way") if is_obstacle else Phrase("Also"), finding)
 
@@ -82,6 +83,8 @@ def _unresolved(findings: Sequence[Finding], fault: Finding | None) -> list[Find
 
 def _needs_attention(finding: Finding) -> bool:
     claim = finding.claim
-    if claim.outages or claim.lacks_redundancy or claim.is_live_warning:
+    # A service is down, or would be after one more failure, or runs and keeps logging an error.
+    affects_service = claim.outages or claim.lacks_redundancy or claim.is_live_warning
+    if affects_service:
         return True
     return finding.severity == "error" and claim.depth < Depth.QUOTATION

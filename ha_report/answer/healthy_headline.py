@@ -42,22 +42,16 @@ def no_failure_headline(
     problems = signs_of_trouble(data, all_findings)
     if not problems and is_healthy(state, findings):
         return _healthy_headline(data, findings, files_read, state)
-    has_cluster_data = data.event_rows or any(snapshot.nodes or snapshot.resources for snapshot in data.snapshots)
-    templates = NO_FAILURE if has_cluster_data else NO_CLUSTER
-    sentence = Phrase.counted(*templates, len(files_read))
-    if not has_cluster_data and any(
-        configuration.resources or configuration.nodes for configuration in configurations(data)
-    ):
-        sentence = Phrase("The files show the configuration, but not what runs; `ha-report audit` checks it")
-    if not has_cluster_data and not findings and (devices := devices_in_sync(data)):
-        sentence = Phrase(
-            "DRBD is connected and up to date ({devices}); the files do not show the state of the cluster",
-            devices=list_text(devices),
-        )
+    has_cluster_data = bool(data.event_rows) or any(each.nodes or each.resources for each in data.snapshots)
     if not files_read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
+    elif has_cluster_data:
+        sentence = Phrase.counted(*NO_FAILURE, len(files_read))
+    else:
+        sentence = _no_cluster_sentence(data, findings, len(files_read))
     severities = _severity_counts(data)
     has_warning = any(finding.severity == "warning" for finding in findings)
+    # "No failure" is no all-clear if nothing shows the cluster, or a status, a log or a rule points to some trouble.
     is_doubtful = not has_cluster_data or problems or severities["error"] or has_warning
     cause = Phrase.joined(
         [
@@ -71,6 +65,18 @@ def no_failure_headline(
     )
     severity = "warning" if is_doubtful else "notice"
     return Headline(sentence, severity, None, cause, None)
+
+
+def _no_cluster_sentence(data: ClusterData, findings: Sequence[Finding], file_count: int) -> Phrase:
+    """Return what the files show, if they have neither a cluster's messages nor its status."""
+    if not findings and (devices := devices_in_sync(data)):
+        return Phrase(
+            "DRBD is connected and up to date ({devices}); the files do not show the state of the cluster",
+            devices=list_text(devices),
+        )
+    if any(configuration.resources or configuration.nodes for configuration in configurations(data)):
+        return Phrase("The files show the configuration, but not what runs; `ha-report audit` checks it")
+    return Phrase.counted(*NO_CLUSTER, file_count)
 
 
 def signs_of_trouble(data: ClusterData, findings: Sequence[Finding]) -> list[str]:
@@ -87,13 +93,15 @@ def _severity_counts(data: ClusterData) -> Counter[str]:
 
 def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
     """Return whether a status output shows that all is well, and nothing but advice is found besides."""
-    return (
-        state.has_status
-        and state.members.online > 0
-        and not (state.has_trouble or state.fence_devices_down or state.hidden or state.is_cut_off)
-        and not state.failing_daemons
-        and all(finding.severity == "notice" or finding.claim.is_about_future for finding in findings)
+    shows_running_cluster = state.has_status and state.members.online > 0
+    # A status can list all services as started while fencing is broken or a daemon keeps failing.  It can also leave
+    # out stopped resources, or come from a node that is cut off from the others.
+    has_flaw = (
+        state.has_trouble or state.fence_devices_down or state.failing_daemons or state.hidden or state.is_cut_off
     )
+    if has_flaw or not shows_running_cluster:
+        return False
+    return all(finding.severity == "notice" or finding.claim.is_about_future for finding in findings)
 
 
 def _healthy_headline(
@@ -120,8 +128,8 @@ def _healthy_headline(
 
 def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> str:
     was_repaired = any(finding.claim.topic == Topic.OLD_RECORD and finding.claim.over_us for finding in findings)
-    troubles = (fact for incident in incidents_of(data) for fact in incident.troubles)
-    if was_repaired or any(troubles) or facts_of(data, FactKind.FENCING_FAILED):
+    had_trouble = any(incident.troubles for incident in incidents_of(data)) or facts_of(data, FactKind.FENCING_FAILED)
+    if was_repaired or had_trouble:
         return Phrase("The cluster reports no problem now")
     if has_logs(data):
         return Phrase("Nothing failed in this period")
@@ -136,8 +144,8 @@ def _short_explanation(finding: Finding) -> str:
     parts = [part for group in labelled_parts(finding) for part in group.parts]
     causes = [part.sentence for part in parts if part.aspect is Aspect.CAUSE]
     stated = {*finding.claim.facts[:1], *finding.claim.stated}
-    untold = (part for part in parts if not (part.facts and stated.issuperset(part.facts)))
-    effects = [part.sentence for part in untold if part.aspect in (Aspect.IMPACT, Aspect.MEANING)]
+    beyond_title = (part for part in parts if not (part.facts and stated.issuperset(part.facts)))
+    effects = [part.sentence for part in beyond_title if part.aspect in (Aspect.IMPACT, Aspect.MEANING)]
     return Phrase.joined([*causes, *effects[-1:]])
 
 
@@ -174,8 +182,8 @@ def snapshot_problem_sentences(data: ClusterData) -> Iterator[str]:
             stuck.append(Phrase("{resource} was marked as failed", resource=resource.id))
     missing, _ = down_and_disabled_resources(data)
     nowhere = [Phrase("{resource} was not running", resource=name) for name in missing]
-    if down or stuck or nowhere:
-        yield Phrase("In the snapshot, {states}.", states=list_text([*down, *stuck, *nowhere]))
+    if states := [*down, *stuck, *nowhere]:
+        yield Phrase("In the snapshot, {states}.", states=list_text(states))
 
 
 def fail_count_sentences(data: ClusterData, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:

@@ -1,7 +1,9 @@
 """Says how to pursue a cause that is still open: which files to attach, and where to read the logs."""
 
+from collections.abc import Iterable
 from datetime import datetime
 
+from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
@@ -52,12 +54,16 @@ def _has_end_of_journal(report: Report, finding: Finding) -> bool:
 def _has_log(report: Report, finding: Finding) -> bool:
     """Return whether a log of a finding's node covers its time."""
     time_us = microseconds(finding.time) if finding.time else None
-    return any(
-        time_us is None or entry.first_time_us <= time_us <= entry.last_time_us + ONE_COLLECTION
-        for entry in report.inputs
-        if entry.first_time_us and entry.last_time_us and entry.first_time_us < entry.last_time_us
-        if finding.node is None or entry.node in (finding.node, None)
-    )
+    logs = (entry for entry in report.inputs if finding.node is None or entry.node in (finding.node, None))
+    periods = [(first_us, last_us) for first_us, last_us in _periods(logs) if first_us < last_us]
+    if time_us is None:
+        return bool(periods)
+    return any(first_us <= time_us <= last_us + ONE_COLLECTION for first_us, last_us in periods)
+
+
+def _periods(files: Iterable[InputFile]) -> list[tuple[int, int]]:
+    """Return the times of the first and the last line of each file that has any."""
+    return [(file.first_time_us, file.last_time_us) for file in files if file.first_time_us and file.last_time_us]
 
 
 def time_to_look_at(report: Report) -> datetime | None:
@@ -67,13 +73,7 @@ def time_to_look_at(report: Report) -> datetime | None:
         return None
     if finding.observed:
         return finding.observed.time if finding.observed.has_logs else None
-    if finding.time is None or (finding.basis.names_cause and finding.confidence == "certain"):
+    if finding.time is None or finding.is_cause_certain:
         return None
-    for log in (entry for entry in report.inputs if entry.is_log):
-        if (
-            log.first_time_us
-            and log.last_time_us
-            and log.first_time_us <= microseconds(finding.time) <= log.last_time_us
-        ):
-            return finding.time
-    return None
+    time_us, logs = microseconds(finding.time), (entry for entry in report.inputs if entry.is_log)
+    return finding.time if any(first_us <= time_us <= last_us for first_us, last_us in _periods(logs)) else None

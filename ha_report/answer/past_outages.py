@@ -16,10 +16,10 @@ from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
 
-def recovered_lines(data: ClusterData, told: Incident | None, *, is_healthy: bool) -> Iterator[StateLine]:
-    """Yield the past outages of the incident that the report tells; without one, those in which nothing failed."""
-    if told:
-        yield from _lines(data, Phrase("Was down"), [told])
+def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is_healthy: bool) -> Iterator[StateLine]:
+    """Yield the past outages of the headline's incident; without one, those in which nothing failed."""
+    if headline_incident:
+        yield from _lines(data, Phrase("Was down"), [headline_incident])
         return
     label = Phrase("Interrupted") if is_healthy else Phrase("Was down")
     yield from _lines(data, label, [incident for incident in incidents_of(data) if not incident.troubles])
@@ -30,9 +30,8 @@ def _lines(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iter
     outages = [with_planned_stop(data, outage) for incident in incidents for outage in incident.outages]
     still_down = {outage.service for outage in outages if outage.end is None}
     if past := _outermost([outage for outage in outages if outage.service not in still_down and _is_proven(outage)]):
-        yield StateLine(
-            "plain", label, _text(data, past, incidents[0]), ids_of(*(fact for each in past for fact in each.facts))
-        )
+        facts = ids_of(*(fact for each in past for fact in each.facts))
+        yield StateLine("plain", label, _text(data, past, incidents[0]), facts, has_downtime=True)
 
 
 def _outermost(outages: Sequence[ServiceOutage]) -> list[ServiceOutage]:
@@ -54,7 +53,8 @@ def _outermost(outages: Sequence[ServiceOutage]) -> list[ServiceOutage]:
 
 def _is_proven(outage: ServiceOutage) -> bool:
     """Say whether the files show that the service had been running, and then was not."""
-    return any(fact.kind is not FactKind.UNSEEN and (fact.node or not fact.follows) for fact in outage.facts)
+    seen = (fact for fact in outage.facts if fact.kind is not FactKind.UNSEEN)
+    return any(fact.node or not fact.follows for fact in seen)  # not a resource that failed its very first start
 
 
 def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) -> str:
@@ -68,11 +68,13 @@ def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) 
         "length": _including_planned_stop(for_how_long(total_length(outage.length for outage in own)), own),
         "time": time_formatter(data)(down_us),
     }
-    # The list dates an incident by its first trouble.  Another time for its beginning would seem to contradict that.
     began_later = longest in first.outages and down_us - (first.begin.time_us or END_OF_TIME) > APPROXIMATE_TIME
-    if len(own) == 1 and began_later and longest.end and longest.end.latest_us and words["length"]:
+    up_us = longest.end.latest_us if longest.end else None
+    # The list dates an incident by its first trouble.  Another time for its beginning would seem to contradict that.
+    is_dated_by_end = len(own) == 1 and began_later and words["length"]
+    if is_dated_by_end and up_us:
         what = Phrase.joined([longest.service, words["length"]], ", ")
-        text = Phrase("{what}, until {time}", what=what, time=time_formatter(data)(longest.end.latest_us))
+        text = Phrase("{what}, until {time}", what=what, time=time_formatter(data)(up_us))
     elif len(own) == 1:
         text = Phrase("{names}, {length|} around {time}", **words)
     elif words["length"]:

@@ -36,7 +36,8 @@ def plan_of(own: Sequence[Finding], others: Sequence[Finding], extra: AccountSte
 
 def restores_service(finding: Finding) -> bool:
     """Say whether a finding has a step that brings a service back, and not only a node."""
-    return bool(finding.workaround or (finding.restore and not finding.restores_only_nodes))
+    has_way_back = bool(finding.restore) and not finding.restores_only_nodes
+    return has_way_back or bool(finding.workaround)
 
 
 class _Remedy:
@@ -100,10 +101,10 @@ def _way_back(remedies: Sequence[_Remedy], undoing: Sequence[PlannedStep]) -> It
 def _removal_of_causes(remedies: Sequence[_Remedy], restoring: Sequence[Finding]) -> Iterator[PlannedStep]:
     """Yield the first step against each known cause that restores nothing itself, such as a full disk."""
     causes = {finding.claim.caused_by for finding in restoring} - {None}
-    for remedy in remedies:
+    for remedy in (each for each in remedies if not each.restoring):
         finding = remedy.finding
         is_in_the_way = bool(finding.claim.outages) or finding.claim.number in causes
-        if is_in_the_way and finding.basis.names_cause and not remedy.restoring:
+        if is_in_the_way and finding.basis.names_cause:
             yield from remedy.of_kind("fix")[:1]
 
 
@@ -128,7 +129,8 @@ def _with_equal_sentences_joined(steps: Sequence[PlannedStep]) -> list[PlannedSt
     """Make one step of neighbours such as the clean-ups on several nodes."""
     joined: list[PlannedStep] = []
     for step in steps:
-        if joined and joined[-1].sentence == step.sentence and all(map(_runs_anywhere, step.commands)):
+        repeats_sentence = bool(joined) and joined[-1].sentence == step.sentence
+        if repeats_sentence and all(map(_runs_anywhere, step.commands)):
             commands = dict.fromkeys((*joined[-1].commands, *step.commands))
             joined[-1] = joined[-1]._replace(commands=tuple(commands))
         else:

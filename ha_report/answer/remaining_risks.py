@@ -25,12 +25,14 @@ from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
 
-def remaining_risk_lines(data: ClusterData, state: ServiceState, told: Incident | None) -> tuple[StateLine, ...]:
+def remaining_risk_lines(
+    data: ClusterData, state: ServiceState, headline_incident: Incident | None
+) -> tuple[StateLine, ...]:
     """Return which services still run in a cluster with trouble, and which further failure it would not survive."""
     if not state.has_status or state.members.is_split:
         return ()
     return (
-        *_still_running_lines(data, state, told),
+        *_still_running_lines(data, state, headline_incident),
         *_fencing_risk_lines(data, state),
         *(tuple(_replica_risk_lines(data)) or _drbd_risk_lines(state)),
         *_quorum_risk_lines(data),
@@ -46,18 +48,19 @@ def _promoted_resources(data: ClusterData) -> list[str]:
     return sorted({base_name(row.id) for row in data.resources if row.role in PROMOTED and not row.failed})
 
 
-def _still_running_lines(data: ClusterData, state: ServiceState, told: Incident | None) -> Iterator[StateLine]:
+def _still_running_lines(
+    data: ClusterData, state: ServiceState, headline_incident: Incident | None
+) -> Iterator[StateLine]:
     """Yield the services that are fully running; plain clones are left out, as they mostly support the others."""
-    if (
-        not state.has_trouble
-        or state.drbd_blocked
-        or any(outage.trouble == "not monitored" for outage in state.outages)
-    ):
+    # Pacemaker's "Started" proves little if DRBD blocks the I/O below it, or if no monitors run.
+    is_status_unreliable = state.drbd_blocked or any(outage.trouble == "not monitored" for outage in state.outages)
+    if is_status_unreliable or not state.has_trouble:
         return
-    if told and told.downtimes and not state.outages:  # all run again, so a list of some would mislead
+    were_down = headline_incident.downtimes if headline_incident else {}
+    if were_down and not state.outages:  # all run again, so a list of some would mislead
         return
     affected = {name for outage in state.outages for name in (outage.name, outage.group)}
-    affected.update(told.downtimes if told else ())
+    affected.update(were_down)
     left_out = impaired_resources(data) | (multi_node_resources(data) - {*_promoted_resources(data)})
     left_out |= {service.name for service in state.flapping}
     names = dict.fromkeys(base_name(row.id) for row in data.resources)
@@ -120,14 +123,17 @@ def _can_take_over(data: ClusterData, name: str, node: str | None) -> bool:
 
     if node is None:
         return True
-    is_barred = data.attributes.get(node, {}).get(f"master-{name}", "").startswith("-")
-    return node not in diskless_nodes(data, name) and (not is_barred or competes_after_loss(data, name, node))
+    if node in diskless_nodes(data, name):
+        return False
+    has_negative_score = data.attributes.get(node, {}).get(f"master-{name}", "").startswith("-")
+    return not has_negative_score or competes_after_loss(data, name, node)
 
 
 def _quorum_risk_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield a warning if votes are missing and the loss of one more would cost quorum."""
     for facts in [stack for stack in stack_facts(data) if stack.quorate and stack.total_votes][-1:]:
-        votes, expected = facts.total_votes, facts.expected_votes
-        if votes and expected and votes < expected and votes == expected // 2 + 1:
+        votes, expected = facts.total_votes, facts.expected_votes or 0
+        bare_majority = expected // 2 + 1
+        if votes == bare_majority and bare_majority < expected:
             text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))
             yield StateLine("doubtful", Phrase("Quorum at risk"), text)

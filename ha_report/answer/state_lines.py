@@ -58,7 +58,7 @@ def state_lines_of(
     has_failures: bool,
     is_healthy: bool = False,
     is_sure: bool = True,
-    told: Incident | None = None,
+    headline_incident: Incident | None = None,
     has_logs: bool = True,
     is_about_present: bool = False,
 ) -> tuple[StateLine, ...]:
@@ -73,12 +73,16 @@ def state_lines_of(
         *overall_lines(data, state, is_sure=is_sure),
         *count_lines(data, state),
     ]
-    if told or not is_about_present:
-        lines += recovered_lines(data, told, is_healthy=is_healthy)
-    may_have_failed = has_failures or state.has_trouble or _unread_resources_text(data)
-    if not (may_have_failed or facts_of(data, FactKind.FENCING_FAILED)):
+    if headline_incident or not is_about_present:
+        lines += recovered_lines(data, headline_incident, is_healthy=is_healthy)
+    if not (has_failures or _may_have_failed(data, state)):
         lines += nothing_failed_lines(state, has_logs=has_logs)
     return (*lines, *as_of_lines(data, state))
+
+
+def _may_have_failed(data: ClusterData, state: ServiceState) -> bool:
+    """Say whether something is down, a fencing failed, or a part of the status could not be read."""
+    return bool(state.has_trouble or facts_of(data, FactKind.FENCING_FAILED) or _unread_resources_text(data))
 
 
 def outage_lines(data: ClusterData, outages: Sequence[Outage]) -> Iterator[StateLine]:
@@ -171,7 +175,9 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     is_time_of_status = any(abs(time_us - first.time_us) < SECOND for time_us in status_times)
     end_us = data.window_us[1]
     is_at_end_of_files = end_us is None or end_us - first.time_us <= ONE_COLLECTION
-    if first.begin.earliest_us is None and first.follows is None and is_time_of_status and is_at_end_of_files:
+    has_no_history = first.begin.earliest_us is None and first.follows is None
+    is_from_last_status = is_time_of_status and is_at_end_of_files
+    if has_no_history and is_from_last_status:
         return None
     return Bounds(first.span[0], first.time_us)  # an open lower bound is worded as "or earlier"
 
@@ -247,7 +253,8 @@ def nothing_down_text(state: ServiceState, *, is_sure: bool) -> str:
 def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     """Yield how many nodes are online and how many resources run, where the files show any of that."""
     members = state.members
-    if members.is_total_known and (members.online or members.down):
+    is_any_node_known = members.online or members.down
+    if members.is_total_known and is_any_node_known:
         facts = facts_at_end(data, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
         yield StateLine("plain", None, nodes_text(members, state.in_maintenance), ids_of(*facts))
     if state.resources > state.resources_unknown or state.outages:
@@ -256,7 +263,9 @@ def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
             text = Phrase("{count} of {all} resources known to be running", **resources)
         else:
             text = Phrase("{count} of {all} resources running", **resources)
-        if not (members.is_split or state.hidden or _unread_resources_text(data)):
+        # Each side of a split has its own count, and a status may omit stopped resources or be partly unreadable.
+        is_count_misleading = members.is_split or state.hidden or _unread_resources_text(data)
+        if not is_count_misleading:
             yield StateLine("plain", None, text, _running_fact_ids(data))
     yield from disabled_lines(data, state)
 

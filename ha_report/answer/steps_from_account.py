@@ -46,7 +46,9 @@ def _undoing_commands(data: ClusterData, change: Change) -> tuple[advice.Command
         exists = configuration and any(each.id == change.subject for each in configuration.constraints)
         return advice.remove_constraint(data, change.subject) if exists else ()
     name, parameters = _parameter_of(change), parameters_of(data, change.subject)
-    if name is None or parameters is None or parameters.get(name) != change.after:
+    if name is None or parameters is None:
+        return ()
+    if parameters.get(name) != change.after:  # somebody has changed it again since
         return ()
     if change.effect == ADDED:
         return advice.delete_parameter(data, change.subject, name)

@@ -1,6 +1,6 @@
 """Chooses what a report is about.  Nothing else does: the headline and the plan follow from this choice."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain
 from typing import NamedTuple
 
@@ -48,6 +48,13 @@ class Choice(NamedTuple):
     others: Sequence[Subject] = ()  # that are going on at the same time
     considered: Sequence[Finding] = ()  # all findings that were in question
     is_about_present: bool = False  # nobody asked what happened before
+
+    def with_each_finding(self, replaced: Callable[[Finding], Finding]) -> "Choice":
+        """Return the same choice with other versions of its findings, such as those that carry their evidence."""
+        subject, *others = (
+            each._replace(findings=tuple(map(replaced, each.findings))) for each in (self.subject, *self.others)
+        )
+        return self._replace(subject=subject, others=others, considered=tuple(map(replaced, self.considered)))
 
 
 def choose_subject(
@@ -148,7 +155,9 @@ class _Candidates:
         is_on_absent_node = first.node in {node.name for node in state.members.down}
         is_listed_failure = first.claim.topic is Topic.OLD_RECORD and first.claim.over_us is None
         has_other_news = is_healthy(state, self.findings) or signs_of_trouble(data, self._all_findings)
-        if is_on_absent_node or is_listed_failure or not (has_other_news or _is_old_notice(data, first)):
+        explains_status = is_on_absent_node or is_listed_failure
+        is_only_news = not (has_other_news or _is_old_notice(data, first))
+        if explains_status or is_only_news:
             yield from self._of([first])
 
     def errors_outside_incidents(self) -> Iterator[Subject]:
@@ -185,7 +194,8 @@ class _Candidates:
 def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Finding], asked_us: int) -> bool:
     """Say whether an incident was going on, had a node or a replica missing, or has a failure that is still on record."""
     absences = (fact for fact in incident.troubles if fact.kind is FactKind.ABSENT)
-    if incident.lasts or (incident.end_us or 0) >= asked_us or any(fact.span[1] >= asked_us for fact in absences):
+    was_going_on = incident.lasts or (incident.end_us or 0) >= asked_us
+    if was_going_on or any(fact.span[1] >= asked_us for fact in absences):
         return True
     if any(each.claim.over_us is None and _harms_service(each) for each in findings):
         return True
@@ -223,15 +233,16 @@ def _is_loss(trouble: Fact) -> bool:
 
 def _may_be_harmless(subject: Subject) -> bool:
     """Say whether no service stopped, no operation failed, and no rule found fault with an incident."""
-    if subject.incident is None or subject.findings or subject.incident.outages:
+    if subject.incident is None or subject.findings:
         return False
-    return all(fact.kind is not FactKind.FAILED for fact in subject.incident.troubles)
+    has_failed_operation = any(fact.kind is FactKind.FAILED for fact in subject.incident.troubles)
+    return not (subject.incident.outages or has_failed_operation)
 
 
 def _has_lost_node(data: ClusterData, incident: Incident) -> bool:
     """Say whether a node that an incident took out of the cluster is known to be away still."""
-    absences = (fact for fact in incident.troubles if fact.kind is FactKind.ABSENT and fact.lasts and _is_loss(fact))
-    return any(fact.node and is_node_up(data, fact.node) is not True for fact in absences)
+    absences = (fact for fact in incident.troubles if fact.kind is FactKind.ABSENT and fact.lasts)
+    return any(is_node_up(data, fact.node) is not True for fact in absences if fact.node and _is_loss(fact))
 
 
 def _was_disruptive(incident: Incident) -> bool:
@@ -242,7 +253,9 @@ def _was_disruptive(incident: Incident) -> bool:
 
 
 def _harms_service(finding: Finding) -> bool:
-    return finding.claim.is_live_warning or (finding.claim.is_about_replicas and finding.severity != "notice")
+    """Say whether a running service keeps logging an error, or its replica is broken."""
+    has_broken_replica = finding.claim.is_about_replicas and finding.severity != "notice"
+    return finding.claim.is_live_warning or has_broken_replica
 
 
 def _is_understood_trouble(finding: Finding) -> bool:
@@ -255,7 +268,9 @@ def _are_only_notices(findings: Sequence[Finding]) -> bool:
 
 def _is_old_notice(data: ClusterData, notice: Finding) -> bool:
     """Say whether a notice is on a node that is up, and from long before the end of the files."""
-    end_us = data.window_us[1]
-    if notice.time is None or end_us is None or notice.node is None:
+    if notice.node is None or not is_node_up(data, notice.node):
         return False
-    return bool(is_node_up(data, notice.node)) and end_us - microseconds(notice.time) > RECENT_PAST
+    end_us = data.window_us[1]
+    if notice.time is None or end_us is None:
+        return False
+    return end_us - microseconds(notice.time) > RECENT_PAST

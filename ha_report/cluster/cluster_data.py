@@ -162,7 +162,9 @@ class ClusterData:
     strangers: dict[str, Source] = field(default_factory=dict)  # nodes that a status lists and corosync does not have
     window_us: tuple[int | None, int | None] = (None, None)  # first and last time in the files
     zone: tzinfo = timezone.utc  # the time zone of most log lines
-    has_zone: bool = True  # False: nothing tells it, so times are true only as they were written, in `zone`
+    # False: nothing tells it, so times are true only as they were written, in `zone`.  That is then an unknown zone,
+    # except for logs that span a change of daylight saving time: they keep the zone of this machine.
+    has_zone: bool = True
     clock_shifts: dict[str, int] = field(default_factory=dict)  # microseconds that were added to the times of nodes
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
     caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words

@@ -43,6 +43,11 @@ class HanaSite(NamedTuple):
     operation_mode: str | None
     sources: tuple[Source, ...]
 
+    @property
+    def is_unregistered(self) -> bool:
+        """Whether it is a stopped primary, as is the old one after a takeover until somebody registers it."""
+        return self.role == PRIMARY and self.runs is False
+
 
 class HanaDatabase(NamedTuple):
     """A replicated database."""
@@ -150,7 +155,7 @@ def unregistered_site(data: ClusterData, database: HanaDatabase) -> HanaSite | N
     """Return the stopped site that is still configured as a primary, although another has taken over."""
     if active_primary(data, database) is None:
         return None
-    stopped = (site for site in sites_at(data, database) if site.role == PRIMARY and site.runs is False)
+    stopped = (site for site in sites_at(data, database) if site.is_unregistered)
     return next((site for site in stopped if is_node_up(data, site.node)), None)
 
 

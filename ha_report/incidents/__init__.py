@@ -1,1 +1,1 @@
-"""Tells the incidents in a cluster's history apart, and measures the downtime of its services."""
+"""Divides a cluster's history into incidents, and measures the downtime of its services."""

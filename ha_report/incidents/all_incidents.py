@@ -82,7 +82,7 @@ def is_in_window(data: ClusterData, incident: Incident) -> bool:
 
 def are_of_one_incident(data: ClusterData, first: Failure, second: Failure) -> bool:
     """Say whether two failures belong to the same incident.  One without a time may belong to any."""
-    if first is second or first.time_us is None or second.time_us is None:
+    if first.time_us is None or second.time_us is None:
         return True
     positions, facts = _positions_by_trouble(data), failed_facts(data)
     return positions[facts[first].id] == positions[facts[second].id]
@@ -143,7 +143,11 @@ def _links_by_rebalancing(
         if near:
             time_us, position, is_trouble = max(near)
             request = _request(data, [pieces[first]])
-            if request is None or (is_trouble and (request.kind in _RECOVERIES or order_of(request) < time_us)):
+            # A clean-up, an expired ban or an older request does not make a move right after a trouble planned work.
+            is_rebalancing = request is None or (
+                is_trouble and (request.kind in _RECOVERIES or order_of(request) < time_us)
+            )
+            if is_rebalancing:
                 yield position, first
 
 
@@ -169,8 +173,10 @@ def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
         for fact in piece.outage.facts:
             if fact.stop_cause is StopCause.NO_QUORUM and fact.follows:
                 yield holders.setdefault(fact.follows, position), position
-            elif fact.follows is None and (decision := decision_to_strand(data, fact)) and decision.aborts:
-                yield holders.setdefault(decision.aborts[0], position), position
+            elif fact.follows is None:
+                decision = decision_to_strand(data, fact)
+                if decision and decision.aborts:
+                    yield holders.setdefault(decision.aborts[0], position), position
 
 
 def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
@@ -237,19 +243,28 @@ def _is_intended(piece: TroublePiece) -> bool:
 def _request(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
     """Return what made the cluster stop the first service, if no trouble did."""
     stop = _first_stop(group)
-    return stop and (request_before(data, stop) or return_before(data, stop))
+    if stop is None:
+        return None
+    return request_before(data, stop) or return_before(data, stop)
 
 
 def _first_stop(group: Sequence[TroublePiece]) -> Fact | None:
     """Return the stop of a healthy resource with which a group began: its outage, or else its failure."""
     outage = group[0].outage.facts[0] if group[0].outage else None
     first = min((piece.trouble for piece in group if piece.trouble), key=_cause_first, default=None)
-    was_healthy = outage is not None and (outage.follows is None or outage.stop_cause is StopCause.REQUEST)
-    if outage and was_healthy and (first is None or order_of(outage) <= order_of(first)):
+    if outage and _began_as_orderly_stop(outage, first):
         return outage
-    if first is None or first.operation not in (Operation.STOP, Operation.DEMOTE, Operation.MIGRATE_TO):
+    if first is None or not first.time_us:
         return None
-    return first._replace(begin=within(group[0].begin_us, first.time_us)) if first.time_us else None
+    is_failed_stop = first.operation in (Operation.STOP, Operation.DEMOTE, Operation.MIGRATE_TO)
+    return first._replace(begin=within(group[0].begin_us, first.time_us)) if is_failed_stop else None
+
+
+def _began_as_orderly_stop(outage: Fact, first_trouble: Fact | None) -> bool:
+    """Say whether the cluster stopped a healthy resource before anything failed, as for a move or a shutdown."""
+    was_healthy = outage.follows is None or outage.stop_cause is StopCause.REQUEST
+    came_first = first_trouble is None or order_of(outage) <= order_of(first_trouble)
+    return was_healthy and came_first
 
 
 def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
@@ -284,18 +299,26 @@ def _was_stranded(data: ClusterData, work: Incident) -> bool:
 
 def _waits_for_node(data: ClusterData, work: Incident, outage: ServiceOutage) -> Iterator[tuple[int, int]]:
     """Yield when a service had nowhere to run.  Without the DC's log, a long pause after a change counts as such."""
-    for fact in outage.facts:
-        if work.request and work.request.resource and is_meant_to_stop(data, outage, work.request, order_of(fact)):
-            continue  # it stopped with what was disabled; the phases show any wait after that
-        if fact.end and fact.end.earliest_us and work.request and decision_to_strand(data, fact):
-            yield order_of(fact), fact.end.earliest_us
+    if work.request:
+        yield from _stops_without_node(data, outage, work.request)
     first = outage.facts[0]
     follows_change = work.request is not None and work.request.kind is FactKind.CHANGED
     is_unrecorded = follows_change and decision_to_stop(data, first.resource, first.time_us) is None
     for phase in phases_of(data, work, outage):
         is_long_pause = phase.kind is PhaseKind.UNKNOWN and phase.longest.length_us >= ONE_TRANSITION
-        if phase.kind is PhaseKind.NOWHERE_TO_RUN or (is_unrecorded and is_long_pause):
+        may_be_stranded = is_unrecorded and is_long_pause
+        if phase.kind is PhaseKind.NOWHERE_TO_RUN or may_be_stranded:
             yield phase.longest.begin_us, phase.longest.end_us
+
+
+def _stops_without_node(data: ClusterData, outage: ServiceOutage, request: Fact) -> Iterator[tuple[int, int]]:
+    """Yield the stops for which the scheduler logged "due to node availability", as after a standby of the last node."""
+    for fact in outage.facts:
+        if request.resource and is_meant_to_stop(data, outage, request, order_of(fact)):
+            continue  # it stopped with what was disabled; the phases show any wait after that
+        restarted_us = fact.end.earliest_us if fact.end else None
+        if restarted_us and decision_to_strand(data, fact):
+            yield order_of(fact), restarted_us
 
 
 def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | None, request: Fact | None) -> Incident:

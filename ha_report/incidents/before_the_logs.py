@@ -18,7 +18,9 @@ _CRASHES = (Onset.ABRUPT, Onset.LOST, Onset.PANIC, Onset.WATCHDOG)
 def is_before_logs(data: ClusterData, time_us: int | None) -> bool:
     """Say whether a time is before the logs of a bundle.  Excerpts that somebody chose define no such period."""
     begin_us = _begin_of_bundle_us(data)
-    return begin_us is not None and time_us is not None and time_us < begin_us - ROUNDING
+    if begin_us is None or time_us is None:
+        return False
+    return time_us < begin_us - ROUNDING
 
 
 def is_bygone(data: ClusterData, troubles: Sequence[Fact]) -> bool:
@@ -34,13 +36,16 @@ def split_at_crash(data: ClusterData, group: list[TroublePiece]) -> list[list[Tr
     troubles = [piece.trouble for piece in group if piece.trouble]
     old = [fact for fact in troubles if fact.kind is FactKind.FAILED and is_before_logs(data, fact.time_us)]
     crash = min((fact for fact in troubles if fact not in old), key=order_of, default=None) if old else None
-    if crash is None or not _is_crash(crash) or crash in with_effects(data, old):
+    if crash is None or not _is_crash(crash):
+        return [group]
+    if crash in with_effects(data, old):  # such as the fencing after a failed stop
         return [group]
     crash_us = order_of(crash)
     earlier: list[TroublePiece] = []
     later: list[TroublePiece] = []
     for piece in group:
-        if piece.trouble in old or (piece.outage and piece.end_us < crash.span[0]):
+        ended_before_crash = piece.outage is not None and piece.end_us < crash.span[0]
+        if piece.trouble in old or ended_before_crash:
             earlier.append(piece)
         else:
             later.append(piece._replace(begin_us=max(piece.begin_us, crash_us)) if piece.outage else piece)
@@ -53,6 +58,7 @@ def split_at_crash(data: ClusterData, group: list[TroublePiece]) -> list[list[Tr
 
 
 def _is_crash(trouble: Fact) -> bool:
+    """Say whether a node went down at a known time without being asked to, and without being fenced first."""
     return trouble.time_us is not None and trouble.onset in _CRASHES
 
 

@@ -54,8 +54,10 @@ def course_of(data: ClusterData, incident: Incident) -> RecoveryCourse:
 def with_trigger(data: ClusterData, incident: Incident, course: RecoveryCourse, trigger_us: int) -> RecoveryCourse:
     """Weigh the phases anew if the change that set a failure off came after the last good check."""
     outage, begin_us = incident.main_outage, course.begin.earliest_us
-    detection_us = dict(course.phases).get(PhaseKind.DETECTION, Bounds()).latest_us
-    if not (outage and begin_us and detection_us and begin_us < trigger_us < begin_us + detection_us):
+    if not (outage and begin_us):
+        return course
+    detection_us = dict(course.phases).get(PhaseKind.DETECTION, Bounds()).latest_us or 0
+    if not begin_us < trigger_us < begin_us + detection_us:
         return course
     dated = _course_of_outage(data, incident, outage, since_trigger_us=begin_us + detection_us - trigger_us)
     return dated._replace(race=course.race, replication=course.replication)
@@ -145,7 +147,7 @@ def _reasons(
     elif stretch.kind is PhaseKind.DETECTION and (trouble := noticed_trouble(incident, outage)):
         if trouble.kind is FactKind.ABSENT:
             yield from _membership_timeouts(data, trouble, stretch)
-        elif not maintenance_before(data, trouble, outage):  # the account tells that as an obstacle
+        elif not maintenance_before(data, trouble, outage):  # the account has that as an obstacle
             yield from _monitor_settings(data, trouble)
     elif (result := stretch.result) and _is_slow(stretch.operation_us, outage):
         length = duration_text(stretch.operation_us / SECOND)
@@ -198,7 +200,9 @@ def _membership_timeouts(data: ClusterData, absence: Fact, stretch: PhaseStretch
             yield Statement(text, (absence.id,), distinct_sources(line))
             return
     timeout = token_timeout_at(data, absence.node, absence.time_us)
-    if timeout and (lines or not timeout.is_token):
+    if timeout is None:
+        return
+    if lines or not timeout.is_token:  # without a lost token in the log, corosync may not have waited for it
         text = Phrase('The setting "{setting}" decides how long a node may be silent', setting=timeout.setting)
         yield Statement(text, (absence.id,), (timeout.source,))
 

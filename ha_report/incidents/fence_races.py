@@ -1,4 +1,4 @@
-"""Tells of fence delays, and of two nodes that asked to fence each other.
+"""Describes fence delays, and two nodes that asked to fence each other.
 
 Source: `schedule_stonith_command()` in daemons/fenced/fenced_commands.c of Pacemaker, which logs a delay and its parts.
 """
@@ -50,7 +50,8 @@ def race_statements(data: ClusterData, incident: Incident) -> Iterator[Statement
     first, end_us = fenced[0], order_of(fenced[0])
     requests: dict[tuple[str | None, str | None], int] = {}
     for line in between(events_of(data, "fencing-requested"), incident.span[0], end_us):
-        if line.time_us and line.writer != line.node and not is_unfencing(line):
+        is_against_peer = line.writer != line.node and not is_unfencing(line)
+        if line.time_us and is_against_peer:
             requests.setdefault((line.writer, line.node), line.time_us)
     loser = first.node
     winner = next((target for asker, target in requests if asker == loser and (target, asker) in requests), None)

@@ -45,13 +45,17 @@ class Incident(NamedTuple):
     @property
     def may_be_planned(self) -> bool:
         """Whether services stopped and came back for no visible reason: a system log lacks most requests."""
+        if self.is_planned or self.lasts:
+            return False
+        # A status can show that a resource stopped after a failure whose own lines are not in the files.
         is_explained = self.troubles or self.request or any(fact.stop_cause is StopCause.FAILURE for fact in self.facts)
-        return not (self.is_planned or self.lasts or is_explained)
+        return not is_explained
 
     @property
     def span(self) -> tuple[int, int]:
         """The longest period that it may have covered."""
-        return self.begin.earliest_us or self.begin.latest_us or END_OF_TIME, self.end_us or END_OF_TIME
+        begin_us = self.begin.earliest_us or self.begin.latest_us
+        return begin_us or END_OF_TIME, self.end_us or END_OF_TIME
 
     @property
     def main_outage(self) -> ServiceOutage | None:
@@ -72,6 +76,14 @@ class Incident(NamedTuple):
 def is_deletion(outage: Fact) -> bool:
     """Say whether a resource was deleted for good.  What no longer exists has no downtime."""
     return outage.stop_cause is StopCause.REMOVED and outage.lasts
+
+
+def certain_span(fact: Fact) -> tuple[int, int] | None:
+    """Return the period in which a fact surely held; None if its bounds leave none."""
+    begin_us, end_us = fact.begin.latest_us, fact.end.earliest_us if fact.end else END_OF_TIME
+    if begin_us is None or end_us is None:
+        return None
+    return (begin_us, end_us) if begin_us < end_us else None
 
 
 def total_length(lengths: Iterable[Bounds]) -> Bounds:

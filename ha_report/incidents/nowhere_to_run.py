@@ -51,9 +51,9 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> l
     left, obstacles = set(known_nodes(data)), []
     is_now = outage.end is None and time_us == data.window_us[1]
     for fact in facts_at_end(data, *kinds) if is_now else facts_during(data, (time_us, time_us), *kinds):
-        # Of an old ban, only the removal is logged.
-        is_old_ban = fact.ban_cause is BanCause.CONSTRAINT and fact.time_us is None and not fact.lasts
-        if (order_of(fact) > time_us and not (is_old_ban or is_now)) or (fact.resource and fact.resource not in names):
+        is_for_other_resource = bool(fact.resource) and fact.resource not in names
+        had_begun = is_now or _had_begun(fact, time_us)
+        if is_for_other_resource or not had_begun:
             continue
         if fact.kind is FactKind.NO_QUORUM:
             barred = set(fact.others)
@@ -65,6 +65,12 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> l
             obstacles.append(fact)
             left -= barred
     return [] if left else obstacles
+
+
+def _had_begun(obstacle: Fact, time_us: int) -> bool:
+    # Somebody banned the resource before the logs begin, so they show only the removal of the constraint.
+    is_old_ban = obstacle.ban_cause is BanCause.CONSTRAINT and obstacle.time_us is None and not obstacle.lasts
+    return is_old_ban or order_of(obstacle) <= time_us
 
 
 def change_at(data: ClusterData, time_us: int | None, constraint: str | None = None) -> Fact | None:
@@ -82,7 +88,8 @@ def _down_at(outage: ServiceOutage, time_us: int) -> list[Fact]:
 
 def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) -> Statement:
     is_undated_mode = fact.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) and fact.begin.earliest_us is None
-    if is_undated_mode and outage.end is None and (state := describe_state([fact], None)):
+    is_present_state = is_undated_mode and outage.end is None
+    if is_present_state and (state := describe_state([fact], None)):
         return state
     if fact.kind is FactKind.ABSENT:
         return statement_of(Phrase("{node} was out of the cluster", node=fact.node), [fact])
@@ -97,7 +104,8 @@ def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) ->
         made = describe_start([change], time_formatter(data))
     else:
         made = describe_start([fact], time_formatter(data))
-    if fact.kind is FactKind.STANDBY and not fact.lasts and fact.id not in made.facts:
+    is_past_standby = fact.kind is FactKind.STANDBY and not fact.lasts
+    if is_past_standby and fact.id not in made.facts:  # the sentence is on the edit, and does not mention the standby
         return made._replace(text=Phrase("{node} was still in standby ({why})", node=fact.node, why=made.text))
     if fact.constraint and fact.constraint.startswith("cli-ban-"):
         return made._replace(
@@ -119,8 +127,7 @@ def _reasons_of_scheduler(data: ClusterData, outage: ServiceOutage, span: _Span)
     saved, parts = state_at(data, time_us), _down_at(outage, time_us)
     if outage.end is None and span[1] == data.window_us[1]:
         state = latest_evaluation(data)
-    elif saved and saved.time_us and saved.time_us >= onset_us(outage.begin) - SETTLED:
-        # The input that ordered a stop is older than the stop, and no other need follow it.
+    elif saved and _is_input_for(saved.time_us, outage):
         state = evaluate_cib(data, saved)
     else:
         yield from _reasons_in_logs(data, outage, span)
@@ -139,16 +146,27 @@ def _reasons_of_scheduler(data: ClusterData, outage: ServiceOutage, span: _Span)
             yield describe_start(earlier[-1:], time_formatter(data))
 
 
+def _is_input_for(saved_us: int | None, outage: ServiceOutage) -> bool:
+    """Say whether a pe-input is recent enough.  The one that ordered a stop precedes it, and no other need follow."""
+    return saved_us is not None and saved_us >= onset_us(outage.begin) - SETTLED
+
+
 def _reasons_in_logs(data: ClusterData, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
     """Yield the change after which the scheduler stopped a service, if it then had nothing left to do."""
     time_us, first = sum(span) // 2, outage.facts[0]
     request = request_before(data, outage.facts[0])
     if request is None or request.kind is not FactKind.CHANGED:
         return
-    if first.kind is not FactKind.DOWN or first.follows or first.stop_cause not in (StopCause.PLACEMENT, None):
+    # No failure or lost node took it down, and it did not just follow a resource that it depends on.
+    was_stopped_by_scheduler = (
+        first.kind is FactKind.DOWN and not first.follows and first.stop_cause in (StopCause.PLACEMENT, None)
+    )
+    if not was_stopped_by_scheduler:
         return
     lines = between(events_of(data, "transition-calculated", "transition-ended"), span[0], time_us)
-    if lines and lines[-1].text.endswith("Complete") and "Incomplete=0," in lines[-1].text:
+    # The DC's last word is "Transition 7 (... Incomplete=0, ...): Complete", so no start was pending.
+    was_idle = bool(lines) and lines[-1].text.endswith("Complete") and "Incomplete=0," in lines[-1].text
+    if was_idle:
         text = Phrase("The scheduler left {resource} stopped after a change", resource=first.resource)
         yield Statement(text, (first.id,), distinct_sources(lines[-1]))
         yield describe_start([request], time_formatter(data))

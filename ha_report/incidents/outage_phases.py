@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import states_of
-from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_about, logged_about
+from ha_report.cluster.event_lookups import TimeIndex, between, events_about, logged_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, ROUNDING, SCHEDULER_RUN, SETTLED
@@ -17,7 +17,7 @@ from ha_report.history.log_times import merge_spans
 from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.time_bounds import Bounds, first_of, last_of
 from ha_report.incidents.course_model import PhaseKind
-from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, total_length
+from ha_report.incidents.model import Incident, ServiceOutage, certain_span, likely_length_us, total_length
 from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
@@ -71,13 +71,13 @@ def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> l
 
     They fill the outage: the bounds of their lengths add up to those of its length.
     """
-    begin_us = first_of(*outage.begin)
-    end_us = outage.end.latest_us if outage.end else data.window_us[1]
-    if outage.end and end_us is None and _is_near_end_of_files(data, outage.end.earliest_us):
-        end_us = data.window_us[1]  # its last start has no result yet
-    first, trouble = outage.facts[0], noticed_trouble(incident, outage)
+    begin_us, end_us = first_of(*outage.begin), _end_of_phases_us(data, outage)
+    trouble = noticed_trouble(incident, outage)
+    if end_us is None or begin_us is None:
+        return []
+    first = outage.facts[0]
     was_seen_to_stop = first.node is not None and first.kind is not FactKind.UNSEEN
-    if end_us is None or begin_us is None or not (trouble or was_seen_to_stop):
+    if not (trouble or was_seen_to_stop):
         return []
     work = [*_fencings(data, incident), *_operations(data, outage, begin_us, end_us)]
     if not work:
@@ -100,6 +100,14 @@ def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> l
         )
         for kind, parts in grouped(stretches, lambda part: part.kind).items()
     ]
+
+
+def _end_of_phases_us(data: ClusterData, outage: ServiceOutage) -> int | None:
+    if outage.end is None:
+        return data.window_us[1]
+    if outage.end.latest_us is None and _is_near_end_of_files(data, outage.end.earliest_us):
+        return data.window_us[1]  # its last start has no result yet
+    return outage.end.latest_us
 
 
 def _had_to_be_noticed(trouble: Fact, outage: ServiceOutage) -> bool:
@@ -144,23 +152,28 @@ def _longest_lengths(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -
 
 def _certain_spans(outage: ServiceOutage) -> Iterator[tuple[int, int]]:
     for fact in outage.facts:
-        begin_us, end_us = fact.begin.latest_us, fact.end.earliest_us if fact.end else END_OF_TIME
-        if fact.kind is not FactKind.UNSEEN and begin_us and end_us and begin_us < end_us:
-            yield begin_us, end_us
+        if fact.kind is not FactKind.UNSEEN and (span := certain_span(fact)):
+            yield span
 
 
 def noticed_trouble(incident: Incident, outage: ServiceOutage) -> Fact | None:
     """Return the failure or absence with which an outage began."""
-    begin_us = order_of(outage.facts[0])
+    first = outage.facts[0]
+    begin_us = order_of(first)
     since_us = (outage.begin.earliest_us or begin_us - SETTLED) - ROUNDING
     for fact in incident.troubles:
-        if fact.kind is FactKind.ABSENT and fact.id == outage.facts[0].follows and fact.time_us:
+        is_cause = fact.id == first.follows
+        is_dated_loss = fact.kind is FactKind.ABSENT and bool(fact.time_us)
+        if is_cause and is_dated_loss:
             return fact
         if fact.kind is FactKind.FAILED and since_us <= order_of(fact) <= begin_us:
             return fact
-        is_cause = fact.operation is Operation.MONITOR and fact.id == outage.facts[0].follows
-        if is_cause and since_us <= fact.span[1] and order_of(fact) < outage.facts[0].span[1]:
-            return fact  # one of repeated failures, or one after an exit that systemd had logged
+        # The monitor is one of repeated failures, or found an exit that systemd had logged before.
+        is_check_in_outage = (
+            fact.operation is Operation.MONITOR and since_us <= fact.span[1] and order_of(fact) < first.span[1]
+        )
+        if is_cause and is_check_in_outage:
+            return fact
     return None
 
 
@@ -260,7 +273,9 @@ def _is_still_starting(data: ClusterData, outage: ServiceOutage, resource: str, 
 
 def _is_near_end_of_files(data: ClusterData, time_us: int | None) -> bool:
     end_us = data.window_us[1]
-    return time_us is not None and end_us is not None and end_us - time_us <= SETTLED
+    if time_us is None or end_us is None:
+        return False
+    return end_us - time_us <= SETTLED
 
 
 @per_cluster
@@ -305,7 +320,9 @@ def _explained(data: ClusterData, outage: ServiceOutage, stretches: Sequence[Pha
     longest = sorted(pauses, key=lambda part: part.length_us)[-_MAX_PAUSES:]
     for part in stretches:
         span = part.begin_us, part.end_us
-        if part not in longest or _may_have_run(outage, span) or not why_nowhere(data, outage, span):
+        # The files show a ban, a standby or the like for every node, and no node that might have run it unseen.
+        is_stranded = part in longest and not _may_have_run(outage, span) and why_nowhere(data, outage, span)
+        if not is_stranded:
             yield part
             continue
         lifted_us = min([part.end_us, *(fact.span[1] for fact in obstacles_during(data, outage, span))])

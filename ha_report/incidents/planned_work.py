@@ -28,6 +28,7 @@ def planned_periods(data: ClusterData) -> list[Fact]:
 
 
 def _is_requested(period: Fact) -> bool:
+    """Say whether somebody asked for a period: a node can also crash, or be put in standby by on-fail=standby."""
     return (
         period.kind is FactKind.MAINTENANCE or period.mode_cause is ModeCause.REQUEST or period.onset is Onset.REQUEST
     )
@@ -78,7 +79,8 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
     family = family_of(data, str(stop.resource))
     for _, request in reversed(_requests(data).overlapping(max(since_us, first_us), last_us)):
         concerns_service = request.resource is None or family_of(data, request.resource) == family
-        if concerns_service and (change or not _set_nothing_off(data, request, stop)):
+        can_be_reason = change is not None or not _set_nothing_off(data, request, stop)
+        if concerns_service and can_be_reason:
             return request
     return change
 
@@ -95,14 +97,8 @@ def _standby_behind(data: ClusterData, stop: Fact) -> Fact | None:
     """Return the standby that was already emptying the node when the cluster decided on a stop."""
     decided_us = _decided_us(data, stop)
     standbys = facts_during(data, (decided_us, decided_us + ROUNDING), FactKind.STANDBY)
-    return next(
-        (
-            fact
-            for fact in standbys
-            if fact.node == stop.node and fact.mode_cause is ModeCause.REQUEST and fact.begin.earliest_us
-        ),
-        None,
-    )
+    requested = (fact for fact in standbys if fact.mode_cause is ModeCause.REQUEST and fact.begin.earliest_us)
+    return next((fact for fact in requested if fact.node == stop.node), None)
 
 
 def _decided_us(data: ClusterData, stop: Fact) -> int:

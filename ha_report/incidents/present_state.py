@@ -54,7 +54,9 @@ def _dated(data: ClusterData, outage: Outage) -> Outage:
     first = min(periods, key=lambda period: (not period.has_run, period.begin_us), default=None)
     facts = [first.fact] if first else ongoing_facts_of_services(data, members, FactKind.DOWN, FactKind.UNSEEN)
     cause = _CAUSES.get(facts[0].stop_cause) if facts else None
-    if first and (first.has_run or cause is not PeriodCause.FAILURE):
+    # A resource that never got past its failed start has no time at which it went down.
+    has_begin = first is not None and (first.has_run or cause is not PeriodCause.FAILURE)
+    if first and has_begin:
         return outage._replace(since_us=first.begin_us, cause=cause)
     lost = [current_away_periods(data, node) for member in members for node in resource_location(data, member).possibly]
     lost_us = first_of(*(away[0].begin_us for away in lost if away and away[0].is_exact))
@@ -68,9 +70,11 @@ def _dated(data: ClusterData, outage: Outage) -> Outage:
 def _lasting_period(data: ClusterData, name: str) -> OutagePeriod | None:
     """Return the period since a resource was last known to run, unless only the end of the files dates it."""
     periods = outage_periods(data).get(name)
-    if not periods or periods[-1].end_us is not None or periods[-1].fact.is_intended:
+    if not periods:
         return None
     first = periods[-1]
+    if first.end_us is not None or first.fact.is_intended:
+        return None
     for earlier in reversed(periods[:-1]):
         if earlier.end_us != first.begin_us or earlier.fact.kind is first.fact.kind:
             break

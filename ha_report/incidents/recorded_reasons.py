@@ -37,6 +37,7 @@ def aborting_change(data: ClusterData, stop: Fact) -> Fact | None:
 def decision_to_strand(data: ClusterData, stop: Fact) -> StopDecision | None:
     """Return the decision to stop a resource because no node could take it.  Instances of clones stop so routinely."""
     decision = decision_to_stop(data, stop.resource, stop.time_us)
-    if decision is None or decision.plan.operation != "Stop" or stop.resource in multi_node_resources(data):
+    if decision is None or stop.resource in multi_node_resources(data):
         return None
-    return decision if decision.plan.reason_text.startswith(("node availability", "no quorum")) else None
+    has_no_node = decision.plan.reason_text.startswith(("node availability", "no quorum"))
+    return decision if decision.plan.operation == "Stop" and has_no_node else None

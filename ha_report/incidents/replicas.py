@@ -8,7 +8,6 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.copy_sentences import copy_label
 from ha_report.copies.hana_replication import (
-    PRIMARY,
     hana_databases,
     is_true,
     sites_at,
@@ -31,7 +30,8 @@ def replica_statements(data: ClusterData, incident: Incident) -> tuple[Statement
     """Return the state of the replicas at each time at which a primary or an ASCS was lost."""
     statements: list[Statement] = []
     for fact in incident.facts:
-        if fact.kind is FactKind.NOT_PROMOTED and fact.resource in replicated_resources(data) and fact.node:
+        has_lost_primary = fact.kind is FactKind.NOT_PROMOTED and bool(fact.node)
+        if has_lost_primary and fact.resource in replicated_resources(data):
             statements += _takeover_statements(data, fact.resource, fact)
         elif fact.kind in (FactKind.MOVED, FactKind.RESTARTED) and fact.resource in enqueue_replicas(data):
             statements += _lock_statements(data, fact)
@@ -47,12 +47,14 @@ def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iter
     judged_us = lost_us if table.is_judged_by_primary else outage.span[0] - SETTLED
     for copy in copies_at(data, resource, judged_us):
         is_behind = copy.state not in CURRENT and bool(copy.readings)
-        if copy.node == outage.node or (is_behind and copy_at(data, resource, copy.node, lost_us).state in CURRENT):
+        has_caught_up = is_behind and copy_at(data, resource, copy.node, lost_us).state in CURRENT
+        if copy.node == outage.node or has_caught_up:
             continue
         text = _hana_sentence(data, outage, copy, successor) if table is HANA else None
         if text := text or _copy_sentence(data, outage, copy, successor):
             yield Statement(text, (outage.id,), copy.sources[:1])
-            if is_behind and outage.end and (change := network_change_before(data, copy)):
+            needs_reason = is_behind and not outage.lasts  # while there is no primary, a finding gives the reason
+            if needs_reason and (change := network_change_before(data, copy)):
                 yield change._replace(facts=(outage.id,))
 
 
@@ -60,7 +62,9 @@ def _copy_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str |
     table = replicated_resources(data)[str(outage.resource)]
     words = {"name": "HANA" if table is HANA else outage.resource, "node": copy.node, "state": copy_label(data, copy)}
     if copy.node != successor:
-        if table.refuses_stale and copy.counts_as_broken and successor in (None, outage.node):
+        # The agent keeps a stale copy from being promoted, and no third node stepped in.
+        was_refused = table.refuses_stale and copy.counts_as_broken and successor in (None, outage.node)
+        if was_refused:
             return Phrase("{name} on {node} could not take over, because it was out of sync ({state})", **words)
         return None
     if copy.is_disputed:
@@ -81,13 +85,14 @@ def _hana_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str |
     preference = (parameters_at(data, resource, lost_us) or {}).get("PREFER_SITE_TAKEOVER")
     words = {"node": copy.node, "former": outage.node, "state": copy_label(data, copy), "value": preference}
     sites = (site for each in hana_databases(data) if each.name == resource for site in sites_at(data, each, lost_us))
-    if any(site.node == copy.node != successor and site.role == PRIMARY and site.runs is False for site in sites):
+    if any(site.node == copy.node != successor and site.is_unregistered for site in sites):
         return Phrase("HANA on {node} could not take over, because it was not registered as a secondary", **words)
     if copy.state is not CopyState.IN_SYNC:
         return None
     if successor == copy.node:
         return Phrase("HANA on {node} took over; it was in sync ({state}) when the primary on {former} ended", **words)
-    if successor == outage.node and preference and not is_true(preference):
+    prefers_restart = preference and not is_true(preference)
+    if successor == outage.node and prefers_restart:
         return Phrase(
             "HANA was restarted on {former}: {node} was in sync, but PREFER_SITE_TAKEOVER={value} prefers a restart",
             **words,

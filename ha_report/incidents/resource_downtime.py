@@ -78,9 +78,8 @@ def _periods_of(
             continue
         if outage.kind is FactKind.UNSEEN and outage.follows:
             cause = fact_with_id(data, outage.follows)
-            if (
-                cause.operation is Operation.MONITOR
-            ):  # the doubt reaches back to the last good check, but a run lasts until this one
+            # The doubt reaches back to the last good check, but a run lasts until the one that failed.
+            if cause.operation is Operation.MONITOR:
                 begin_us = last_of(begin_us, cause.time_us)
         begin_us = last_of(begin_us, last_end_us)  # the bounds of two outages in a row may overlap
         has_run = outage.node is not None or bisect_right(run_ends, begin_us) > 0
@@ -98,6 +97,8 @@ def _begin_us(begin: Bounds, run_ends: Sequence[int]) -> int | None:
     if begin.latest_us is None:
         return None
     count = bisect_right(run_ends, begin.latest_us)
-    if count and (begin.earliest_us is None or run_ends[count - 1] >= begin.earliest_us):
-        return run_ends[count - 1]
-    return begin.latest_us
+    if count == 0:
+        return begin.latest_us
+    last_run_end_us = run_ends[count - 1]
+    is_within_bounds = begin.earliest_us is None or last_run_end_us >= begin.earliest_us
+    return last_run_end_us if is_within_bounds else begin.latest_us

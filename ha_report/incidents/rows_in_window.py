@@ -19,7 +19,8 @@ def facts_in_window(data: ClusterData) -> tuple[WordedFact, ...]:
     causes = {fact.id: fact.follows for fact, _ in worded}
     shown: set[str] = set()
     for fact, _ in worded:
-        if fact.time_us is None or data.asked.meets(*fact.span) or incidents.touches(*fact.span):
+        may_be_in_window = fact.time_us is None or data.asked.meets(*fact.span)
+        if may_be_in_window or incidents.touches(*fact.span):
             fact_id: str | None = fact.id
             while fact_id and fact_id not in shown:
                 shown.add(fact_id)

@@ -31,7 +31,7 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
     by_service: dict[tuple[str, bool, bool], list[Fact]] = {}
     for fact in facts_of(data, *OUTAGES):
         service = fact.resource and service_of(data, fact.resource)
-        if service and _interrupts_service(data, fact) and not _is_counted_as_unpromoted(data, fact):
+        if service and _interrupts_service(data, fact):
             by_service.setdefault((service.name, fact.is_intended, is_deletion(fact)), []).append(fact)
     outages: list[ServiceOutage] = []
     for (name, *_), facts in by_service.items():
@@ -77,22 +77,30 @@ def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
         return outage.follows is not None
     if outage.lasts and not outage.is_intended:
         return outage.resource not in stopped_as_configured(data) and not _may_be_meant_to_rest(data, outage)
-    return outage.node is not None or outage.follows is not None or outage.stop_cause is StopCause.DEPENDENCY
+    # It ran on a node before, or it failed, or it waited for another resource; else it was just not started yet.
+    was_meant_to_run = (
+        outage.node is not None or outage.follows is not None or outage.stop_cause is StopCause.DEPENDENCY
+    )
+    return was_meant_to_run and not _is_counted_as_unpromoted(data, outage)
 
 
 def _is_counted_as_unpromoted(data: ClusterData, outage: Fact) -> bool:
     """Say whether a clone was disabled between an orderly demotion and its next promotion, which is one outage."""
-    if outage.kind is not FactKind.DOWN or outage.stop_cause is not StopCause.DISABLED or outage.lasts:
+    if outage.kind is not FactKind.DOWN or outage.stop_cause is not StopCause.DISABLED:
         return False
-    return any(
-        fact.resource == outage.resource
-        and fact.stop_cause is None
-        and not (fact.lasts or fact.follows)
-        and fact.span[0] <= outage.span[0]
-        and outage.span[1] <= fact.span[1]
-        and not facts_during(data, fact.span, FactKind.FAILED)
-        for fact in facts_during(data, outage.span, FactKind.NOT_PROMOTED)
+    unpromoted = (
+        fact for fact in facts_during(data, outage.span, FactKind.NOT_PROMOTED) if fact.resource == outage.resource
     )
+    around = (fact for fact in unpromoted if fact.span[0] <= outage.span[0] and outage.span[1] <= fact.span[1])
+    return not outage.lasts and any(_is_orderly_switch(data, fact) for fact in around)
+
+
+def _is_orderly_switch(data: ClusterData, unpromoted: Fact) -> bool:
+    """Say whether a time without a promoted instance is over, and no failure or lost node had a part in it."""
+    has_known_cause = unpromoted.stop_cause is not None or bool(unpromoted.follows)
+    if unpromoted.lasts or has_known_cause:
+        return False
+    return not facts_during(data, unpromoted.span, FactKind.FAILED)
 
 
 def _may_be_meant_to_rest(data: ClusterData, outage: Fact) -> bool:
@@ -102,15 +110,19 @@ def _may_be_meant_to_rest(data: ClusterData, outage: Fact) -> bool:
     """
     name = str(outage.resource)
     service = service_of(data, name)
-    if service is None or outage.node or outage.follows:
+    has_run_or_failed = outage.node or outage.follows
+    if service is None or has_run_or_failed:
         return False
-    if outage.begin.earliest_us is None and resource_of(data, name) is None and _created_us(data, outage):
+    is_unconfigured = outage.begin.earliest_us is None and resource_of(data, name) is None
+    if is_unconfigured and _created_us(data, outage):
         return True
     return any(history_of(data).disabled_or_removed(part) == "disabled" for part in service.resources)
 
 
 def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whole: Fact) -> ServiceOutage:
-    if whole.begin.earliest_us is None and whole.node is None and whole.follows:
+    # A resource was added, and failed its very first start.
+    has_never_run = whole.begin.earliest_us is None and whole.node is None and whole.follows
+    if has_never_run:
         whole = whole._replace(begin=Bounds(_created_us(data, whole), whole.begin.latest_us))
     counted = [since_failed_check(data, fact) for fact in facts]
     if lost_since := _loss_after_last_record(data, facts) or _loss_after_unseen_run(data, facts[0]):
@@ -142,15 +154,16 @@ def _loss_after_last_record(data: ClusterData, facts: Sequence[Fact]) -> Bounds 
     """
     first, *others = facts
     logs_begin_us = data.gathered_since_us
-    if first.kind is not FactKind.UNSEEN or not others or logs_begin_us is None:
+    if not others or logs_begin_us is None:
         return None
     lost = others[0]
     is_same_loss = lost.follows == first.follows and lost.stop_cause is StopCause.LOST_NODE
-    return lost.begin if is_same_loss and order_of(first) < logs_begin_us <= lost.span[0] else None
+    is_unseen_before_logs = first.kind is FactKind.UNSEEN and order_of(first) < logs_begin_us <= lost.span[0]
+    return lost.begin if is_same_loss and is_unseen_before_logs else None
 
 
 def _loss_after_unseen_run(data: ClusterData, outage: Fact) -> Bounds | None:
-    """Return when a node was lost, if the scheduler says that it ran a resource of whose start no log tells."""
+    """Return when a node was lost, if the scheduler says that it ran a resource whose start no log shows."""
     loss = much_later_loss(data, outage)
     if loss is None:
         return None
@@ -166,7 +179,9 @@ def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Bounds 
     """
     first = facts[0]
     service, stop_us = service_of(data, str(first.resource)), first.begin.earliest_us
-    if service is None or stop_us is None or first.kind is not FactKind.DOWN or first.is_intended:
+    if service is None or stop_us is None:
+        return None
+    if first.kind is not FactKind.DOWN or first.is_intended:
         return None
     others = set(service.resources) - {fact.resource for fact in facts}
     needed = {name for name in others if _promotes_several(data, name)}
@@ -174,7 +189,8 @@ def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Bounds 
         needed |= others - multi_node_resources(data)
     for failure in facts_during(data, (stop_us - SETTLED, stop_us), FactKind.FAILED) if needed else ():
         is_local = failure.resource in needed and failure.node == first.node
-        if is_local and failure.operation is Operation.MONITOR and stop_us - SETTLED <= order_of(failure) <= stop_us:
+        is_recent_check = failure.operation is Operation.MONITOR and stop_us - SETTLED <= order_of(failure) <= stop_us
+        if is_local and is_recent_check:
             return within(last_healthy_us(data, failure), order_of(failure))
     return None
 
@@ -224,15 +240,8 @@ def _certain_downtime_us(data: ClusterData, facts: Sequence[Fact]) -> int | None
 
 def services_without_downtime(data: ClusterData, incident: Incident) -> list[str]:
     """Return the services whose only instance failed its monitor, although the files show no outage."""
-    names = []
-    for fact in incident.troubles:
-        if (
-            fact.operation is not Operation.MONITOR
-            or fact.resource is None
-            or fact.resource in multi_node_resources(data)
-        ):
-            continue
-        if service := service_of(data, fact.resource):
-            names.append(service.name)
+    failed = (fact.resource for fact in incident.troubles if fact.operation is Operation.MONITOR)
+    services = (service_of(data, name) for name in failed if name and name not in multi_node_resources(data))
+    names = [service.name for service in services if service]
     measured = {outage.service for outage in incident.outages}
     return [name for name in dict.fromkeys(names) if name not in measured]

@@ -80,9 +80,10 @@ def _is_status_incomplete(data: ClusterData) -> bool:
     An excerpt may lack them, and a node that has not joined does not know their state.
     """
     status = last_status(data)
-    if status is None and has_unjoined_view(data):
-        return True
-    if status is not None and (status.snapshot.is_cut_off or status.snapshot.unread_resources):
+    if status is None:
+        if has_unjoined_view(data):
+            return True
+    elif status.snapshot.is_cut_off or status.snapshot.unread_resources:
         return True
     return bool(data.snapshots) and all(snapshot.lacks_resources for snapshot in data.snapshots)
 
@@ -100,6 +101,7 @@ def _confirmed_us(data: ClusterData) -> int | None:
 
 
 def _is_fencing_down(data: ClusterData, stopped: list[str]) -> bool:
+    """Say whether every fence device has failed and is stopped, and sbd's watchdog cannot fence instead."""
     failed = {name for name in stopped if name in failed_by_resource(data) and is_fence_device_down(data, name)}
     return bool(failed) and failed.issuperset(fence_devices(data)) and not fences_by_watchdog(data)
 
@@ -127,11 +129,8 @@ def _outages(data: ClusterData, as_configured: frozenset[str]) -> tuple[Outage, 
 def _running_twice(data: ClusterData) -> list[str]:
     """Return the resources that run on several nodes, though the configuration shows that they are not clones."""
     names = {base_name(instance.id) for instance in data.resources} - multi_node_resources(data)
-    return [
-        name
-        for name in names
-        if resource_of(data, name) and is_user_service(data, name) and len(resource_location(data, name).running) > 1
-    ]
+    services = (name for name in names if resource_of(data, name) and is_user_service(data, name))
+    return [name for name in services if len(resource_location(data, name).running) > 1]
 
 
 def _unmonitored_resources(data: ClusterData) -> list[str]:

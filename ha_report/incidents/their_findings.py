@@ -42,7 +42,8 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
             by_number.setdefault(number, []).append(own.get(number, finding))
         by_number.setdefault(numbers[-1] if numbers else None, []).append(finding)
     for incident in incidents_of(data):
-        if incident.lasts and not incident.troubles and incident.number not in by_number:
+        is_bare_outage = incident.lasts and not incident.troubles  # a service is down, although nothing failed
+        if is_bare_outage and incident.number not in by_number:
             down = {fact.resource for outage in incident.outages for fact in outage.facts}
             by_number[incident.number] = [each for each in findings if not down.isdisjoint(each.claim.outages)]
     by_claim = {finding.claim.number: finding for finding in findings}

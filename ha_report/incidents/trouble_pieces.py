@@ -55,9 +55,10 @@ def outage_piece(data: ClusterData, outage: ServiceOutage) -> TroublePiece:
     first = outage.facts[0]
     loss = much_later_loss(data, first)
     end = first.begin if is_deletion(first) else outage.end
+    end_us = end.time_us if end else None
     return TroublePiece(
         begin_us=order_of(loss) if loss else onset_us(outage.begin),
-        end_us=(end and end.time_us) or END_OF_TIME,
+        end_us=end_us or END_OF_TIME,
         subjects=frozenset({family_of(data, outage.service)}),
         shared=outage.facts,
         outage=outage,
@@ -76,9 +77,9 @@ def much_later_loss(data: ClusterData, outage: Fact) -> Fact | None:
 
 def onset_us(begin: Bounds) -> int:
     """Return the earliest time at which something began, unless that bound is too loose to mean anything."""
-    if begin.earliest_us and begin.latest_us and begin.latest_us - begin.earliest_us <= WIDEST_RANGE:
-        return begin.earliest_us
-    return begin.time_us or END_OF_TIME
+    if not (begin.earliest_us and begin.latest_us):
+        return begin.time_us or END_OF_TIME
+    return begin.earliest_us if begin.latest_us - begin.earliest_us <= WIDEST_RANGE else begin.latest_us
 
 
 def _resource_piece(data: ClusterData, fact: Fact) -> TroublePiece:

@@ -20,26 +20,28 @@ def with_unproven_recoveries(data: ClusterData, outages: Sequence[ServiceOutage]
     """
     for before, outage, after in zip([None, *outages], outages, [*outages[1:], None], strict=False):
         unnoticed_us = _time_to_notice_relapse_us(data, before, outage) if before else None
-        if unnoticed_us is None or outage.end is None or outage.end.latest_us is None:
+        end = outage.end or Bounds()
+        if unnoticed_us is None or end.latest_us is None:
             yield outage
             continue
-        next_us = (after and after.begin.earliest_us) or END_OF_TIME
-        proven_us = min(outage.end.latest_us + unnoticed_us, next_us)
-        yield (
-            _ended_by(data, outage, outage.end, proven_us) if proven_us > outage.end.latest_us + ONE_MOMENT else outage
-        )
+        next_us = after.begin.earliest_us if after else None
+        proven_us = min(end.latest_us + unnoticed_us, next_us or END_OF_TIME)
+        yield _ended_by(data, outage, end, proven_us) if proven_us > end.latest_us + ONE_MOMENT else outage
 
 
 def _time_to_notice_relapse_us(data: ClusterData, before: ServiceOutage, outage: ServiceOutage) -> int | None:
     """Return how long it took to notice a hang, if no periodic monitor had passed since the restart for the last one."""
     first, second = _restarted_hang(data, before), _restarted_hang(data, outage)
-    restarted_us, good_us = before.end and before.end.latest_us, outage.begin.earliest_us
-    if not (first and second and restarted_us and good_us):
+    if first is None or second is None:
         return None
-    is_same = (first.resource, first.node) == (second.resource, second.node)
-    if not is_same or good_us > restarted_us + ONE_MOMENT or outage.begin.latest_us is None:
+    if (first.resource, first.node) != (second.resource, second.node):
         return None
-    return outage.begin.latest_us - good_us
+    good_us, noticed_us = outage.begin
+    if good_us is None or noticed_us is None:
+        return None
+    restarted_us = before.end.latest_us if before.end else None
+    has_passed_no_check = restarted_us is not None and good_us <= restarted_us + ONE_MOMENT
+    return noticed_us - good_us if has_passed_no_check else None
 
 
 def _restarted_hang(data: ClusterData, outage: ServiceOutage) -> Fact | None:

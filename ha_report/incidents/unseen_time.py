@@ -1,4 +1,4 @@
-"""Finds the time for which the files cannot tell whether a service ran."""
+"""Finds the time for which the files do not show whether a service ran."""
 
 from collections.abc import Iterable, Iterator
 
@@ -10,6 +10,7 @@ from ha_report.facts.specifics import Stall, StallSign
 from ha_report.history.log_times import merge_spans
 from ha_report.history.unobserved_runs import SpanUs, gathered_since_us, unlogged_spans
 from ha_report.incidents.client_services import ClientService
+from ha_report.incidents.model import certain_span
 
 
 def unseen_us(data: ClusterData, service: ClientService, period: SpanUs, counted: Iterable[SpanUs]) -> int:
@@ -28,20 +29,18 @@ def unseen_us(data: ClusterData, service: ClientService, period: SpanUs, counted
 def _frozen_spans(data: ClusterData, name: str) -> Iterator[SpanUs]:
     """Yield when the node of a resource stood still.  The cluster does not notice that if the node is its only member."""
     for stall in facts_of(data, FactKind.STALLED):
-        if stall.specifics_as(Stall).sign is StallSign.PAUSED and stall.begin.earliest_us and stall.end:
+        is_bounded = bool(stall.begin.earliest_us) and not stall.lasts
+        if stall.specifics_as(Stall).sign is StallSign.PAUSED and is_bounded:
             runs = facts_during(data, stall.span, FactKind.RAN)
             if {run.node for run in runs if run.resource == name} == {stall.node}:
                 yield stall.span
 
 
 def _known_spans(data: ClusterData, name: str) -> Iterator[SpanUs]:
-    """Yield when a resource certainly served its clients, or was certainly stopped."""
+    """Return when a resource certainly served its clients, or was certainly stopped."""
     serving = facts_of_resource(data, name, FactKind.PROMOTED) or facts_of_resource(data, name, FactKind.RAN)
     facts: list[Fact] = [*serving, *facts_of_resource(data, name, FactKind.DOWN, FactKind.NOT_PROMOTED)]
-    for fact in facts:
-        begin_us, end_us = fact.begin.latest_us, fact.end.earliest_us if fact.end else END_OF_TIME
-        if begin_us and end_us and begin_us < end_us:
-            yield begin_us, end_us
+    return filter(None, map(certain_span, facts))
 
 
 def _without(spans: Iterable[SpanUs], removed: Iterable[SpanUs]) -> Iterator[SpanUs]:
@@ -64,7 +63,9 @@ def covered_period(data: ClusterData, asked: Window) -> tuple[int, int] | None:
     """Return the part of `asked` from the first line of the logs to the end of the files; None without logs."""
     gathered_us = gathered_since_us(data)
     first_us, last_us = data.window_us
-    if gathered_us is None or first_us is None or last_us is None:
+    if gathered_us is None:
+        return None
+    if first_us is None or last_us is None:
         return None
     begin_us, end_us = max(gathered_us, asked.begin_us or first_us), min(last_us, asked.end_us or last_us)
     return (begin_us, end_us) if begin_us < end_us else None

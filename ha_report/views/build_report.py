@@ -34,7 +34,7 @@ from reports.content.report_data import Excerpt, Placement, Report, StoryStep, T
 from reports.incident_list.model import IncidentEntry
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Callable, Iterable, Sequence
 
     from ha_report.cluster.cluster_data import ClusterData
     from ha_report.cluster.model.core import Evidence
@@ -126,15 +126,27 @@ def build_without_timeline(
 
 
 def _with_evidence_on(data: ClusterData, findings: Sequence[Finding], wanted: Iterable[Finding]) -> list[Finding]:
-    """Return the findings, with evidence on the `wanted` ones.  Those on a fault's earlier incidents can be wanted, too."""
+    """Return the findings, with evidence on the `wanted` ones."""
+    return list(map(_evidence_adder(data, wanted), findings))
+
+
+def _evidence_adder(data: ClusterData, wanted: Iterable[Finding]) -> Callable[[Finding], Finding]:
+    """Return a function that adds the evidence to the `wanted` findings, also where another one sums them up.
+
+    It returns the same object for the same finding, since the answer compares findings by identity.
+    """
     wanted_ids = set(map(id, wanted))
+    done: dict[int, Finding] = {}
 
     def completed(finding: Finding) -> Finding:
-        repeats = finding.claim.repeats
-        new = with_evidence(data, [finding])[0] if id(finding) in wanted_ids else finding
-        return new._replace(claim=new.claim._replace(repeats=tuple(map(completed, repeats)))) if repeats else new
+        if id(finding) not in done:
+            new = with_evidence(data, [finding])[0] if id(finding) in wanted_ids else finding
+            if repeats := finding.claim.repeats:
+                new = new._replace(claim=new.claim._replace(repeats=tuple(map(completed, repeats))))
+            done[id(finding)] = new
+        return done[id(finding)]
 
-    return list(map(completed, findings))
+    return completed
 
 
 def _entries(
@@ -163,9 +175,11 @@ def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) 
 def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, question: Question) -> Report:
     """Return the part of the report that both the written files and the terminal need."""
     state = state_of(data, findings)
-    if fault := finding_on_fault(data, choose_subject(data, findings, state, question).subject):
-        findings = _with_evidence_on(data, findings, [fault])
-    answer = whole_answer(data, choose_subject(data, findings, state, question), findings, state)
+    choice = choose_subject(data, findings, state, question)
+    if fault := finding_on_fault(data, choice.subject):
+        completed = _evidence_adder(data, [fault])
+        findings, choice = list(map(completed, findings)), choice.with_each_finding(completed)
+    answer = whole_answer(data, choice, findings, state)
     summary = summary_of(data, shown_findings(data, findings, question), state, answer, version)
     summary.proofs = proofs_of(data, (*answer.findings, *summary.findings), answer.headline)
     failure_groups = group_failures(data.failed_operations)

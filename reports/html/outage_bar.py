@@ -3,14 +3,10 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.common.translation import Phrase
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from reports.incident_list.entry_texts import downtime_text, phase_texts_by_kind
 from reports.incident_list.model import IncidentEntry
 from reports.summary.answer_data import Answer
-
-# The labels under which an answer has the length of an outage, and its longest phase.
-_LENGTH_LABEL, _LONGEST_PHASE_LABEL = Phrase("Was down"), Phrase("Why so long")
 
 
 class BarPhase(NamedTuple):
@@ -37,9 +33,9 @@ def outage_bar(entry: IncidentEntry, answer: Answer) -> OutageBar | None:
     """Return the bar of an incident; None if no service is known to have been down, or it would add nothing."""
     if not entry.downtimes:
         return None
-    labels = {*(line.label for line in answer.state_lines), *(label for label, _ in answer.notes)}
+    is_stated = any(line.has_downtime for line in answer.state_lines)
     is_open_ended = entry.state in ("down", "unknown")
-    downtime = downtime_text(entry) if is_open_ended or _LENGTH_LABEL not in labels else None
+    downtime = downtime_text(entry) if is_open_ended or not is_stated else None
     phases = list(_phases(entry.course))
     if not (downtime or phases):
         return None
@@ -47,7 +43,7 @@ def outage_bar(entry: IncidentEntry, answer: Answer) -> OutageBar | None:
     return OutageBar(
         service=entry.downtimes[0][0],
         downtime=downtime,
-        longest_phase=None if _LONGEST_PHASE_LABEL in labels else longest,
+        longest_phase=None if answer.longest_phase else longest,
         phases=phases,
         is_open_ended=is_open_ended,
         is_partial=entry.has_partial_course and bool(phases),

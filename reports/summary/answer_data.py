@@ -18,6 +18,7 @@ class StateLine(NamedTuple):
     label: str | None
     text: str | None
     facts: tuple[str, ...] = ()  # ids of the facts that it states
+    has_downtime: bool = False  # it says for how long a service was down
 
     @property
     def full_text(self) -> str:
@@ -65,10 +66,18 @@ class Answer(NamedTuple):
     # A monitoring plugin needs none of the following.
     data_warnings: tuple[str, ...] = ()
     events: tuple[AccountLink, ...] = ()  # a link keeps its `title` only if that is to be printed
-    notes: tuple[tuple[str, str], ...] = ()  # labels and texts: the longest phase, a fence race, the replicas
+    longest_phase: str | None = None  # of an outage that is over, with its reasons
+    remarks: tuple[tuple[str, str], ...] = ()  # labels and texts: a fence race, the replicas
     plan: tuple[PlannedStep, ...] = ()
     other_incidents: str | None = None  # a sentence
     gaps: tuple[str, ...] = ()  # what the files lack
+
+    @property
+    def notes(self) -> tuple[tuple[str, str], ...]:
+        """The labels and texts below the events."""
+        if self.longest_phase is None:
+            return self.remarks
+        return (Phrase("Why so long"), self.longest_phase), *self.remarks
 
     def main_events(self, most: int) -> list[AccountLink]:
         """Return the `most` important events, in order of time."""

@@ -11,6 +11,7 @@ from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice import Command, for_this_cluster
 from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.diagnosis.engine import findings_of
+from ha_report.results.finding import Finding
 from tests.copies.lost_replica import BROKEN, FOLLOWING, LOST, SYNC
 from tests.copies.replicated_clusters import CRASH, STARTS, cluster, data_status, output
 from tests.support.cluster_data import data_of
@@ -191,13 +192,14 @@ def test_a_bootstrap_is_judged_by_the_last_commits_or_else_by_who_left_first(tmp
         assert [node for _, node in endangered_copies(data)] == holders
 
 
-def test_a_loss_is_told_once_by_the_warning_and_the_finding_together():
+def test_a_loss_is_stated_once_by_the_warning_and_the_finding_together():
     with data_of(LAB / "pgsql/in") as data:
         [warning] = data_warnings(data)
         [finding] = [each for each in findings_of(data) if each.rule == "primary-has-older-data"]
-    assert text_beside(finding.title, warning) == "Only node01 may still have changes to pgsql that the primary lacks."
+    assert text_beside(finding, warning) == "Only node01 may still have changes to pgsql that the primary lacks."
     assert finding.cause == "Its data was from 01:05:59."
-    assert text_beside("vip failed its monitor on node02", warning) == warning.text
+    assert text_beside(Finding(title=finding.title), warning) == warning.text
+    assert text_beside(finding, warning._replace(time_us=warning.time_us - 1)) == warning.text
 
 
 def test_a_copy_without_a_directory_is_to_be_backed_up(tmp_path):

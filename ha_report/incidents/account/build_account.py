@@ -8,7 +8,7 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROPAGATION_DELAY
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
-from ha_report.facts.model import FactKind
+from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds, at, is_later, last_of
 from ha_report.incidents.account.commands import leaving_command
 from ha_report.incidents.account.consequences import consequences_of
@@ -41,9 +41,13 @@ def account_of(
         links = *opening, *consequences_of(data, incident).links
         return IncidentAccount(tuple(map(ExplainedLink, links)))
     fault, *troubles = trouble_links(data, incident, findings)
-    triggers = sorted(_untold(trigger_links(data, incident, fault.finding), []), key=position_of)
-    repairs = list(_untold(repair_links(data, incident, course), triggers))
-    consequences = [link for link in consequences_of(data, incident).links if not _is_told(link, fault.link, repairs)]
+    triggers = sorted(_with_new_facts(trigger_links(data, incident, fault.finding), []), key=position_of)
+    repairs = list(_with_new_facts(repair_links(data, incident, course), triggers))
+    consequences = [
+        link
+        for link in consequences_of(data, incident).links
+        if not _repeats_fault_or_repair(link, fault.link, repairs)
+    ]
     consequences = [link for link in consequences if not _precedes(link, fault.link)]
     obstacles = list(_obstacle_links(data, incident, course, [fault, *troubles]))
     if obstacles and incident.lasts:  # these also say who put a node in standby
@@ -52,8 +56,8 @@ def account_of(
     if not any(link.holds for link in obstacles):  # what once held the service up may also be left behind
         lasting = [link for link in lasting if link.kind is not FactKind.BANNED]
     consequences = [_as_obstacle(link, obstacles) for link in consequences]
-    told = [*triggers, *lasting, *(link for link in consequences if link.kind is FactKind.NO_QUORUM)]
-    others = [*_maintenance_links(data, incident), *_untold(obstacles, told), *repairs, *consequences]
+    listed = [*triggers, *lasting, *(link for link in consequences if link.kind is FactKind.NO_QUORUM)]
+    others = [*_maintenance_links(data, incident), *_with_new_facts(obstacles, listed), *repairs, *consequences]
     later = sorted([*troubles, *map(ExplainedLink, others)], key=lambda each: _position_among(others, each.link))
     if changed_us := next((link.time.earliest_us for link in triggers if link.kind is FactKind.CHANGED), None):
         course = with_trigger(data, incident, course, changed_us)
@@ -63,13 +67,24 @@ def account_of(
 
 def _with_restated_marked(chain: Sequence[ExplainedLink]) -> Iterator[ExplainedLink]:
     """Mark the states at the end of the files whose beginning has a link, too."""
-    begun = (link for link, _ in chain if (link.holds and link.time.time_us) or link.role is LinkRole.FAULT)
-    told = {fact for link in begun for fact in link.statement.facts}
+    begun = {fact for link, _ in chain if _shows_beginning(link) for fact in link.statement.facts}
     for link, finding in chain:
-        is_reason = finding is not None or (link.role is LinkRole.OBSTACLE and link.is_outage)
-        is_state = link.time.time_us is None and link.role is not LinkRole.FAULT and not is_reason
-        is_restated = is_state and told.issuperset(link.statement.facts)
+        is_restated = _is_mere_final_state(link, finding) and begun.issuperset(link.statement.facts)
         yield ExplainedLink(link._replace(is_restated=True) if is_restated else link, finding)
+
+
+def _shows_beginning(link: AccountLink) -> bool:
+    """Say whether a link is the fault, or dates a trouble that is not over, such as the loss of a second node."""
+    is_dated_and_lasting = link.holds and bool(link.time.time_us)
+    return is_dated_and_lasting or link.role is LinkRole.FAULT
+
+
+def _is_mere_final_state(link: AccountLink, finding: Finding | None) -> bool:
+    """Say whether a link only says how things stand at the end, such as that a node is still offline."""
+    if link.time.time_us is not None or link.role is LinkRole.FAULT:
+        return False
+    is_reason_of_scheduler = link.role is LinkRole.OBSTACLE and link.is_outage
+    return finding is None and not is_reason_of_scheduler
 
 
 def _position_among(others: Sequence[AccountLink], link: AccountLink) -> tuple[int, int]:
@@ -86,16 +101,18 @@ def _precedes(link: AccountLink, fault: AccountLink) -> bool:
     return link.time.latest_us is not None and is_later(fault.time.earliest_us, link.time.latest_us + CLOCK_SKEW)
 
 
-def _untold(links: Iterable[AccountLink], told: Iterable[AccountLink]) -> Iterator[AccountLink]:
-    """Yield the links that have a new fact, or the end of one.  The scheduler's reasons always count."""
-    facts = {fact for link in told for fact in link.statement.facts}
+def _with_new_facts(links: Iterable[AccountLink], listed: Iterable[AccountLink]) -> Iterator[AccountLink]:
+    """Yield the links that add something to those already `listed`, and to each other."""
+    facts = {fact for link in listed for fact in link.statement.facts}
     for link in links:
-        if link.kind in OUTAGES or link.tells_end or not facts.issuperset(link.statement.facts):
+        # A known fact can still bring news: the end of a standby, or one more of the scheduler's reasons for an outage.
+        is_news = link.kind in OUTAGES or link.tells_end or not facts.issuperset(link.statement.facts)
+        if is_news:
             facts.update(link.statement.facts)
             yield link
 
 
-def _is_told(consequence: AccountLink, fault: AccountLink, repairs: Sequence[AccountLink]) -> bool:
+def _repeats_fault_or_repair(consequence: AccountLink, fault: AccountLink, repairs: Sequence[AccountLink]) -> bool:
     """Say whether a consequence is the fault itself, as an unexplained fencing is, or is what ended the outage."""
     first = consequence.statement.facts[0]
     if consequence.kind in (FactKind.FENCED, FactKind.FENCING_REQUESTED):
@@ -108,7 +125,7 @@ def _is_told(consequence: AccountLink, fault: AccountLink, repairs: Sequence[Acc
 
 
 def _as_obstacle(consequence: AccountLink, obstacles: Sequence[AccountLink]) -> AccountLink:
-    """Give a loss of quorum the role of an obstacle if it was one, so that it is told once, at its own time."""
+    """Give a loss of quorum the role of an obstacle if it was one, so that it appears once, at its own time."""
     is_obstacle = any(link.statement.facts == consequence.statement.facts for link in obstacles)
     if is_obstacle and consequence.kind is FactKind.NO_QUORUM:
         return consequence._replace(role=LinkRole.OBSTACLE)
@@ -119,7 +136,8 @@ def _maintenance_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
     """Yield the maintenance mode that kept the cluster from noticing the failure."""
     outage = incident.main_outage
     failure = noticed_trouble(incident, outage) if outage else None
-    if not (outage and failure and (maintenance := maintenance_before(data, failure, outage))):
+    maintenance = maintenance_before(data, failure, outage) if outage and failure else None
+    if failure is None or maintenance is None:
         return
     clock, end_us = time_formatter(data), maintenance.span[1]
     text = Phrase("Maintenance mode had suspended the health checks until {time}", time=clock(end_us))
@@ -134,7 +152,8 @@ def _obstacle_links(
     data: ClusterData, incident: Incident, course: RecoveryCourse, troubles: Sequence[ExplainedLink]
 ) -> Iterator[AccountLink]:
     """Yield why the service had nowhere to run, unless a finding says so, or it is the very loss of its node."""
-    if any(finding and finding.claim.outages and link.kind in (None, *OUTAGES) for link, finding in troubles):
+    explaining_outages = (link for link, finding in troubles if finding and finding.claim.outages)
+    if any(link.kind in (None, *OUTAGES) for link in explaining_outages):
         return
     main = incident.main_outage
     holds = main is not None and main.end is None
@@ -146,15 +165,25 @@ def _obstacle_links(
             continue
         fact = fact_with_id(data, statement.facts[0])
         link = link_of(LinkRole.OBSTACLE, time, statement, [fact])
-        if not holds and fact.kind not in OUTAGES and is_later(fact.begin.earliest_us, time.time_us or END_OF_TIME):
-            link = link._replace(time=fact.begin)
-        if not holds and fact.kind is FactKind.BANNED and is_later(fact.time_us, fault_us):
-            failed_us = fact_with_id(data, fact.follows).time_us if fact.follows else None
-            link = link._replace(time=at(last_of(fact.time_us, failed_us)))
-        elif fact.kind in OUTAGES or fact.kind is FactKind.CHANGED:
+        if fact.kind in OUTAGES or fact.kind is FactKind.CHANGED:
             link = link._replace(node=None)
-        elif fact.kind is FactKind.ABSENT and not holds and (command := leaving_command(data, fact)):
-            why = describe_start([command], time_formatter(data)).text
-            text = Phrase("{what} ({why})", what=statement.text, why=why)
-            link = link._replace(statement=statement_of(text, [fact, command]))
+        if not holds:
+            link = _past_obstacle_link(data, link, fact, fault_us)
         yield link._replace(holds=holds, states_time=True)
+
+
+def _past_obstacle_link(data: ClusterData, link: AccountLink, obstacle: Fact, fault_us: int) -> AccountLink:
+    """Give an obstacle that is gone its own time if it came late, and a node's absence the command that stopped it."""
+    if obstacle.kind in OUTAGES:
+        return link
+    if obstacle.kind is FactKind.BANNED and is_later(obstacle.time_us, fault_us):
+        failed_us = fact_with_id(data, obstacle.follows).time_us if obstacle.follows else None
+        return link._replace(time=at(last_of(obstacle.time_us, failed_us)))
+    stranded_us = link.time.time_us or END_OF_TIME
+    if is_later(obstacle.begin.earliest_us, stranded_us):
+        link = link._replace(time=obstacle.begin)
+    if obstacle.kind is FactKind.ABSENT and (command := leaving_command(data, obstacle)):
+        why = describe_start([command], time_formatter(data)).text
+        text = Phrase("{what} ({why})", what=link.statement.text, why=why)
+        link = link._replace(statement=statement_of(text, [obstacle, command]))
+    return link

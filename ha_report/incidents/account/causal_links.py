@@ -96,10 +96,12 @@ def _was_broken_then(data: ClusterData, cause: Finding, effect: Finding) -> bool
     A monitor can notice a fault later than a service does.  A stop that fails later is part of the recovery.
     """
     operations = {fact_with_id(data, fact_id).operation for fact_id in cause.claim.facts}
-    if seconds_between(cause, effect) < 0 and operations and operations <= {None, Operation.STOP}:
+    is_failed_stop = bool(operations) and operations <= {None, Operation.STOP}
+    if is_failed_stop and seconds_between(cause, effect) < 0:
         return False
     is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
     # A shared object ties services that no constraint does, and that therefore have separate incidents.
     is_near = -EFFECTS_APART // SECOND <= seconds_between(cause, effect) <= CAUSE_TO_EFFECT // SECOND
     is_in_time = is_near or can_follow(cause, effect, EFFECTS_APART // SECOND)
-    return cause.resource != effect.resource and is_in_time and not is_over
+    was_broken = is_in_time and not is_over
+    return was_broken and cause.resource != effect.resource

@@ -34,18 +34,29 @@ def _is_error_on_absent_node(data: ClusterData, cause: Finding, effect: Finding)
 
     It must precede an event, but a state can have a cause from any time.
     """
-    is_state = effect.time is None or effect.claim.depth == Depth.STATE or effect.claim.topic == Topic.HELD_BACK
-    is_in_time = is_state or can_follow(cause, effect, CLOCK_SKEW // SECOND, inf)
-    if cause.claim.over_us and (is_state or (effect.time and microseconds(effect.time) > cause.claim.over_us)):
+    if cause.severity != "error" or cause.node not in _absent_nodes(data, effect):
         return False
-    return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(data, effect)
+    over_us = cause.claim.over_us
+    if effect.time is None or _is_about_state(effect):
+        return not over_us
+    if over_us and over_us < microseconds(effect.time):
+        return False
+    return can_follow(cause, effect, CLOCK_SKEW // SECOND, inf)
+
+
+def _is_about_state(finding: Finding) -> bool:
+    """Say whether a finding describes how things stand, such as an offline node or a resource that is not started."""
+    return finding.claim.depth == Depth.STATE or finding.claim.topic == Topic.HELD_BACK
 
 
 def _is_about_unexplained_resource(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    if effect.resource is None or effect.symptom is not None or effect.claim.depth > Depth.FAILURE:
+    """Say whether the cause is on the remote node that a failed resource connects, or names the resource on its node."""
+    has_own_explanation = effect.symptom is not None or effect.claim.depth > Depth.FAILURE
+    if effect.resource is None or has_own_explanation:
         return False
-    is_named = base_name(effect.resource) in affected_resources(data, cause)
-    return cause.node == effect.resource or (cause.node == effect.node and is_named)
+    if cause.node == effect.resource:  # a remote node has the name of its connection resource
+        return True
+    return cause.node == effect.node and base_name(effect.resource) in affected_resources(data, cause)
 
 
 def _is_right_after_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
@@ -56,7 +67,9 @@ def _is_right_after_on_its_node(data: ClusterData, cause: Finding, effect: Findi
 
 def _led_to_its_fencing(data: ClusterData, cause: Finding, effect: Finding) -> bool:
     """Say whether the node's last fencing before the effect followed from the facts of the cause."""
-    if cause.node != effect.node or not (effect.time and can_follow(cause, effect)):
+    if cause.node != effect.node or effect.time is None:
+        return False
+    if not can_follow(cause, effect):
         return False
     fencings = (fact_with_id(data, fact_id).kind is FactKind.FENCED for fact_id in cause.claim.facts)
     if cause.claim.is_cause_unknown and any(fencings):  # it only says that the node was fenced
@@ -64,23 +77,29 @@ def _led_to_its_fencing(data: ClusterData, cause: Finding, effect: Finding) -> b
     latest_us = microseconds(effect.time) + CLOCK_SKEW
     requests = facts_of_node(data, effect.node, FactKind.FENCING_REQUESTED) if effect.node else []
     request = next((fact for fact in reversed(requests) if order_of(fact) <= latest_us), None)
-    if request and request.follows and cause.claim.facts:
+    has_recorded_reason = request is not None and bool(request.follows)  # such as a failed stop
+    if has_recorded_reason and cause.claim.facts:
         return request in with_effects(data, (fact_with_id(data, fact_id) for fact_id in cause.claim.facts))
     return involves_node_loss(data, cause)
 
 
 def _is_unexplained_later_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    is_unexplained = effect.claim.is_cause_unknown and effect.symptom is None and cause.severity == "error"
-    return is_unexplained and cause.node in affected_nodes(data, effect) and can_follow(cause, effect)
+    """Say whether an error on a node came before a trouble there for which the files give no other reason."""
+    is_unexplained = effect.claim.is_cause_unknown and effect.symptom is None
+    is_error_there = cause.severity == "error" and cause.node in affected_nodes(data, effect)
+    return is_unexplained and is_error_there and can_follow(cause, effect)
 
 
 def _is_storage_after_split_brain(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    """Say whether a DRBD resource or a file system failed for no other known reason after DRBD reported a split brain."""
     trouble = trouble_of_finding(data, cause)
     if not (trouble and any(event.kind == "drbd-split-brain" for event in trouble.reports)):
         return False
     is_storage = effect.resource and agent_type(agent_of(data, effect.resource)) in ("Filesystem", "drbd")
-    is_in_time = not (cause.time and effect.time) or can_follow(cause, effect, CLOCK_SKEW // SECOND, inf)
-    return bool(is_storage) and is_in_time and effect.claim.is_cause_unknown
+    is_undated = cause.time is None or effect.time is None
+    is_in_time = is_undated or can_follow(cause, effect, CLOCK_SKEW // SECOND, inf)
+    is_unexplained_storage = bool(is_storage) and effect.claim.is_cause_unknown
+    return is_unexplained_storage and is_in_time
 
 
 TESTS: dict[str, Callable[[ClusterData, Finding, Finding], bool]] = {

@@ -51,34 +51,40 @@ def onset_of(incident: Incident) -> list[Fact]:
 
 def _is_further_loss(loss: Fact, fact: Fact) -> bool:
     """Say whether another node went down when the first was surely gone, or the first did so again."""
-    is_other = fact.kind is FactKind.ABSENT and (fact.node != loss.node or fact.onset is loss.onset)
+    if fact.kind is not FactKind.ABSENT:
+        return False
+    is_other = fact.node != loss.node or fact.onset is loss.onset
     return is_other and is_later(fact.begin.earliest_us, order_of(loss) + ROUNDING)
 
 
 def _continues_fencing(first: Fact, fact: Fact) -> bool:
+    """Say whether a trouble is a further step of the same node's fencing: a result, a failed attempt, or its exit."""
     return fact.node == first.node and (is_fencing(fact) or fact.kind in (FactKind.FENCING_FAILED, FactKind.ABSENT))
 
 
 def _is_sign_of(first: Fact, fact: Fact) -> bool:
+    """Say whether a trouble soon after the first one shows the same fault."""
     if first.kind is not FactKind.FAILED:
         return fact.kind in _LOSSES_OF_CONTACT and not is_fencing(fact)
     if fact.node != first.node:
         return False
     is_simultaneous = first.time_us is not None and order_of(fact) - order_of(first) <= APPROXIMATE_TIME
-    return fact.kind is FactKind.HUNG or (
-        is_simultaneous and fact.operation is first.operation and fact.resource != first.resource
-    )
+    # A full disk or a frozen machine fails the same operation of several resources at once.
+    failed_alike = is_simultaneous and fact.operation is first.operation and fact.resource != first.resource
+    return failed_alike or fact.kind is FactKind.HUNG
 
 
 def explanatory_findings(findings: Sequence[Finding]) -> list[Finding]:
     """Return those of an incident's findings that say what happened, the best first.  Their ranks play no part."""
-    explanatory = [
-        finding
-        for finding in findings
-        if finding.severity == "error" or finding.claim.depth < Depth.QUOTATION
-        if not finding.claim.is_about_future and finding.claim.topic is not Topic.MISSING_DATA
-    ]
+    explanatory = filter(_says_what_happened, findings)
     return sorted(explanatory, key=lambda finding: (_weakness(finding), _order_in_time(finding)))
+
+
+def _says_what_happened(finding: Finding) -> bool:
+    """Risks, known bugs and missing files do not, nor does a warning in the log whose meaning is unknown."""
+    if finding.claim.is_about_future or finding.claim.topic is Topic.MISSING_DATA:
+        return False
+    return finding.severity == "error" or finding.claim.depth < Depth.QUOTATION
 
 
 def _weakness(finding: Finding) -> tuple[int, ...]:
@@ -125,9 +131,7 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
     onset, signs, troubles = _indexed_troubles(data, incident.number)
     if _may_follow_fencing(incident, finding):
         return False
-    if (
-        incident.number is None or not onset or onset[0].time_us is None or onset[0].onset is Onset.UNKNOWN
-    ):  # nothing shows what came first
+    if incident.number is None or not _shows_what_came_first(onset):
         return True
     claimed = set(finding.claim.facts)
     explained = [troubles[fact_id] for fact_id in claimed if fact_id in troubles]
@@ -137,19 +141,28 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
         return False
     if named:
         return True
-    if finding.resource and onset[0].resource is None and finding.claim.topic is Topic.FAULT:
+    is_about_failed_resource = bool(finding.resource) and finding.claim.topic is Topic.FAULT
+    if is_about_failed_resource and onset[0].resource is None:  # it began with a node or the network
         return False
     if explained:
         return onset[0].kind is not FactKind.FAILED and all(map(is_fencing, explained))
-    if onset[0].kind is FactKind.FAILED and finding.resource and finding.claim.lacks_cause:
-        return False  # it only tells how the resource fared after the failure
+    # After a failed operation, "web is stopped" without a cause only says how the resource fared afterwards.
+    is_mere_outcome = onset[0].kind is FactKind.FAILED and finding.resource and finding.claim.lacks_cause
+    if is_mere_outcome:
+        return False
     placing = (fact_id for fact_id in finding.claim.placed_by if fact_id not in finding.claim.sequel_to)
     return not _opening_facts(data, incident.number).isdisjoint(placing)
 
 
+def _shows_what_came_first(onset: Sequence[Fact]) -> bool:
+    """Say whether the first trouble is a dated event.  A node that a status merely lists as offline is none."""
+    return bool(onset) and onset[0].time_us is not None and onset[0].onset is not Onset.UNKNOWN
+
+
 def _may_follow_fencing(incident: Incident, finding: Finding) -> bool:
     """Say whether a daemon's error has no time, so that it may be from after the dated fencing of its node."""
-    if finding.time or finding.claim.topic is not Topic.MESSAGE or finding.claim.facts:
+    is_mere_message = finding.claim.topic is Topic.MESSAGE and not finding.claim.facts
+    if finding.time or not is_mere_message:
         return False
     fencings = (fact for fact in incident.troubles if fact.kind is FactKind.FENCED)
     return any(fact.node == finding.node and fact.time_us is not None for fact in fencings)
@@ -178,16 +191,25 @@ def can_explain(finding: Finding, trouble: Fact) -> bool:
     if finding.claim.awaits_fencing and trouble.kind in _LOSSES_OF_CONTACT:
         return False
     if finding.claim.topic is Topic.HELD_BACK:
-        if trouble.kind is FactKind.NO_QUORUM:
-            return trouble.lasts and (finding.claim.includes_quorum or trouble.id in finding.claim.stated)
-        is_named = trouble.id in finding.claim.facts or trouble.id in finding.claim.stated
-        return (trouble.kind is FactKind.PING_LOST and (is_named or trouble.lasts)) or trouble.onset is Onset.UNKNOWN
+        return _can_hold_back(trouble, finding)
     if finding.claim.topic is Topic.FENCING:
         return trouble.kind not in _LOSSES_OF_CONTACT or trouble.onset is Onset.UNKNOWN
     return True
 
 
+def _can_hold_back(trouble: Fact, refusal: Finding) -> bool:
+    """Say whether a trouble can be why the cluster refuses to start a resource: no quorum, no ping, or no node."""
+    claim = refusal.claim
+    if trouble.kind is FactKind.NO_QUORUM:
+        is_about_quorum = claim.includes_quorum or trouble.id in claim.stated
+        return is_about_quorum and trouble.lasts
+    if trouble.kind is FactKind.PING_LOST:
+        return trouble.lasts or trouble.id in (*claim.facts, *claim.stated)
+    return trouble.onset is Onset.UNKNOWN
+
+
 def cause_key(finding: Finding) -> tuple[str | None, ...]:
     """Return a key that is the same for findings with the same cause.  A symptom that only leads to a quotation is none."""
     symptom = None if finding.basis is Basis.QUOTED else finding.symptom
-    return finding.resource, finding.claim.faulty or symptom or finding.rule
+    named_cause = finding.claim.faulty or symptom
+    return finding.resource, named_cause or finding.rule

@@ -60,14 +60,15 @@ def _shutdown_links(data: ClusterData, lost_quorum: Fact) -> Iterator[AccountLin
     shutdowns = [fact for fact in absences if fact.onset is Onset.REQUEST and order_of(fact) <= time_us]
     if shutdowns and time_us - order_of(shutdowns[-1]) <= SETTLED:
         for fact in shutdowns[-_MAX_TRIGGERS:]:
-            told = list(filter(None, (leaving_command(data, fact), fact)))
-            link = _action_link(data, LinkRole.TRIGGER, told[:1])
-            yield link._replace(statement=statement_of(link.statement.text, told))
+            shutdown = list(filter(None, (leaving_command(data, fact), fact)))  # its command first, if that is logged
+            link = _action_link(data, LinkRole.TRIGGER, shutdown[:1])
+            yield link._replace(statement=statement_of(link.statement.text, shutdown))
 
 
 def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
     """Return the request that a failed start obeyed: a restart is an order to stop, and then one to start."""
-    if not (request.resource and incident.troubles and incident.troubles[0].operation is Operation.START):
+    began_with_failed_start = bool(incident.troubles) and incident.troubles[0].operation is Operation.START
+    if not (request.resource and began_with_failed_start):
         return request
     span = order_of(request), min(order_of(request) + SETTLED, order_of(incident.troubles[0]))
     changes = reversed(facts_during(data, span, FactKind.CHANGED))
@@ -118,19 +119,21 @@ def _changes_by_source(data: ClusterData) -> dict[Source, Fact]:
 
 
 def _request_link(data: ClusterData, incident: Incident, request: Fact) -> AccountLink:
-    """Tell a request.  The end of a standby, ban or absence is one, too: it lets a service move back."""
+    """Return the link for a request.  The end of a standby, ban or absence is one, too: it lets a service move back."""
     shutdowns = [fact for fact in incident.facts if fact.onset is Onset.REQUEST] if incident.is_planned else []
     if len(nodes := sorted({str(fact.node) for fact in shutdowns})) > 1 and request in shutdowns:
         text = Phrase("The cluster was stopped on {nodes}", nodes=listed(nodes))
         return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
     has_ended = request.end != request.begin and request not in incident.facts
+    # A node came back from standby, and the service stopped elsewhere in order to move back to it.
     is_return = has_ended and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
     if is_return and (link := end_link(LinkRole.TRIGGER, [request])):
         return link
     begin_us = incident.begin.latest_us
     is_dated_later = begin_us is not None and begin_us // SECOND < request.span[0] // SECOND
-    if request.kind is FactKind.ABSENT and is_dated_later and not incident.is_planned:
-        # A node stops its resources before it leaves, and only its departure is dated.
+    # A stop failed during a shutdown.  A node stops its resources before it leaves, and only its departure is dated.
+    failed_while_leaving = request.kind is FactKind.ABSENT and is_dated_later and not incident.is_planned
+    if failed_while_leaving:
         statement = statement_of(Phrase("{node} began to leave the cluster", node=request.node), [request])
         return link_of(LinkRole.TRIGGER, Bounds(None, begin_us), statement, [request])
     change = change_at(data, request.time_us) or request
@@ -144,8 +147,9 @@ def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) 
     if ending:
         has_started = main is not None and any(run_after(data, fact) for fact in main.facts)
         yield from _ending_links(data, ending, has_started=has_started)
-    if course.obstacles and main and main.end and main.end.latest_us:
-        for fact in _changes_before(data, incident, main.end.latest_us)[-_MAX_CHANGES:]:
+    recovered_us = main.end.latest_us if main and main.end else None
+    if course.obstacles and recovered_us:
+        for fact in _changes_before(data, incident, recovered_us)[-_MAX_CHANGES:]:
             tie = Tie.TIME if fact.change_kind in NODE_KINDS else Tie.OBJECT
             yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=tie)
     for fact in _fencing_repairs(data, incident)[-_MAX_CHANGES:]:
@@ -210,7 +214,11 @@ def _changes_before(data: ClusterData, incident: Incident, end_us: int) -> list[
     edits = {source for fact in changes if fact.change_kind == FILE for source in fact.sources}
 
     def is_repair(change: Fact) -> bool:
-        if change.change_kind == COMMAND and (is_cluster_command(data, change) or edits.intersection(change.sources)):
+        # `crm resource ...` and `vi FILE` are left out, since the changes that they made have links of their own.
+        shows_in_effect = change.change_kind == COMMAND and (
+            is_cluster_command(data, change) or edits & set(change.sources)
+        )
+        if shows_in_effect:
             return False
         if change.change_kind in NODE_KINDS:
             return change.node in nodes
@@ -227,12 +235,17 @@ def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) 
     last_failed_us = {(fact.resource, fact.node): fact.span[1] for fact in failures if fact.time_us}
     for facts in group_similar(sorted(clean_ups, key=order_of))[-_MAX_CLEAN_UPS:]:
         time_us = order_of(facts[0])
-        is_ending = ending is not None and (ending.change_kind == COMMAND or ending.kind is FactKind.CLEANED_UP)
-        if ending and is_ending and abs(time_us - order_of(ending)) <= SLOW_COMMAND:
+        if ending and _is_same_clean_up(ending, time_us):
             continue
         link = _action_link(data, LinkRole.REPAIR, facts)
         retried = {str(fact.resource) for fact in facts if last_failed_us.get((fact.resource, fact.node), 0) > time_us}
         yield in_vain(link, sorted(retried)) if retried else link
+
+
+def _is_same_clean_up(ending: Fact, cleaned_up_us: int) -> bool:
+    """Say whether what ended the outage is a clean-up of that time, or the `crm resource cleanup` that caused it."""
+    can_clean_up = ending.change_kind == COMMAND or ending.kind is FactKind.CLEANED_UP
+    return can_clean_up and abs(cleaned_up_us - order_of(ending)) <= SLOW_COMMAND
 
 
 def _action_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:

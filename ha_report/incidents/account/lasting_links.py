@@ -37,23 +37,32 @@ def lasting_links(data: ClusterData, incident: Incident, present: Collection[Fac
         first = facts[0]
         if first.kind in _RUNS and not is_down:
             role = LinkRole.RESPONSE
-        elif is_service_down and (
-            first.kind in _OBSTACLES or (first.kind is FactKind.ABSENT and first not in incident.facts)
-        ):
+        elif is_service_down and _can_keep_service_down(first, incident):
             role = LinkRole.OBSTACLE
         else:
             role = LinkRole.AFTERMATH
         yield link_of(role, Bounds(), statement, facts)._replace(holds=role is not LinkRole.RESPONSE, states_time=True)
 
 
+def _can_keep_service_down(state: Fact, incident: Incident) -> bool:
+    """Say whether a state is a ban, a standby or the like, or a spare node that was away regardless of the incident."""
+    is_absent_spare = state.kind is FactKind.ABSENT and state not in incident.facts
+    return state.kind in _OBSTACLES or is_absent_spare
+
+
 def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
     """Return the facts of the links that hold at the end, outages first."""
     failed = dict.fromkeys(fact.resource for fact in incident.troubles if fact.resource)
     holds = (hold for fact in incident.facts for hold in facts_following(data, fact, *_HOLDS))
+
+    def is_of_interest(resource: str | None) -> bool:
+        """Nodes and services count; a fence device or a ping resource only if it failed itself."""
+        return resource is None or resource in failed or is_user_service(data, resource)
+
     present = [
         _with_possible_nodes(data, fact)
         for fact in (*incident.facts, *holds)
-        if fact.lasts and (fact.resource is None or fact.resource in failed or is_user_service(data, fact.resource))
+        if fact.lasts and is_of_interest(fact.resource)
     ]
     ended = grouped((fact for fact in incident.facts if fact.kind in OUTAGES and fact.end), lambda fact: fact.resource)
     for name in failed:
@@ -73,7 +82,8 @@ def _without_implied(facts: Collection[Fact]) -> Iterator[Fact]:
 
     def is_implied(fact: Fact) -> bool:
         if fact.kind is FactKind.BANNED:
-            return (fact.resource, fact.node) in held or (fact.node is not None and fact.resource in banned_everywhere)
+            is_within_wider_ban = fact.node is not None and fact.resource in banned_everywhere
+            return is_within_wider_ban or (fact.resource, fact.node) in held
         if fact.kind is FactKind.RAN:
             return fact.resource in doubled
         return fact.kind is FactKind.LINK_DOWN and is_apart

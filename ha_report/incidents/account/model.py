@@ -77,7 +77,7 @@ class AccountLink(NamedTuple):
 
     @property
     def is_outage(self) -> bool:
-        """Whether it tells that a resource was, or may have been, out of service."""
+        """Whether it says that a resource was, or may have been, out of service."""
         return self.kind in OUTAGES
 
 
@@ -122,14 +122,14 @@ def position_of(link: AccountLink) -> tuple[int, int]:
 
 
 def link_of(role: LinkRole, time: Bounds, statement: Statement, facts: Sequence[Fact]) -> AccountLink:
-    """Return the link that tells similar facts."""
+    """Return the link for similar facts."""
     nodes = {fact.node for fact in facts}
     node = nodes.pop() if len(nodes) == 1 else None
     return AccountLink(role, time, statement, kind=facts[0].kind, node=node)
 
 
 def end_link(role: LinkRole, facts: Sequence[Fact]) -> AccountLink | None:
-    """Return the link that tells how similar facts ended; None if they have not, or no sentence says so."""
+    """Return the link that says how similar facts ended; None if they have not, or no sentence says so."""
     statement, end = describe_end(facts, None), facts[0].end
     if statement is None or end is None:
         return None

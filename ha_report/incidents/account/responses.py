@@ -37,21 +37,26 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
     """Yield the responses, in no particular order."""
     yield from _fencing_links(data, incident)
     yield from _quorum_links(incident)
-    main = incident.main_outage
+    main_service = incident.main_outage.service if incident.main_outage else None
     transfers = {fact.follows: fact for fact in incident.facts if fact.kind in TRANSFERS}
     for service, outages in grouped(incident.outages, lambda outage: outage.service).items():
         ended = [outage for outage in outages if outage.end]
         for outage in ended[:1] + ended[1:][-1:]:  # the failures in between are counted in their own link
             if link := _arrival_link(data, outage, transfers):
-                is_outcome = main is not None and service == main.service and outage is outages[-1]
-                if is_outcome and (detour := _detour(data, outages, link.node)):
-                    link = link._replace(brief=Phrase("moved it to {node} and back", node=detour))
-                elif is_outcome and link.kind is FactKind.RESTARTED and _has_left_first_node(outages, link.node):
-                    link = link._replace(brief=Phrase("moved it to {node}", node=link.node))
-                yield link if is_outcome else link._replace(brief=None)
+                is_outcome = service == main_service and outage is outages[-1]
+                yield link._replace(brief=_outcome(data, link, outages) if is_outcome else None)
     yield from _return_links(data, incident)
     yield from _boot_links(incident)
     yield from _expired_ban_links(data, incident)
+
+
+def _outcome(data: ClusterData, last_arrival: AccountLink, outages: Sequence[ServiceOutage]) -> str | None:
+    """Return in a few words where a service ended up, compared with where it ran before the first of its outages."""
+    if detour := _detour(data, outages, last_arrival.node):
+        return Phrase("moved it to {node} and back", node=detour)
+    if last_arrival.kind is FactKind.RESTARTED and _has_left_first_node(outages, last_arrival.node):
+        return Phrase("moved it to {node}", node=last_arrival.node)
+    return last_arrival.brief
 
 
 def _has_left_first_node(outages: Sequence[ServiceOutage], last_node: str | None) -> bool:
@@ -65,19 +70,20 @@ def _detour(data: ClusterData, outages: Sequence[ServiceOutage], last_node: str 
     first, last = outages[0].facts[0], outages[-1].facts[0]
     run = run_after(data, first)
     has_returned = first.kind is FactKind.DOWN and first.node == last_node != last.node
-    return last.node if has_returned and run and run.node == last.node else None
+    ran_there = run is not None and run.node == last.node
+    return last.node if has_returned and ran_there else None
 
 
 def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     """Yield the fencings of each node, or the request if no file has its result."""
     answered = {fact.node for fact in incident.troubles if fact.kind in FENCING_RESULTS}
     answered.update(node for fact in incident.troubles if fact.kind is FactKind.FENCED for node in fact.others)
-    fencings = (
-        fact
-        for fact in incident.troubles
-        if fact.kind is FactKind.FENCED or (fact.kind is FactKind.FENCING_REQUESTED and fact.node not in answered)
-    )
-    for facts in grouped(fencings, lambda fact: fact.node).values():
+
+    def is_worth_a_link(fact: Fact) -> bool:
+        is_unanswered_request = fact.kind is FactKind.FENCING_REQUESTED and fact.node not in answered
+        return fact.kind is FactKind.FENCED or is_unanswered_request
+
+    for facts in grouped(filter(is_worth_a_link, incident.troubles), lambda fact: fact.node).values():
         if len(facts) == 1:
             yield link_of(LinkRole.RESPONSE, facts[0].begin, describe_start(facts, None), facts)
         else:
@@ -88,8 +94,9 @@ def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
 def _quorum_links(incident: Incident) -> Iterator[AccountLink]:
     """Yield a past loss of quorum, if it made nodes stop their services."""
     causes = grouped((fact for outage in incident.outages for fact in outage.facts), lambda fact: fact.follows)
-    for fact in incident.facts:
-        if fact.kind is FactKind.NO_QUORUM and not fact.lasts and fact.id in causes and fact not in incident.troubles:
+    past_losses = (fact for fact in incident.facts if fact.kind is FactKind.NO_QUORUM and not fact.lasts)
+    for fact in past_losses:
+        if fact.id in causes and fact not in incident.troubles:
             statement = describe_start([fact], None)
             stops = (stop for stop in causes[fact.id] if stop.kind is FactKind.DOWN and stop.node in fact.others)
             if names := [*dict.fromkeys(str(stop.resource) for stop in stops)]:
@@ -99,24 +106,31 @@ def _quorum_links(incident: Incident) -> Iterator[AccountLink]:
 
 
 def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str | None, Fact]) -> AccountLink | None:
-    """Tell how an outage ended, by the promotion or by the part that came up last."""
+    """Return the link for the end of an outage: the promotion, or the start of the part that came up last."""
     last = max(outage.facts, key=lambda fact: (fact.kind is FactKind.NOT_PROMOTED, fact.span[1]))
     arrival = transfers.get(last.id) or run_after(data, last)
     if arrival is None:
         return None
-    if last.kind is FactKind.UNSEEN and arrival.kind is FactKind.RAN and arrival.begin.earliest_us is None:
-        return None  # another copy, which may have been running all along
+    # The service was only out of sight, and a status then lists a copy that may have been running all along.
+    may_be_old_copy = (
+        last.kind is FactKind.UNSEEN and arrival.kind is FactKind.RAN and arrival.begin.earliest_us is None
+    )
+    if may_be_old_copy:
+        return None
     moves = [transfers[fact.id] for fact in outage.facts if fact.id in transfers]
-    told = [arrival] if arrival.kind is FactKind.PROMOTED else _arrived_together(data, outage, arrival, moves)
-    statement = statement_of(describe_start(told, None).text, list(dict.fromkeys([arrival, *moves, *outage.facts])))
+    arrivals = [arrival] if arrival.kind is FactKind.PROMOTED else _arrived_together(data, outage, arrival, moves)
+    statement = statement_of(describe_start(arrivals, None).text, list(dict.fromkeys([arrival, *moves, *outage.facts])))
     link = link_of(LinkRole.RESPONSE, displayed_time(arrival), statement, [arrival._replace(resource=outage.service)])
     if any(fact.kind is not FactKind.UNSEEN for fact in outage.facts):
         link = link._replace(downtime=with_planned_stop(data, outage).length)
-    # Nothing moved if a clone was disabled.
-    was_clone_disabled = last.stop_cause is StopCause.DISABLED and last.resource in multi_node_resources(data)
-    if arrival.node and _is_companion_of_clone(data, outage, arrival) and last.node not in (None, arrival.node):
+    if not arrival.node:
+        return link
+    if _is_companion_of_clone(data, outage, arrival) and last.node not in (None, arrival.node):
         return link._replace(brief=Phrase("moved {resource} to {node}", resource=arrival.resource, node=arrival.node))
-    return link._replace(brief=_brief(arrival, None if was_clone_disabled else last.node)) if arrival.node else link
+    was_clone_disabled = last.stop_cause is StopCause.DISABLED and last.resource in multi_node_resources(
+        data
+    )  # so nothing moved
+    return link._replace(brief=_brief(arrival, None if was_clone_disabled else last.node))
 
 
 def _is_companion_of_clone(data: ClusterData, outage: ServiceOutage, arrival: Fact) -> bool:
@@ -131,12 +145,16 @@ def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, m
     parts = [move for move in moves if (move.kind, move.node, move.others) == way] or [arrival]
     parts.sort(key=lambda part: part.span[1])
     service = service_of(data, str(arrival.resource))
+    if service is None:
+        return parts
     names = [str(part.resource) for part in parts]
     is_direct = sum(fact.resource == arrival.resource for fact in outage.facts) == 1
-    if service and is_direct and _all_came_up_on(data, outage, service.resources, arrival.node):
+    if is_direct and _all_came_up_on(data, outage, service.resources, arrival.node):
         ends_us = {fact.resource: fact.span[1] for fact in outage.facts}
         names = sorted(dict.fromkeys([*names, *service.resources]), key=lambda name: ends_us[name])
-    if service is None or len(names) == 1 or outage.service in names or set(names) != set(service.resources):
+    # "web-group (ip, apache)" is right only if the whole group moved, and it has a name apart from its members.
+    is_whole_group = len(names) > 1 and outage.service not in names and set(names) == set(service.resources)
+    if not is_whole_group:
         return parts
     if len(names) > _MAX_NAMED_PARTS:
         return [arrival._replace(resource=outage.service)]
@@ -146,11 +164,10 @@ def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, m
 def _all_came_up_on(data: ClusterData, outage: ServiceOutage, parts: Sequence[str], node: str | None) -> bool:
     """Say whether all parts of a service left one node and came up on `node`, some perhaps by a detour."""
     by_part = grouped(outage.facts, lambda fact: fact.resource)
-    if (
-        outage.service in parts
-        or by_part.keys() != set(parts)
-        or len({facts[0].node for facts in by_part.values()}) > 1
-    ):
+    if outage.service in parts or by_part.keys() != set(parts):
+        return False
+    former_nodes = {facts[0].node for facts in by_part.values()}
+    if len(former_nodes) > 1:
         return False
     runs = (run_after(data, facts[-1]) for facts in by_part.values())
     return all(run is not None and run.node == node for run in runs)
@@ -183,23 +200,22 @@ def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
     if not separations:
         return
     left_again = {fact.node: fact.span[0] for fact in incident.troubles if fact.kind is FactKind.FENCING_NOTIFIED}
-    told_us = START_OF_TIME
+    reunited_us = START_OF_TIME
     for kind in _SEPARATIONS:
-        latest = {fact.node: fact for fact in separations if fact.kind is kind and fact.span[0] >= told_us}.values()
+        latest = {fact.node: fact for fact in separations if fact.kind is kind and fact.span[0] >= reunited_us}.values()
         ended = [fact for fact in latest if is_recovery(data, fact) and fact.span[1] > left_again.get(fact.node, 0)]
         for facts in group_similar(ended, by_end=True)[: None if kind is FactKind.ABSENT else 1]:
             if link := end_link(LinkRole.RESPONSE, facts):
                 yield link
-        told_us = max((fact.span[1] for fact in ended), default=told_us)
+        reunited_us = max((fact.span[1] for fact in ended), default=reunited_us)
 
 
 def _boot_links(incident: Incident) -> Iterator[AccountLink]:
     """Yield the last boot of each node that has not found its way back into the cluster."""
     apart = [fact for fact in incident.troubles if fact.lasts and fact.kind in (FactKind.ABSENT, FactKind.SPLIT)]
     outside = {node for fact in apart for side in (*fact.sides, [fact.node]) for node in side}
-    outside -= {
-        fact.node for fact in incident.troubles if fact.kind is FactKind.FENCING_NOTIFIED
-    }  # that tells the boot
+    # The link for a node that learnt of its own fencing already mentions its boot.
+    outside -= {fact.node for fact in incident.troubles if fact.kind is FactKind.FENCING_NOTIFIED}
     boots = {fact.node: fact for fact in incident.facts if fact.kind is FactKind.BOOTED and fact.node in outside}
     for boot in boots.values():
         statement = describe_start([boot], None)
@@ -212,13 +228,10 @@ def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
     failures = (fact for fact in incident.troubles if fact.kind is FactKind.FAILED and fact.node not in restarted)
     latest = {(fact.resource, fact.node): fact for fact in failures}
     uncleared = (fact for fact in latest.values() if not facts_following(data, fact, FactKind.CLEANED_UP))
-    bans = [
-        ban
-        for fact in uncleared
-        for ban in facts_following(data, fact, FactKind.BANNED)
-        if ban.end and ban.end.latest_us and not _may_have_gone_with_resource(data, ban)
-    ]
-    for facts in group_similar(bans, by_end=True):
+    bans = (ban for fact in uncleared for ban in facts_following(data, fact, FactKind.BANNED))
+    ended = (ban for ban in bans if ban.end and ban.end.latest_us)
+    expired = [ban for ban in ended if not _may_have_gone_with_resource(data, ban)]
+    for facts in group_similar(expired, by_end=True):
         if command := clearing_command(data, facts[0]):
             yield _clearing_link(command, fact_with_id(data, str(facts[0].follows)))
         elif not _ended_with_clean_up(data, facts[0]) and (link := end_link(LinkRole.RESPONSE, facts)):
@@ -240,7 +253,7 @@ def _ended_with_clean_up(data: ClusterData, ban: Fact) -> bool:
 
 
 def _clearing_link(command: Fact, failure: Fact) -> AccountLink:
-    """Tell the clean-up that ended a ban, and whether the failure came back."""
+    """Return the link for the clean-up that ended a ban.  It says whether the failure came back."""
     link = link_of(LinkRole.REPAIR, command.begin, describe_start([command], None), [command])
     if failure.occurrences > 1 and failure.span[1] > order_of(command):
         link = link._replace(statement=statement_of(link.statement.text, [command, failure]))

@@ -1,6 +1,6 @@
 """The links for what went wrong: the fault, and the later troubles as obstacles or aftermath."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import TimeIndex
@@ -54,21 +54,26 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
         yield explained_by(_with_unnoticed_time(data, incident, _fault_link(data, onset, repeats, fault)), fault)
     else:
         yield explained_by(stop_link(incident, LinkRole.FAULT), fault)
-    told = {cause_key(fault)} if fault else set()
+    named_causes = {cause_key(fault)} if fault else set()
     for link in _later_links(data, incident, list(groups.values())):
         finding = owners.get(link.statement.facts[0])
-        if finding is None or cause_key(finding) in told:
+        if finding is None or cause_key(finding) in named_causes:
             yield ExplainedLink(link)
         else:
-            told.add(cause_key(finding))
+            named_causes.add(cause_key(finding))
             yield explained_by(link._replace(holds=link.holds or bool(finding.claim.outages)), finding)
     for finding in explanatory:
-        if cause_key(finding) in told:
+        if cause_key(finding) in named_causes:
             continue
-        retells_fault = bool(onset) and onset[0].id in finding.claim.facts and can_explain(finding, onset[0])
-        if not retells_fault and (finding is explanatory[0] or finding.claim.outages):
-            told.add(cause_key(finding))
+        is_important = finding is explanatory[0] or finding.claim.outages
+        if is_important and not _explains_onset(finding, onset):
+            named_causes.add(cause_key(finding))
             yield explained_by(_finding_link(incident, finding), finding)
+
+
+def _explains_onset(finding: Finding, onset: Sequence[Fact]) -> bool:
+    """Say whether a finding is a second opinion on the first trouble, whose link has a cause already."""
+    return bool(onset) and onset[0].id in finding.claim.facts and can_explain(finding, onset[0])
 
 
 def double_run_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
@@ -108,9 +113,21 @@ def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]
             failed_stops_us[fact.node] = order_of(fact)
         stops_us = (failed_stops_us.get(node, 0) for node in silent_nodes(fact) if node in fenced)
         is_reset = any(order_of(fact) - stop_us <= SETTLED for stop_us in stops_us)
-        is_implied = fact.onset is Onset.UNKNOWN or (fact.onset is Onset.LEFT and fact.node in fenced)
-        if not (fact.id in first or is_fencing(fact) or is_implied or is_reset or _is_past_double_run(fact)):
+        # A node that is fenced after a failed stop falls silent or leaves, and a later status lists it as offline.
+        is_implied = is_reset or _is_implied_absence(fact, fenced)
+        has_other_link = fact.id in first or _has_link_as_consequence(fact)
+        if not (is_implied or has_other_link):
             yield fact
+
+
+def _is_implied_absence(trouble: Fact, fenced: Collection[str | None]) -> bool:
+    """Say whether a node was merely found to be away, or left the cluster because it was fenced."""
+    left_when_fenced = trouble.onset is Onset.LEFT and trouble.node in fenced
+    return left_when_fenced or trouble.onset is Onset.UNKNOWN
+
+
+def _has_link_as_consequence(trouble: Fact) -> bool:
+    return is_fencing(trouble) or _is_past_double_run(trouble)
 
 
 def _without_lesser_signs(troubles: Sequence[Fact]) -> Sequence[Fact]:
@@ -142,7 +159,7 @@ def _with_similar_joined(groups: Sequence[list[Fact]]) -> list[list[Fact]]:
 def _fault_link(
     data: ClusterData, onset: Sequence[Fact], repeats: Sequence[Fact], finding: Finding | None
 ) -> AccountLink:
-    """Tell the first trouble, a like one if the finding is about that, and the gravest other sign of it."""
+    """Return the link for the first trouble, a like one if the finding is about that, and the gravest other sign of it."""
     results = [fact for fact in onset if fact.kind in FENCING_RESULTS]
     first, *signs = group_similar(results if results and not _is_request_of_client(onset[0]) else onset)
     link = _trouble_link(data, LinkRole.FAULT, [first[0], *repeats] if repeats else first)
@@ -175,12 +192,10 @@ def _is_request_of_client(fact: Fact) -> bool:
 def _with_unnoticed_time(data: ClusterData, incident: Incident, link: AccountLink) -> AccountLink:
     """Add to a failed health check since when the resource is known to have been down, if that was much earlier."""
     check, outage = incident.troubles[0], incident.outages[0].facts[0] if incident.outages else None
-    if (
-        outage is None
-        or outage.kind is not FactKind.DOWN
-        or outage.follows != check.id
-        or check.operation is not Operation.MONITOR
-    ):
+    if outage is None or outage.kind is not FactKind.DOWN:
+        return link
+    was_found_by_monitor = outage.follows == check.id and check.operation is Operation.MONITOR
+    if not was_found_by_monitor:
         return link
     if len(link.statement.facts) > 1 or not is_later(check.time_us, order_of(outage) + APPROXIMATE_TIME):
         return link
@@ -190,7 +205,7 @@ def _with_unnoticed_time(data: ClusterData, incident: Incident, link: AccountLin
 
 
 def stop_link(incident: Incident, role: LinkRole) -> AccountLink:
-    """Tell the outage itself, where nothing failed."""
+    """Return the link for the outage itself, where nothing failed."""
     outage = incident.outages[0]
     stopped = group_similar(fact._replace(end=None) for fact in outage.facts)[0]
     return link_of(role, outage.begin, describe_start(stopped, None), stopped)
@@ -198,19 +213,23 @@ def stop_link(incident: Incident, role: LinkRole) -> AccountLink:
 
 def _trouble_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
     first = facts[0]
-    is_repeated = len({fact.resource or fact.node for fact in facts}) == 1 and (len(facts) > 1 or first.occurrences > 1)
+    has_one_subject = len({fact.resource or fact.node for fact in facts}) == 1
+    has_several_times = len(facts) > 1 or first.occurrences > 1
+    is_repeated = has_one_subject and has_several_times
     statement = describe_recurrence(facts, time_formatter(data)) if is_repeated else describe_start(facts, None)
     return link_of(role, first.begin, statement, facts)._replace(holds=facts[-1].lasts, states_time=is_repeated)
 
 
 def _finding_link(incident: Incident, finding: Finding) -> AccountLink:
-    """Tell a finding that explains no single trouble, such as the scheduler's refusal to start a service."""
+    """Return the link for a finding that explains no single trouble, such as the scheduler's refusal of a start."""
     claim = finding.claim
+    # A finding without an end, such as a logged error, still holds only if the incident goes on or it keeps a service down.
     holds = claim.over_us is None and (incident.lasts or bool(claim.outages))
     is_obstacle = bool(claim.outages) or claim.topic in (Topic.HELD_BACK, Topic.FENCING)
     time = Bounds()
-    if finding.time and not holds and microseconds(finding.time) >= incident.span[0]:
-        time = at(microseconds(finding.time))
+    time_us = microseconds(finding.time) if finding.time and not holds else None
+    if time_us is not None and time_us >= incident.span[0]:
+        time = at(time_us)
     sources = tuple(Source(line.file, line.line) for line in finding.evidence[:1])
     statement = Statement(
         Phrase.joined([finding.title]), (*claim.facts, *claim.stated) or ids_of(*incident.facts[:1]), sources

@@ -47,7 +47,9 @@ class TroubleRoles:
             return LinkRole.RESPONSE
         if trouble.operation is Operation.STOP and self._awaited_fencing(trouble):
             return LinkRole.AFTERMATH
-        is_new = is_spontaneous(trouble) or (trouble.operation is Operation.STOP and self._follows_calm(trouble))
+        # A stop that fails long after the last trouble belongs to some later move, and not to this recovery.
+        is_late_stop = trouble.operation is Operation.STOP and self._follows_calm(trouble)
+        is_new = is_spontaneous(trouble) or is_late_stop
         if is_new and not self._is_amid_outage(trouble):
             return LinkRole.FAULT
         service = service_of(self._data, trouble.resource) if trouble.resource else None
@@ -99,7 +101,9 @@ def silent_nodes(trouble: Fact) -> tuple[str | None, ...]:
 
 def _calls_for_fencing(data: ClusterData, trouble: Fact) -> bool:
     """Say whether a trouble is a failed stop that the cluster is configured to answer with a fencing."""
-    if trouble.operation is not Operation.STOP or trouble.resource is None or was_fencing_off(data, trouble.time_us):
+    if trouble.operation is not Operation.STOP or trouble.resource is None:
+        return False
+    if was_fencing_off(data, trouble.time_us):
         return False
     resource = resource_at(data, trouble.resource, trouble.time_us)
     stops = [operation for operation in resource.operations if operation.name == "stop"] if resource else []

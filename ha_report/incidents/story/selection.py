@@ -38,7 +38,7 @@ class FactBoundary(NamedTuple):
 
 
 def detail_boundaries(data: ClusterData) -> list[FactBoundary]:
-    """Return the boundaries that are worth a step whether or not an account tells them."""
+    """Return the boundaries that are worth a step whether or not an account has them."""
     return [
         *map(FactBoundary, facts_of(data, *_ALWAYS_INCLUDED)),
         *map(FactBoundary, filter(_is_notable, facts_of(data, *_OFTEN_ROUTINE))),
@@ -73,15 +73,18 @@ def _resource_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(data, FactKind.RAN_TWICE)}
     stops = {(fact.resource, fact.begin.latest_us) for fact in (*transfers, *outages)}
     for run in facts_of(data, FactKind.RAN, FactKind.PROMOTED):
-        if run.was_started and (run.kind is FactKind.PROMOTED or (run.resource, run.node, run.begin) not in starts):
+        is_new_start = run.kind is FactKind.PROMOTED or (run.resource, run.node, run.begin) not in starts
+        if run.was_started and is_new_start:
             yield FactBoundary(run)
-        if run.end and run.end.latest_us and (run.resource, run.end.latest_us) not in stops:
+        stopped_us = run.end.latest_us if run.end else None
+        if stopped_us and (run.resource, stopped_us) not in stops:
             yield FactBoundary(run, is_end=True)
 
 
 def _needs_step(data: ClusterData, outage: Fact) -> bool:
     """Say whether the start of an outage gets a step: not if the resource may never have run, or just moved."""
-    if outage.node is None or outage.time_us is None or outage.is_intended:
+    was_seen_to_stop = outage.node is not None and outage.time_us is not None
+    if not was_seen_to_stop or outage.is_intended:
         return False
     if outage.kind is FactKind.UNSEEN:
         return outage.lasts and outage.stop_cause in (StopCause.FAILURE, StopCause.LOST_NODE)
@@ -91,11 +94,14 @@ def _needs_step(data: ClusterData, outage: Fact) -> bool:
 def _node_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     """Yield the losses and returns of nodes and links.  The fencing of a running node has its own step."""
     for fact in facts_of(data, FactKind.ABSENT, FactKind.LINK_DOWN, FactKind.SPLIT):
-        if fact.length.latest_us is not None and fact.length.latest_us < ROUNDING and fact.onset is Onset.LEFT:
+        is_instant = fact.length.latest_us is not None and fact.length.latest_us < ROUNDING
+        if is_instant and fact.onset is Onset.LEFT:
             continue  # corosync formed two memberships in a row
-        is_fenced = fact.onset in (Onset.FENCED, Onset.UNKNOWN) and facts_following(data, fact, FactKind.FENCED)
+        may_be_fenced = fact.onset in (Onset.FENCED, Onset.UNKNOWN)
+        is_fenced = may_be_fenced and facts_following(data, fact, FactKind.FENCED)
+        has_other_step = fact.kind is FactKind.SPLIT or is_fenced
         is_departure_unknown = fact.onset is Onset.UNKNOWN and fact.begin.earliest_us is None
-        if not (fact.kind is FactKind.SPLIT or is_fenced or is_departure_unknown):
+        if not (has_other_step or is_departure_unknown):
             yield FactBoundary(fact)
         if is_recovery(data, fact) and not is_departure_unknown:
             yield FactBoundary(fact, is_end=True)
@@ -116,7 +122,8 @@ def _mode_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     statuses = {snapshot.file for snapshot in data.snapshots}
     for fact in facts_of(data, FactKind.STANDBY, FactKind.MAINTENANCE):
         is_logged = any(source.file not in statuses for source in fact.sources[:1])
-        if fact.time_us not in change_times and (is_logged or fact.begin.earliest_us):
+        has_known_begin = is_logged or fact.begin.earliest_us  # a single status only shows that it was on
+        if has_known_begin and fact.time_us not in change_times:
             yield FactBoundary(fact)
         if fact.end and fact.end.time_us not in change_times:
             yield FactBoundary(fact, is_end=True)

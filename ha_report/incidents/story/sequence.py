@@ -33,18 +33,18 @@ def ordered_boundaries(data: ClusterData, accounts: Iterable[Sequence[AccountLin
         keys[boundary] = *_sort_key(data, boundary, failure_lines), 0
     for links in accounts:
         last_key = 0, 0, 0
-        for told in filter(None, (_boundaries_of(data, link) for link in links)):
-            time_us, rank = _sort_key(data, told[0], failure_lines)
+        for boundaries in filter(None, (_boundaries_of(data, link) for link in links)):
+            time_us, rank = _sort_key(data, boundaries[0], failure_lines)
             last_us, last_rank, turn = last_key
             last_key = (
                 (time_us, last_rank, turn + 1) if time_us == last_us and rank <= last_rank else (time_us, rank, 0)
             )
-            keys |= dict.fromkeys(told, last_key)
+            keys |= dict.fromkeys(boundaries, last_key)
     return sorted(keys, key=keys.__getitem__)
 
 
 def _boundaries_of(data: ClusterData, link: AccountLink) -> list[FactBoundary]:
-    """Return the events that a link tells.  A state that was merely found is none, and changes get their steps later."""
+    """Return the events of a link.  A state that was merely found is none, and changes get their steps later."""
     if link.time.earliest_us is None or link.kind not in (END_STEP_KINDS if link.tells_end else _KIND_ORDER):
         return []
     facts = (fact_with_id(data, fact_id) for fact_id in link.statement.facts)
@@ -59,11 +59,13 @@ def _sort_key(
     fact, time_us = boundary.fact, boundary.time.time_us
     rank = _KIND_ORDER.index(fact.kind)
     is_start = fact.kind in _START_KINDS and not boundary.is_end
+    is_stop = fact.kind in (FactKind.RAN, FactKind.PROMOTED) and boundary.is_end
+    is_dated_ban = fact.kind is FactKind.BANNED and time_us is not None
     if is_start and any(source.line < failure_lines.get((time_us, source.file), 0) for source in fact.sources[:1]):
         rank = _KIND_ORDER.index(FactKind.FAILED) - 1
-    elif boundary.is_end and fact.kind in (FactKind.RAN, FactKind.PROMOTED) and fact.time_us != time_us:
+    elif is_stop and fact.time_us != time_us:  # a run that began in the same second ends after its start
         rank = _KIND_ORDER.index(FactKind.DOWN)
-    elif fact.kind is FactKind.BANNED and fact.follows and time_us is not None:
+    elif is_dated_ban and fact.follows:  # the fail count can be logged before the failure
         time_us = last_of(time_us, fact_with_id(data, fact.follows).time_us)
     if time_us is None:
         return END_OF_TIME, rank

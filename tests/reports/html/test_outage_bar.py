@@ -77,7 +77,7 @@ def test_an_outage_that_lasts_has_its_length_so_far(case):
 def test_the_bar_leaves_the_figures_to_the_answer_where_that_has_them():
     report = report_of(demo.path("morning"))
     assert (bar_of(report).downtime, bar_of(report).longest_phase) == (None, None)
-    alone = outage_bar(report.main_incident, report.answer._replace(state_lines=(), notes=()))
+    alone = outage_bar(report.main_incident, report.answer._replace(state_lines=(), longest_phase=None))
     assert any(alone.downtime in line.full_text for line in report.state_lines)
     assert any(alone.longest_phase in text for _, text in report.answer.notes)
 
