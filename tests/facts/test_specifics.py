@@ -18,7 +18,10 @@ from ha_report.facts.specifics import (
     StopCause,
 )
 from ha_report.history.model import PeriodCause
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import at
+
+SAMPLES = {"mode": FailureMode.ERROR, "onset": Onset.LOST, "sign": StallSign.PAUSED, "seconds": 1.0}
 
 
 def fact_with(kind, its_specifics):
@@ -27,7 +30,8 @@ def fact_with(kind, its_specifics):
 
 def test_every_record_can_be_exported():
     records = {each for each in get_args(specifics.Specifics) if not issubclass(each, Enum)}
-    assert records == set(specifics._COLUMNS_BY_TYPE)
+    for record in records:
+        assert len(specifics.how_and_detail(record._make(SAMPLES.get(name) for name in record._fields))) == 2
 
 
 def test_every_cause_of_a_period_is_a_cause_of_an_outage():

@@ -14,7 +14,7 @@ from ha_report.placement.cib.values import milliseconds, three_way_compare, whol
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Resource
 
-_TRANSITION_MAGIC = lazy_compile(r"-?\d+:-?\d+;(\d+):(-?\d+):\d+:(\S+)")
+_TRANSITION_MAGIC = lazy_compile(r"-?\d+:-?\d+;\d+:(?P<transition>-?\d+):\d+:(?P<controller>\S+)")
 _PROMOTED = ("promoted", "master")
 
 
@@ -62,14 +62,14 @@ def compare_age(first: Element, second: Element, *, same_node: bool = True) -> i
 
 def _compare_by_transition(first: Element, second: Element, first_call: int, second_call: int) -> int:
     """Compare two operations of which one is pending and has no call id yet."""
-    magic = [_TRANSITION_MAGIC.match(element.attrib.get("transition-magic", "")) for element in (first, second)]
-    if magic[0] is None or magic[1] is None:
+    one, other = (_TRANSITION_MAGIC.match(element.attrib.get("transition-magic", "")) for element in (first, second))
+    if one is None or other is None:
         return 0
-    if magic[0][3] != magic[1][3] or magic[0][2] == magic[1][2]:
+    if one["controller"] != other["controller"] or one["transition"] == other["transition"]:
         if second_call == -1:
             return -1
         return 1 if first_call == -1 else 0
-    return three_way_compare(int(magic[0][2]), int(magic[1][2]))
+    return three_way_compare(int(one["transition"]), int(other["transition"]))
 
 
 def _call_id(element: Element) -> int:

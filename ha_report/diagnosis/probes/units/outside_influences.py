@@ -38,12 +38,10 @@ def _dependency_setting(service: UnitInquiry, unit: str, *names: str) -> UnitSet
 
 def failed_dependency_fault(service: UnitInquiry) -> Fault | None:
     """Return a fault for a dependency that failed to start, including its cause."""
-    log_match = service.search_log(r"^Dependency failed for|/start failed with result 'dependency'")
-    if log_match is None:
+    hit = service.search_log(r"^Dependency failed for|/start failed with result 'dependency'")
+    if hit is None:
         return None
-    before = [
-        line for line in service.journal if line.source < log_match[1].source and line not in service.systemd_lines
-    ]
+    before = [line for line in service.journal if line.source < hit.line.source and line not in service.systemd_lines]
     failed = [
         (next(filter(None, match.groups())), line) for line in before if (match := re.search(_FAILED, line.words))
     ]
@@ -61,7 +59,7 @@ def failed_dependency_fault(service: UnitInquiry) -> Fault | None:
         service.inquiry.fact(
             Phrase("systemd did not try to start it, as {unit} had failed.", **words),
             end.source,
-            log_match[1].source,
+            hit.line.source,
             reason.source if reason else None,
         )
     ]
@@ -98,7 +96,7 @@ def _last_error_of_unit(unit: str, lines: list[JournalLine]) -> JournalLine | No
     if own := [line for line in errors if name == line.program or name in re.split(r"[^\w@-]", line.words)]:
         return own[0]
     begun = first_match(rf"^(?:Starting|Started|Mounting) {re.escape(unit)}", lines[::-1])
-    return next((line for line in errors if not (begun and line.source < begun[1].source)), None)
+    return next((line for line in errors if not (begun and line.source < begun.line.source)), None)
 
 
 def queued_start_fault(service: UnitInquiry) -> Fault | None:
@@ -141,8 +139,8 @@ def queued_start_fault(service: UnitInquiry) -> Fault | None:
     if late_start:
         parts.append(
             inquiry.fact(
-                Phrase("systemd began to start it at {time}.", time=format_time(late_start[1].time_us)),
-                late_start[1].source,
+                Phrase("systemd began to start it at {time}.", time=format_time(late_start.line.time_us)),
+                late_start.line.source,
             )
         )
     step = Phrase(
@@ -168,10 +166,8 @@ def queued_start_fault(service: UnitInquiry) -> Fault | None:
 def cancelled_start_fault(service: UnitInquiry) -> Fault | None:
     """Return a fault if another systemd job replaced the cluster's start, naming what requested it."""
     trouble = service.inquiry.trouble
-    log_match = service.search_log(r"/start (?:failed with result '|finished, result=)canceled")
-    if trouble.operation != "start" or not (
-        log_match or any("result 'canceled'" in reason for reason in trouble.reasons)
-    ):
+    hit = service.search_log(r"/start (?:failed with result '|finished, result=)canceled")
+    if trouble.operation != "start" or not (hit or any("result 'canceled'" in reason for reason in trouble.reasons)):
         return None
     name = re.escape(service.unit.name.removesuffix(".service"))
     request = first_match(
@@ -179,10 +175,10 @@ def cancelled_start_fault(service: UnitInquiry) -> Fault | None:
     )
     title = Phrase("another job of systemd canceled the start")
     why = Phrase("A stop replaces a start that has not finished. The service itself did not fail.")
-    parts = [service.inquiry.fact(why, log_match[1].source if log_match else None)]
+    parts = [service.inquiry.fact(why, hit.line.source if hit else None)]
     if not request:
         return service.fault(LIKELY, title, None, service.read_log_steps(), parts)
-    parts.append(_log_quote_part(service, request[1]))
+    parts.append(_log_quote_part(service, request.line))
     step = Phrase(
         "Stop and start {resource} only through the cluster, or put it into maintenance first.",
         resource=service.inquiry.resource,
@@ -200,10 +196,10 @@ def systemd_stop_fault(service: UnitInquiry) -> Fault | None:
     inquiry, trouble = service.inquiry, service.inquiry.trouble
     if trouble.operation != "monitor" or not trouble.time_us:
         return None
-    log_match = service.search_log(r"^Stopp(?:ing|ed) ")
-    if log_match is None or log_match[1].time_us + SECOND > trouble.time_us + SECOND // 2:
+    hit = service.search_log(r"^Stopp(?:ing|ed) ")
+    if hit is None or hit.line.time_us + SECOND > trouble.time_us + SECOND // 2:
         return None
-    stop = log_match[1]
+    stop = hit.line
     if any(
         re.search(r"process exited|Failed to ", line.words) and line.source > stop.source
         for line in service.systemd_lines
@@ -228,19 +224,19 @@ def systemd_stop_fault(service: UnitInquiry) -> Fault | None:
                     **words,
                 )
                 return service.fault(
-                    CERTAIN, title, setting, (step,), [_log_quote_part(service, other[1], stop)], UNIT_RUN_FAULT
+                    CERTAIN, title, setting, (step,), [_log_quote_part(service, other.line, stop)], UNIT_RUN_FAULT
                 )
     return None
 
 
 def automatic_restart_fault(service: UnitInquiry) -> Fault | None:
     """Report a Restart= that overrides the Restart=no of the drop-in that Pacemaker adds."""
-    log_match, setting = service.search_log(r"Scheduled restart job|scheduling restart"), service.unit.get("Restart")
-    if log_match is None or setting is None or not is_restrictive(setting):
+    hit, setting = service.search_log(r"Scheduled restart job|scheduling restart"), service.unit.get("Restart")
+    if hit is None or setting is None or not is_restrictive(setting):
         return None
     why = Phrase(
         "systemd restarts it behind the cluster's back: a drop-in whose name sorts after 50-pacemaker.conf overrides the cluster's Restart=no."
     )
     return service.fault(
-        POSSIBLE, "", setting, service.undo_steps(setting), [service.inquiry.fact(why, log_match[1].source)]
+        POSSIBLE, "", setting, service.undo_steps(setting), [service.inquiry.fact(why, hit.line.source)]
     )

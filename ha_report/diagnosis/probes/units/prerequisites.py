@@ -43,7 +43,7 @@ from ha_report.logs.lines.named_things import Error
 _REQUIREMENTS = ("Requires", "Requisite", "BindsTo")
 _OUTPUT_SETTINGS = ("ReadWritePaths", "StandardOutput", "StandardError")
 _STEP = r"Failed at step (?P<step>\w+) spawning (?P<program>\S+): (?P<error>.*)"
-_STATUS = r"process exited, code=exited,? status=(2[0-4]\d)\b"
+_STATUS = r"process exited, code=exited,? status=(?P<status>2[0-4]\d)\b"
 _DETAIL = r"Failed to (?:set up|adjust|determine|apply|change|enable)\b.*"
 _CONDITION = (
     r"(?:unmet|failed) condition check(?: \((?P<condition>\w+=.*)\))?|Condition check resulted in|no trigger condition"
@@ -115,9 +115,9 @@ def load_fault(service: UnitInquiry) -> Fault | None:
 def _invalid_unit_fault(service: UnitInquiry, probed: Fault) -> Fault:
     """Find the setting for which systemd refuses a unit."""
     commands, kind = service.unit.all("ExecStart"), service.unit.get("Type")
-    fact, log_match = probed.parts[0], service.search_log(r": ([^:]*)\. Refusing\.")
-    if log_match:
-        fact = fact._replace(proof=(*fact.proof, service.inquiry.data.quotes.evidence(log_match[1].source)))
+    fact, hit = probed.parts[0], service.search_log(r": (?P<reason>[^:]*)\. Refusing\.")
+    if hit:
+        fact = fact._replace(proof=(*fact.proof, service.inquiry.data.quotes.evidence(hit.line.source)))
     if len({command.path for command in commands}) > 1 and (kind is None or kind.value != "oneshot"):
         last = commands[-1]
         step = Phrase(
@@ -127,19 +127,18 @@ def _invalid_unit_fault(service: UnitInquiry, probed: Fault) -> Fault:
         title = Phrase("a drop-in adds a second ExecStart= instead of replacing the first")
         return service.fault(CERTAIN, title, last, (step, units.EDIT_FILE.fill(script=script, path=last.path)), [fact])
     names = dict.fromkeys(line.name for line in reversed(service.unit.lines))
-    setting = service.untried_setting(*(name for name in names if not log_match or f"{name}=" in log_match[0][1]))
-    if log_match:
-        reason = Phrase("its unit is not valid: {reason}", reason=log_match[0][1])
+    setting = service.untried_setting(*(name for name in names if not hit or f"{name}=" in hit.match["reason"]))
+    if hit:
+        reason = Phrase("its unit is not valid: {reason}", reason=hit.match["reason"])
     else:
         reason = Phrase("its unit is not valid")
-    fix = service.undo_steps(setting) if log_match and setting else probed.fix
+    fix = service.undo_steps(setting) if hit and setting else probed.fix
     return service.fault(CERTAIN, reason, setting, fix, [fact])
 
 
 def environment_file_fault(service: UnitInquiry) -> Fault | None:
     """Report the file of EnvironmentFile= that systemd could not read."""
-    log_match = service.search_log(r"Failed to load environment files: (.*)")
-    if not log_match:
+    if not service.search_log(r"Failed to load environment files: "):
         return None
     settings = [setting for setting in service.unit.all("EnvironmentFile") if paths_in(setting)]
     faults = (_absent_path_fault(service, setting, path) for setting in settings for path in paths_in(setting))
@@ -148,28 +147,28 @@ def environment_file_fault(service: UnitInquiry) -> Fault | None:
 
 def unmet_condition_fault(service: UnitInquiry) -> Fault | None:
     """Report the condition or assertion that kept systemd from starting the unit; old versions log no condition."""
-    log_match, result = service.search_log(_CONDITION), service.unit.get_property("ConditionResult")
+    hit, result = service.search_log(_CONDITION), service.unit.get_property("ConditionResult")
     is_recorded = (
         result
         and result.value == "no"
         and service.unit.get_property("ConditionTimestamp")
         and not service.systemd_lines
     )
-    if not (log_match or is_recorded):
+    if not (hit or is_recorded):
         return None
     if service.unit.get("ExecCondition") and service.search_log("Skipped due to 'exec-condition'"):
         return None  # `failed_command_fault` names that command
-    named = log_match[0]["condition"] if log_match else None
+    named = hit.match["condition"] if hit else None
     names = dict.fromkeys(line.name for line in service.unit.lines if line.name.startswith(("Condition", "Assert")))
     settings = [setting for setting in service.unit.all(*names) if named in (None, setting.text)]
-    if log_match and named and not settings:
+    if hit and named and not settings:
         name, _, value = named.partition("=")
-        settings = [UnitSetting(name, value, log_match[1].source)]
+        settings = [UnitSetting(name, value, hit.line.source)]
     unmet = [setting for setting in settings if _is_condition_met(service, setting) is False]
     setting = settings[0] if len(settings) == 1 else next(iter(unmet), None)
     sentence = Phrase("systemd does not start a unit unless its conditions are met.")
-    if log_match:
-        source = log_match[1].source
+    if hit:
+        source = hit.line.source
     elif result:
         source = result.source
     else:
@@ -196,27 +195,29 @@ def _is_condition_met(service: UnitInquiry, setting: UnitSetting) -> bool | None
 
 def failed_step_fault(service: UnitInquiry) -> Fault | None:
     """Report the setting that systemd could not apply to the new process."""
-    log_match, status = service.search_log(_STEP), service.search_log(_STATUS)
-    by_status = dict(enumerate(SETTINGS_BY_STEP, start=FIRST_STATUS)).get(int(status[0][1])) if status else None
-    if log_match and not status and service.search_log(r"process exited"):
+    hit, status = service.search_log(_STEP), service.search_log(_STATUS)
+    by_status = (
+        dict(enumerate(SETTINGS_BY_STEP, start=FIRST_STATUS)).get(int(status.match["status"])) if status else None
+    )
+    if hit and not status and service.search_log(r"process exited"):
         return None  # a command whose failure the unit ignores
-    if log_match:
-        step, line = (log_match[0]["step"], log_match[1])
+    if hit:
+        step, line = (hit.match["step"], hit.line)
     elif status:
-        step, line = (by_status, status[1])
+        step, line = (by_status, status.line)
     else:
         step, line = (None, None)
     if step not in SETTINGS_BY_STEP or line is None:
         return None
     detail = service.search_log(_DETAIL)
-    error = log_match[0]["error"].rstrip(".") if log_match else ""
+    error = hit.match["error"].rstrip(".") if hit else ""
     settings = service.unit.all(*SETTINGS_BY_STEP[step].split())
     if step == "EXEC":
-        program = log_match[0]["program"] if log_match else None
+        program = hit.match["program"] if hit else None
         return _exec_fault(service, program, error, line)
     if step == "USER" and (user := service.unit.get("User")) and (fault := _user_fault(service, user)):
         return fault
-    detail_text = detail[0][0] if detail else ""
+    detail_text = detail.match.group() if detail else ""
     named = [setting for setting in settings if _is_setting_mentioned(setting, detail_text)]
     faults = (
         _path_fault(service, setting, path, error) for setting in named or settings for path in _required_paths(setting)
@@ -228,7 +229,7 @@ def failed_step_fault(service: UnitInquiry) -> Fault | None:
         or service.untried_setting(*SETTINGS_BY_STEP[step].split())
         or next(iter(settings), None)
     )
-    if setting and log_match:
+    if setting and hit:
         return _setting_fault(service, setting, error, line, step)
     return None
 

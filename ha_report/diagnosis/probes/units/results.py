@@ -20,7 +20,7 @@ from ha_report.diagnosis.probes.units.unit_inquiry import (
 from ha_report.evidence.gather import evidence_on
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 
-_NONZERO_EXIT = r"process exited, code=\w+,? status=(?!0\b)(\d+)"
+_NONZERO_EXIT = r"process exited, code=\w+,? status=(?!0\b)(?P<status>\d+)"
 _CRASH_SIGNALS = ("SEGV", "ABRT", "BUS", "ILL", "FPE")
 _PID_FILE = r"(?:Can't open PID file|PID file) (/\S+) .*\(yet\?\)|never wrote its PID file|New main PID \d+ does not"
 _TIME_SPAN = r"(\d+)\s*(ms|us|h|m|s|)[a-z]*"
@@ -32,16 +32,16 @@ def out_of_memory_fault(service: UnitInquiry) -> Fault | None:
     """Report whose memory ran out when the kernel killed a process of the unit: the unit's, its slice's or the node's."""
     name, kernel = re.escape(service.unit.name), [line for line in service.journal if line.program == "kernel"]
     victim = first_match(rf"oom-kill:constraint=.*task_memcg=\S*/{name}[,/]|Task in \S*/{name} killed", kernel)
-    log_match = service.search_log(r"killed by the OOM killer|result 'oom-kill'") or victim
-    if log_match is None:
+    hit = service.search_log(r"killed by the OOM killer|result 'oom-kill'") or victim
+    if hit is None:
         return None
     inquiry, setting = service.inquiry, service.unit.get("MemoryMax", "MemoryLimit")
-    victim_lines = [victim[1]] if victim else []
-    cgroup = first_match(r"(?:oom_memcg=|result of limit of )\S*/([^\s,/]+)", victim_lines)
+    victim_lines = [victim.line] if victim else []
+    cgroup = first_match(r"(?:oom_memcg=|result of limit of )\S*/(?P<name>[^\s,/]+)", victim_lines)
     global_oom = first_match(r"global_oom|Out of memory: Kill", victim_lines or kernel)
     if global_oom and not cgroup:
         title = Phrase("the node ran out of memory, and the kernel killed it")
-        fact = inquiry.fact(Phrase("No limit of the unit was reached."), global_oom[1].source, log_match[1].source)
+        fact = inquiry.fact(Phrase("No limit of the unit was reached."), global_oom.line.source, hit.line.source)
         step = Phrase("Find what is using up the memory of {node}. Limit that, or add memory:", node=service.node)
         return service.fault(CERTAIN, title, None, (step, units.LARGEST_PROCESSES), [fact])
     if not (cgroup or setting):
@@ -51,11 +51,11 @@ def out_of_memory_fault(service: UnitInquiry) -> Fault | None:
         )
         fix: tuple[str, ...] = step, units.PROPERTIES.fill(names="MemoryMax,MemoryLimit,Slice", unit=service.unit.name)
         return service.fault(LIKELY, title, None, fix)
-    owner = cgroup[0][1] if cgroup else service.unit.name
+    owner = cgroup.match["name"] if cgroup else service.unit.name
     if owner != service.unit.name:
         setting = None
-    usage = first_match(r"memory: usage \d+kB, limit (\d{1,15})kB", kernel)
-    size = int(usage[0][1]) // 1024 if usage else None
+    usage = first_match(r"memory: usage \d+kB, limit (?P<limit_kb>\d{1,15})kB", kernel)
+    size = int(usage.match["limit_kb"]) // 1024 if usage else None
     limit = f"{size} MiB" if size else None
     if setting:  # systemctl set-property writes bytes
         limit = f"{setting.name}={size}M" if size and setting.value == str(size * 2**20) else setting.text
@@ -64,7 +64,7 @@ def out_of_memory_fault(service: UnitInquiry) -> Fault | None:
     why = Phrase("{node} itself had not run out of memory.", **words)
     parts = []
     if cgroup:
-        parts.append(inquiry.fact(why, cgroup[1].source, usage[1].source if usage else None))
+        parts.append(inquiry.fact(why, cgroup.line.source, usage.line.source if usage else None))
     if setting and not is_set_by_command(setting) and service.untried_setting(setting.name):
         fix = service.undo_steps(setting)
     else:
@@ -82,17 +82,17 @@ def out_of_memory_fault(service: UnitInquiry) -> Fault | None:
 def signal_fault(service: UnitInquiry) -> Fault | None:
     """Return a fault for the signal that killed the service."""
     trouble = service.inquiry.trouble
-    log_match = service.search_log(r"[Mm]ain process exited, code=(killed|dumped), status=\d+/(\w+)")
-    if log_match is None or trouble.period is None or trouble.timed_out or service.search_log(r"^Stopping "):
+    hit = service.search_log(r"[Mm]ain process exited, code=(?P<code>killed|dumped), status=\d+/(?P<signal>\w+)")
+    if hit is None or trouble.period is None or trouble.timed_out or service.search_log(r"^Stopping "):
         return None
-    if log_match[0][1] == "dumped" or log_match[0][2] in _CRASH_SIGNALS:
-        title = Phrase("its main process crashed with SIG{signal}", signal=log_match[0][2])
+    if hit.match["code"] == "dumped" or hit.match["signal"] in _CRASH_SIGNALS:
+        title = Phrase("its main process crashed with SIG{signal}", signal=hit.match["signal"])
         step = Phrase("Look for a core file of {daemon}. A newer version may contain a fix.", daemon=service.unit.name)
         return service.fault(LIKELY, title, None, (step, system.CORE_FILES))._replace(
             is_ending=True, open_question=WHY_IT_CRASHED
         )
-    title = Phrase("its main process was killed with SIG{signal}", signal=log_match[0][2])
-    why = service.inquiry.fact(Phrase("systemd was not stopping it."), log_match[1].source)
+    title = Phrase("its main process was killed with SIG{signal}", signal=hit.match["signal"])
+    why = service.inquiry.fact(Phrase("systemd was not stopping it."), hit.line.source)
     return service.fault(LIKELY, title, None, service.read_log_steps(), [why])._replace(
         is_ending=True, open_question=WHO_SENT_THE_SIGNAL
     )
@@ -100,27 +100,27 @@ def signal_fault(service: UnitInquiry) -> Fault | None:
 
 def watchdog_fault(service: UnitInquiry) -> Fault | None:
     """Report that systemd's watchdog ended the service."""
-    log_match = service.search_log(r"[Ww]atchdog timeout \(limit ([^)]+)\)")
-    if log_match is None:
+    hit = service.search_log(r"[Ww]atchdog timeout \(limit (?P<limit>[^)]+)\)")
+    if hit is None:
         return None
     setting = service.unit.get("WatchdogSec")
-    limit = setting.text if setting else f"WatchdogSec={log_match[0][1]}"
+    limit = setting.text if setting else f"WatchdogSec={hit.match['limit']}"
     title = Phrase("systemd killed it, as it sent no sign of life within {setting}", setting=limit)
     why = Phrase("The service hung, or it does not send WATCHDOG=1 at all.")
     fix = service.read_log_steps()
     if setting and service.untried_setting("WatchdogSec"):
         fix = service.undo_steps(setting)
-    return service.fault(CERTAIN, title, setting, fix, [service.inquiry.fact(why, log_match[1].source)])
+    return service.fault(CERTAIN, title, setting, fix, [service.inquiry.fact(why, hit.line.source)])
 
 
 def start_limit_fault(service: UnitInquiry) -> Fault | None:
     """Report the limit on starts, unless it only follows from the service's own failures."""
-    log_match = service.search_log(r"[Ss]tart request repeated too quickly")
-    if log_match is None or service.search_log(_NONZERO_EXIT) or service.messages:
+    hit = service.search_log(r"[Ss]tart request repeated too quickly")
+    if hit is None or service.search_log(_NONZERO_EXIT) or service.messages:
         return None
     setting = service.untried_setting("StartLimitBurst", "StartLimitIntervalSec", "StartLimitInterval")
     title = Phrase("systemd refused the start, as it was started too often in a short time")
-    why = service.inquiry.fact(Phrase("Manual starts and those by the cluster also count."), log_match[1].source)
+    why = service.inquiry.fact(Phrase("Manual starts and those by the cluster also count."), hit.line.source)
     reset = Phrase("Reset the counter on {node}:", node=service.node), units.RESET_FAILED.fill(unit=service.unit.name)
     fix = service.undo_steps(setting) if setting else service.read_log_steps()
     return service.fault(CERTAIN, title, setting, (*fix, *reset), [why], UNIT_RUN_FAULT)
@@ -129,17 +129,17 @@ def start_limit_fault(service: UnitInquiry) -> Fault | None:
 def not_ready_fault(service: UnitInquiry) -> Fault | None:
     """Return a fault that explains why systemd never saw the start complete."""
     inquiry, trouble = service.inquiry, service.inquiry.trouble
-    timed_out = service.search_log(r"(?i)\b(start(?:-pre|-post)?) operation timed out")
+    timed_out = service.search_log(r"(?i)\b(?P<phase>start(?:-pre|-post)?) operation timed out")
     waiting = None
     if trouble.timed_out and not service.search_log(r"^(?:Started|Finished) "):
         waiting = service.search_log(r"^Starting ")
-    log_match = timed_out or service.search_log(r"result 'protocol'|never wrote its PID file") or waiting
-    if log_match is None or trouble.operation == "stop":
+    hit = timed_out or service.search_log(r"result 'protocol'|never wrote its PID file") or waiting
+    if hit is None or trouble.operation == "stop":
         return None
     has_notified = service.search_log(r"Got notification message from PID \d+, but reception")
     if has_notified or has_given_up(inquiry.data, trouble):
         return None
-    phase = timed_out[0][1].lower() if timed_out else None
+    phase = timed_out.match["phase"].lower() if timed_out else None
     settings_by_phase = {
         "start-pre": ["ExecStartPre"],
         "start-post": ["ExecStartPost"],
@@ -150,7 +150,7 @@ def not_ready_fault(service: UnitInquiry) -> Fault | None:
         names = settings_by_phase[phase]
     command = service.untried_setting(*names)
     if phase not in ("start-pre", "start-post") and (fault := _wrong_type_fault(service)):
-        return fault._replace(parts=(inquiry.fact(_TYPE_EXPLANATION, log_match[1].source), *fault.parts))
+        return fault._replace(parts=(inquiry.fact(_TYPE_EXPLANATION, hit.line.source), *fault.parts))
     if command:
         title = Phrase("{setting} did not finish in time", setting=command.text)
         confidence = CERTAIN if timed_out else LIKELY
@@ -189,10 +189,14 @@ def immediate_exit_fault(service: UnitInquiry) -> Fault | None:
         service.search_log(r"^(?:Start(?:ed|ing)|Finished) "),
         service.search_log(r": (?:Deactivated successfully|Succeeded)\."),
     )
-    if not (began and ended) or not 0 <= ended[1].time_us - began[1].time_us <= SERVICE_STARTUP:
+    if not (began and ended) or not 0 <= ended.line.time_us - began.line.time_us <= SERVICE_STARTUP:
         return None
     stopping = service.search_log(r"^Stopping ")
-    if service.messages or (stopping and stopping[1].source < ended[1].source) or ended[1].source < began[1].source:
+    if (
+        service.messages
+        or (stopping and stopping.line.source < ended.line.source)
+        or ended.line.source < began.line.source
+    ):
         return None
     setting = service.untried_setting("Type", "RemainAfterExit", "ExecStart")
     title = Phrase("its main process exited with status 0 right after the start")
@@ -208,21 +212,21 @@ def immediate_exit_fault(service: UnitInquiry) -> Fault | None:
         title,
         setting,
         service.undo_steps(setting),
-        [service.inquiry.fact(why, ended[1].source)],
+        [service.inquiry.fact(why, ended.line.source)],
         UNIT_RUN_FAULT,
     )
 
 
 def failed_command_fault(service: UnitInquiry) -> Fault | None:
     """Return a fault for an ExecStartPre, ExecStartPost or ExecCondition command that failed silently."""
-    log_match = service.search_log(rf"[Cc]ontrol {_NONZERO_EXIT}|Skipped due to 'exec-condition'")
-    if log_match is None or service.messages or service.inquiry.trouble.operation == "stop":
+    hit = service.search_log(rf"[Cc]ontrol {_NONZERO_EXIT}|Skipped due to 'exec-condition'")
+    if hit is None or service.messages or service.inquiry.trouble.operation == "stop":
         return None
-    names = ("ExecCondition",) if log_match[0][1] is None else ("ExecStartPre", "ExecStartPost")
+    names = ("ExecCondition",) if hit.match["status"] is None else ("ExecStartPre", "ExecStartPost")
     commands = [setting for setting in service.unit.all(*names) if not setting.value.startswith("-")]
     type_setting = service.unit.get("Type")
     is_only_command = len(commands) == 1 and (
-        log_match[0][1] is None or type_setting is None or type_setting.value != "forking"
+        hit.match["status"] is None or type_setting is None or type_setting.value != "forking"
     )
     command = commands[0] if is_only_command else service.untried_setting(*names)
     if command is None:
@@ -233,7 +237,7 @@ def failed_command_fault(service: UnitInquiry) -> Fault | None:
     )
     fix = (step, *service.undo_steps(command)) if service.untried_setting(command.name) else service.read_log_steps()
     why = service.inquiry.fact(
-        Phrase("systemd does not run the service unless this command succeeds."), log_match[1].source
+        Phrase("systemd does not run the service unless this command succeeds."), hit.line.source
     )
     fault = service.fault(CERTAIN if is_only_command else LIKELY, title, command, fix, [why], UNIT_RUN_FAULT)
     return fault._replace(is_ending=not service.untried_setting(command.name))
@@ -241,14 +245,12 @@ def failed_command_fault(service: UnitInquiry) -> Fault | None:
 
 def slow_stop_fault(service: UnitInquiry) -> Fault | None:
     """Report that systemd waits longer for a stop than the cluster does, so that it never gets to kill the service."""
-    inquiry, log_match = service.inquiry, service.search_log(r"^Stopping ")
+    inquiry, hit = service.inquiry, service.search_log(r"^Stopping ")
     resource, stop_timeout = (
         inquiry.configured,
         service.unit.get_property("TimeoutStopUSec"),
     )
-    if not (
-        log_match and stop_timeout and resource and inquiry.trouble.timed_out and inquiry.trouble.operation == "stop"
-    ):
+    if not (hit and stop_timeout and resource and inquiry.trouble.timed_out and inquiry.trouble.operation == "stop"):
         return None
     cluster_timeout_s = next(
         (op.timeout_ms // 1000 for op in resource.operations if op.name == "stop" and op.timeout_ms), None
@@ -262,7 +264,7 @@ def slow_stop_fault(service: UnitInquiry) -> Fault | None:
         return None
     words = {"own": str(cluster_timeout_s), "theirs": stop_timeout.value}
     title = Phrase("it did not exit within {own} s, and systemd kills it only after TimeoutStopSec={theirs}", **words)
-    why = inquiry.fact(Phrase("The cluster gave up before systemd did."), log_match[1].source, stop_timeout.source)
+    why = inquiry.fact(Phrase("The cluster gave up before systemd did."), hit.line.source, stop_timeout.source)
     setting = service.untried_setting("ExecStop", "KillSignal", "KillMode", "TimeoutStopSec", "TimeoutSec")
     faulty_setting = setting if setting and not setting.name.startswith("Timeout") else None
     longer = set_timeout(

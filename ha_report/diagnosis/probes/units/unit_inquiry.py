@@ -104,6 +104,13 @@ def journal_of(data: ClusterData, trouble: Trouble, node: str, period: TimeRange
     return tuple(sorted(unique_lines.values(), key=lambda entry: entry.time_us))
 
 
+class JournalHit(NamedTuple):
+    """A line of the journal that matches a pattern."""
+
+    match: re.Match[str]
+    line: JournalLine
+
+
 class UnitInquiry(NamedTuple):
     """An inquiry about a resource that is a unit."""
 
@@ -127,7 +134,7 @@ class UnitInquiry(NamedTuple):
             message for message in all_messages if not message.words.startswith(self.unit.name) and " " in message.words
         )
 
-    def search_log(self, pattern: str) -> tuple[re.Match[str], JournalLine] | None:
+    def search_log(self, pattern: str) -> JournalHit | None:
         """Return the first of systemd's lines about the unit that matches, with the match."""
         return first_match(pattern, self.systemd_lines)
 
@@ -264,9 +271,9 @@ class UnitInquiry(NamedTuple):
         return step, system.UNIT_LOG.fill(unit=name)
 
 
-def first_match(pattern: str, lines: Sequence[JournalLine]) -> tuple[re.Match[str], JournalLine] | None:
+def first_match(pattern: str, lines: Sequence[JournalLine]) -> JournalHit | None:
     """Return the first line that matches."""
-    return next(((match, line) for line in lines if (match := re.search(pattern, line.words))), None)
+    return next((JournalHit(match, line) for line in lines if (match := re.search(pattern, line.words))), None)
 
 
 def is_drop_in(path: str | None) -> bool:
