@@ -107,15 +107,15 @@ def _period_flags(times_us: list[int], periods: Iterable[tuple[int, int]]) -> by
     return flags
 
 
-def eventful_periods(data: ClusterData, told: int | None) -> list[tuple[int, int]]:
-    """Return the periods of the incidents in which something failed, and of the `told` one.
+def eventful_periods(data: ClusterData, headline_number: int | None) -> list[tuple[int, int]]:
+    """Return the periods of the incidents in which something failed, and of the headline's.
 
     Each begins with its first trouble.  One that is not over ends when its last fact began.
     """
     periods = []
     for incident in incidents_of(data):
         begin = incident.troubles[0].begin if incident.troubles else incident.begin
-        if (incident.troubles or incident.number == told) and (begin_us := first_of(*begin)):
+        if (incident.troubles or incident.number == headline_number) and (begin_us := first_of(*begin)):
             end_us = incident.end_us or last_of(begin_us, *(fact.time_us for fact in incident.facts))
             periods.append((begin_us - CLOCK_SKEW, end_us + APPROXIMATE_TIME))
     return periods

@@ -52,7 +52,7 @@ def other_tabs(data: ClusterData, report: Report) -> tuple[IncidentTab, ...]:
 
 
 def tab_periods(report: Report) -> dict[int | None, tuple[datetime | None, datetime | None]]:
-    """Return the period of the told incident and of each tab, with a margin."""
+    """Return the period of the headline's incident and of each tab, with a margin."""
     periods = {}
     for entry in filter(None, (report.main_incident, *(tab.entry for tab in report.tabs))):
         begin_us = entry.begin.earliest_us

@@ -56,12 +56,12 @@ def _incident_numbers(facts: Iterable[Fact], numbers_by_fact: Mapping[str | None
     return tuple(sorted(numbers))
 
 
-def ranked_story(story: Sequence[StoryStep], told: IncidentEntry | None) -> tuple[StoryStep, ...]:
-    """Rank the steps: the account of the `told` incident and the last step, errors, the rest of the incidents, others.
+def ranked_story(story: Sequence[StoryStep], headline_incident: IncidentEntry | None) -> tuple[StoryStep, ...]:
+    """Rank the steps: the account of the headline's incident and the last step, errors, the rest of the incidents, others.
 
     Among equals the latest is first.  Minor steps and frequent repetitions rank last.
     """
-    essential = _essential_steps(story, told)
+    essential = _essential_steps(story, headline_incident)
     last = max((number for number, step in enumerate(story) if step.kind not in _MINOR_STEPS), default=None)
     repeats: Counter[str] = Counter()
     merits = {}
@@ -69,16 +69,22 @@ def ranked_story(story: Sequence[StoryStep], told: IncidentEntry | None) -> tupl
         repeats[step.sentence] += 1
         is_news = repeats[step.sentence] <= _MAX_REPEATS and step.kind not in _MINOR_STEPS
         is_severe = step.severity == "error" or step.kind in _FENCING_STEPS
-        is_told = told is not None and told.number in step.incidents
-        merits[number] = (number in essential or number == last, is_news, is_severe, is_told, bool(step.incidents))
+        is_of_headline = headline_incident is not None and headline_incident.number in step.incidents
+        merits[number] = (
+            number in essential or number == last,
+            is_news,
+            is_severe,
+            is_of_headline,
+            bool(step.incidents),
+        )
     ranks = {number: rank for rank, number in enumerate(sorted(merits, key=merits.__getitem__, reverse=True))}
     return tuple(
         step._replace(rank=ranks[number], is_essential=number in essential) for number, step in enumerate(story)
     )
 
 
-def _essential_steps(story: Sequence[StoryStep], told: IncidentEntry | None) -> set[int]:
+def _essential_steps(story: Sequence[StoryStep], headline_incident: IncidentEntry | None) -> set[int]:
     """Return the numbers of the steps with the first and the last fact of each main link of the account."""
-    links = main_links(told.account, MAX_LINKS) if told else []
+    links = main_links(headline_incident.account, MAX_LINKS) if headline_incident else []
     facts = {fact_id for link in links for fact_id in (*link.statement.facts[:1], *link.statement.facts[-1:])}
     return {number for number, step in enumerate(story) if not facts.isdisjoint(step.facts)}

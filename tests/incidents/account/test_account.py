@@ -36,7 +36,7 @@ def test_a_crash_a_forgotten_ban_and_a_move_have_their_roles():
     assert roles_and_kinds(listed["planned"][-1]) == [("trigger", "changed"), ("response", "moved")]
 
 
-def test_the_timeline_of_the_postmortem_tells_each_link_once():
+def test_the_timeline_of_the_postmortem_shows_each_link_once():
     text = render(report_of(MORNING)).partition("Why so long")[0]
     for words in ("banned g_shop", "allowed g_shop", "moved from node01", "cleaned up"):
         assert text.count(words) == 1, words

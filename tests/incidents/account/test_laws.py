@@ -35,15 +35,15 @@ def most(bounds):
 
 
 def order(case):
-    """Triggers lie before the first fault, all else lies after it, and no link is told twice."""
+    """Triggers lie before the first fault, all else lies after it, and no link is shown twice."""
     for entry in case.report.incidents:
         fault, *_ = [link for link in entry.account if link.role is LinkRole.FAULT]
         for link in entry.account:
             cause, effect = (link, fault) if link.role is LinkRole.TRIGGER else (fault, link)
             if most(effect.time) + SLACK_US < least(cause.time):
                 yield f"{effect.statement.text!r} lies before {cause.statement.text!r}"
-        told = Counter((link.time, link.statement.text) for link in entry.account)
-        yield from (f"{text!r} is told twice" for (_, text), count in told.items() if count > 1)
+        counts = Counter((link.time, link.statement.text) for link in entry.account)
+        yield from (f"{text!r} is shown twice" for (_, text), count in counts.items() if count > 1)
 
 
 def story(case):
@@ -56,8 +56,8 @@ def story(case):
     }
     for entry in case.report.incidents:
         events = [link for link in entry.account if link.kind in SINGLE_EVENTS and link.time.earliest_us]
-        told = [(link.time.time_us, positions.get((link.statement.facts[0], link.time.time_us))) for link in events]
-        for (time_us, position), (next_us, next_position) in pairwise(told):
+        places = [(link.time.time_us, positions.get((link.statement.facts[0], link.time.time_us))) for link in events]
+        for (time_us, position), (next_us, next_position) in pairwise(places):
             if time_us == next_us and None not in (position, next_position) and next_position < position:
                 yield f"steps {next_position} and {position} are in another order than in the account"
         in_story = {fact for fact, _ in positions}

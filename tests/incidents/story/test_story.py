@@ -17,7 +17,7 @@ def in_order(wanted, story):
     return places == sorted(places)
 
 
-def test_a_failed_monitor_and_the_move_after_it_are_told_in_order():
+def test_a_failed_monitor_and_the_move_after_it_are_shown_in_order():
     story = sentences("address-removed-outside/positive")
     assert in_order(
         [
@@ -35,20 +35,20 @@ def test_what_never_ran_on_a_node_did_not_move_from_there():
     assert not [sentence for sentence in story if "moved" in sentence or "stopped" in sentence]
 
 
-def test_a_node_that_could_not_be_fenced_is_told_once_with_its_tries():
+def test_a_node_that_could_not_be_fenced_is_shown_once_with_its_tries():
     story = sentences("fencing-failed/positive")
     assert [text.partition(",")[0] for text in story if text.startswith("The fencing")] == [
         "The fencing of node02 failed 3 times"
     ]
 
 
-def test_a_split_is_told_with_what_ran_twice():
+def test_a_split_is_shown_with_what_ran_twice():
     story = sentences("split-brain/positive")
     assert "node01 and node02 lost contact" in story
     assert "r_ip and r_app ran on node02 and node01 at once for 5 s" in story
 
 
-def test_the_same_is_told_in_japanese():
+def test_the_same_is_shown_in_japanese():
     story = sentences("address-removed-outside/positive", "ja")
     assert "r_ip、r_appがnode01で起動しました" in story
 
@@ -83,7 +83,7 @@ def test_what_leads_to_what_goes_before_it_where_a_log_has_no_fractions():
     ]
 
 
-def test_a_fencing_that_worked_is_told_apart_from_later_ones_that_failed():
+def test_a_fencing_that_worked_is_kept_apart_from_later_ones_that_failed():
     tries = [(0, "OK", "node01"), (30, "No such device", None), (40, "No such device", None)]
     events = [
         event(second, "x", kind="fencing-result", node="node02", status=status, value=by, line=1 + second)
@@ -95,7 +95,7 @@ def test_a_fencing_that_worked_is_told_apart_from_later_ones_that_failed():
     ]
 
 
-def test_what_one_file_tells_within_a_second_stays_in_its_order():
+def test_what_one_file_shows_within_a_second_stays_in_its_order():
     events = [
         result(35, "node02", "start", 0, 10, resource="r_fs"),
         result(35, "node02", "stop", 0, 30, resource="r_fs"),

@@ -27,7 +27,7 @@ def test_every_exit_reason_is_kept_once():
     assert group.exit_reasons == ("no nic", "no route")
 
 
-def test_a_line_that_tells_of_two_failures_is_counted_once():
+def test_a_line_that_reports_two_failures_is_counted_once():
     [group] = group_failures([FAILED_START, FAILED_START])
     assert group.sources == FAILED_START.sources
 

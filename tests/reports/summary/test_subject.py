@@ -102,11 +102,11 @@ def test_for_the_present_a_past_incident_counts_only_while_its_failure_is_on_rec
     assert "Nothing failed" not in found.headline.sentence
 
 
-def test_an_incident_that_ends_while_status_reads_the_logs_is_still_told(answer):
+def test_an_incident_that_ends_while_status_reads_the_logs_is_still_shown(answer):
     assert about(answer(crash(2000, "db"), status(), asked=2005)) == "db"
 
 
-@pytest.mark.parametrize(("age", "is_told"), [(20, True), (400, False)])
-def test_for_the_present_an_unknown_error_counts_only_while_it_is_new(answer, age, is_told):
+@pytest.mark.parametrize(("age", "is_shown"), [(20, True), (400, False)])
+def test_for_the_present_an_unknown_error_counts_only_while_it_is_new(answer, age, is_shown):
     error = line(END - age, f"{CONTROLLER.replace('notice', 'error')} Could not frobnicate the widget")
-    assert (answer([error], status(), asked=END).headline.finding is not None) is is_told
+    assert (answer([error], status(), asked=END).headline.finding is not None) is is_shown
