@@ -9,7 +9,8 @@ from pathlib import Path
 from collectors.node import collected_items, stream
 from collectors.node.journal_text import plain_entries
 from collectors.redaction import compressed_files
-from collectors.redaction.hold_until_masked import BlockStore, HeldFile, reader
+from collectors.redaction.block_reader import reader
+from collectors.redaction.hold_until_masked import BlockStore, HeldFile
 from collectors.redaction.mask_file import Redactor
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import ItemRecord, NodeRecord

@@ -17,7 +17,8 @@ from collectors.archives.recognise import is_archive_file
 from collectors.archives.safe_members import UnpackResult
 from collectors.archives.unpack import unpack
 from collectors.redaction import compressed_files
-from collectors.redaction.hold_until_masked import BlockStore, reader
+from collectors.redaction.block_reader import reader
+from collectors.redaction.hold_until_masked import BlockStore
 from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.pseudonyms import SCANNED_BYTES, Pseudonyms
 from collectors.redaction.settings.sections import Sections, has_configuration

@@ -14,7 +14,8 @@ from typing import BinaryIO, cast
 
 from collectors.archives.limits import LIMITS
 from collectors.archives.pack import compressing
-from collectors.redaction.hold_until_masked import BlockStore, HeldFile, reader
+from collectors.redaction.block_reader import reader
+from collectors.redaction.hold_until_masked import BlockStore, HeldFile
 from collectors.redaction.mask_file import BLOCK, Redactor
 from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, compression_of
 from ha_report.files.destination import create_private_file

@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable, Iterator
 from urllib.parse import quote_from_bytes, quote_plus, unquote_to_bytes
 
+from ha_report.common.markup import unescape
 from ha_report.common.safe_regex import lazy_compile
 
 ESCAPED = lazy_compile(rb"\\(?:u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)", re.DOTALL)
@@ -29,10 +30,6 @@ def decodings(value: bytes) -> set[bytes]:
 
 
 def _from_xml(value: bytes) -> bytes:
-    if b"&" not in value:
-        return value
-    from html import unescape  # noqa: PLC0415 - its table of entities takes 3 ms to load
-
     return unescape(value.decode("utf-8", "surrogateescape")).encode("utf-8", "surrogateescape")
 
 

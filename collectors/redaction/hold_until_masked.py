@@ -10,7 +10,7 @@ import os
 import secrets
 import tempfile
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import BinaryIO
@@ -103,20 +103,3 @@ class HeldFile:
             yield zstd.decompress(self.store.get(handle))
             self.store.drop(handle)
             self.blocks[number] = b""
-
-
-def reader(blocks: Iterator[bytes]) -> Callable[[int], bytes]:
-    """Return a function that reads from `blocks` as from a file: b"" at the end."""
-    pending = b""
-
-    def read(size: int) -> bytes:
-        nonlocal pending
-        while not pending:
-            more = next(blocks, None)
-            if more is None:
-                return b""
-            pending = more
-        chunk, pending = pending[:size], pending[size:]
-        return chunk
-
-    return read

@@ -10,9 +10,9 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import chain
 from pathlib import PurePath
 
+from collectors.redaction.block_reader import reader
 from collectors.redaction.detect import MASK, Secret, SecretFinder, apply_masks, embedded_secrets
 from collectors.redaction.excerpts import Excerpts
-from collectors.redaction.hold_until_masked import reader
 from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
 from collectors.redaction.patterns.logged_calls import CALL_ARGUMENTS, LOGGED_LOGIN

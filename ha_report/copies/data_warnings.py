@@ -8,11 +8,11 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.copies.directories import Erasure, erasure_of
+from ha_report.copies.directories import Erasure
 from ha_report.copies.model import CopyState
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.setbacks import Setback, SetbackKind, endangered_copies, remaining_holders, setbacks_of
-from ha_report.copies.states import copies_at, copy_at, latest_primary, only_current_copy
+from ha_report.copies.states import copies_at, copy_at, erased_primary, only_current_copy
 from ha_report.history.last_state import promoted_nodes
 from ha_report.wording.times import time_formatter
 
@@ -46,15 +46,6 @@ class DataWarning(NamedTuple):
 def data_warnings(data: ClusterData) -> list[DataWarning]:
     """Return the warnings on each resource: its setbacks in order of time, and then its state."""
     return [warning for resource in replicated_resources(data) for warning in _warnings_on(data, resource)]
-
-
-def erased_primary(data: ClusterData, resource: str) -> tuple[str, Erasure] | None:
-    """Return the last primary and what became of its data, if that is gone and all other copies are behind."""
-    node = latest_primary(data, resource)
-    if node is None or promoted_nodes(data, resource) or (erasure := erasure_of(data, resource, node)) is None:
-        return None
-    others = [copy for copy in copies_at(data, resource) if copy.node != node]
-    return (node, erasure) if others and all(copy.counts_as_broken for copy in others) else None
 
 
 def _warnings_on(data: ClusterData, resource: str) -> Iterator[DataWarning]:

@@ -9,12 +9,12 @@ from ha_report.cluster.event_lookups import END_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.time_tolerances import REPLICATION_REPORTED
-from ha_report.copies.directories import erasure_of
+from ha_report.copies.directories import Erasure, erasure_of
 from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState, Reading
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind, order_of
-from ha_report.history.last_state import last_promoted_node, promoted_nowhere, resource_location
+from ha_report.history.last_state import last_promoted_node, promoted_nodes, promoted_nowhere, resource_location
 from ha_report.logs.lines.status_lines import status_lines_with_marks
 
 _ROLE = "role"
@@ -144,3 +144,12 @@ def _summary(copy: Copy) -> tuple[CopyState, str | None]:
     """Return what makes a state a new one."""
     is_replica = copy.readings and copy.state is not CopyState.PRIMARY
     return copy.state, copy.readings[0].text if is_replica else None
+
+
+def erased_primary(data: ClusterData, resource: str) -> tuple[str, Erasure] | None:
+    """Return the last primary and what became of its data, if that is gone and all other copies are behind."""
+    node = latest_primary(data, resource)
+    if node is None or promoted_nodes(data, resource) or (erasure := erasure_of(data, resource, node)) is None:
+        return None
+    others = [copy for copy in copies_at(data, resource) if copy.node != node]
+    return (node, erasure) if others and all(copy.counts_as_broken for copy in others) else None

@@ -49,7 +49,7 @@ _SET_BY_PACEMAKER = (" DropInPaths", " Restart")  # of a unit, where it runs
 _KINDS_OF_ANY_TROUBLE = ("route", "interface", "sysctl", "security", "system")  # no service says that it uses these
 
 
-@dataclass(frozen=True)
+@dataclass(eq=False, repr=False)
 class _Comparison:
     data: ClusterData
     node: str

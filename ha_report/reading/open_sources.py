@@ -37,7 +37,7 @@ BEYOND_LIMIT = "an archive that is not unpacked"
 _FIRST_PARTS = ("00", "01", "aa")  # name endings of the first part of a split archive
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class OpenedSource:
     """A source or nested archive, available as a readable directory or file."""
 

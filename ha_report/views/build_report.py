@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from ha_report.answer.build_answer import whole_answer
 from ha_report.answer.chosen_evidence import with_evidence
-from ha_report.answer.event_importance import change_rows, event_table_of, quoted_rows
 from ha_report.answer.headline import finding_on_fault
 from ha_report.answer.open_cause import time_to_look_at
 from ha_report.answer.proof_lines import proofs_of
@@ -28,7 +27,6 @@ from ha_report.views.build_summary import (
     summary_of,
 )
 from ha_report.views.context_lines import line_contexts, with_routine_marked
-from ha_report.views.incident_list.entries import incident_entries
 from ha_report.views.node_cards import node_cards, stopped_resources
 from reports.content.report_data import Excerpt, Placement, Report, StoryStep, Timeline
 from reports.incident_list.model import IncidentEntry
@@ -59,6 +57,7 @@ def build_report(
 
     `answers` say where each resource may run.  A report on a chosen incident has only the findings of that incident.
     """
+    from ha_report.answer.event_importance import event_table_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.configuration_table import settings_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.incident_list.outage_state import with_outage_states  # noqa: PLC0415 - for the page
@@ -153,6 +152,8 @@ def _entries(
     data: ClusterData, findings: Sequence[Finding], report: Report, question: Question, *, latest: int | None
 ) -> tuple[IncidentEntry, ...]:
     """Return the list of incidents.  A report on a chosen one lacks the findings of the others."""
+    from ha_report.views.incident_list.entries import incident_entries  # noqa: PLC0415 - the default view has none
+
     entries = incident_entries(data, findings, report.answer.incident, latest=latest)
     if question.incident is None:
         return entries
@@ -224,6 +225,7 @@ def _quoted_lines(summary: Summary) -> list[Evidence]:
 
 def _rows_and_excerpt(data: ClusterData, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
     """Return the extra event rows for changes and quoted lines, and the excerpt of all rows that is displayed."""
+    from ha_report.answer.event_importance import change_rows, event_table_of, quoted_rows  # noqa: PLC0415 - most views have none
     from ha_report.views.event_excerpt import eventful_periods, excerpt_of  # noqa: PLC0415 - most views have none
 
     events = event_table_of(data)

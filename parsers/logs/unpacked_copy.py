@@ -13,7 +13,7 @@ MIN_PACKED_BYTES = 1 << 16  # a smaller log is quickly unpacked again
 MAX_TOTAL_BYTES = 1 << 30  # of all copies: many rotated logs are never looked at again
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class UnpackedCopy:
     """A plain copy in a private directory.  It is given up if it outgrows its room, or cannot be written."""
 

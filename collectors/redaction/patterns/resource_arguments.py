@@ -3,13 +3,13 @@
 Sources: the meta-data of resource-agents (`cmdline_options`, `run_opts`, `java_opts`, `monitor_cmd`, `args`, ...).
 """
 
-import html
 import re
 from collections.abc import Iterator
 
 from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.line_values import LineValues
 from collectors.redaction.settings.shapes import KnownNames
+from ha_report.common.markup import unescape
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span, has_safe_arguments, private_arguments
 
@@ -35,7 +35,7 @@ def private_spans_in(name: bytes, value: bytes) -> list[Span]:
     if not (is_command or _ARGUMENTS.fullmatch(name) or (name in _AMBIGUOUS_NAMES and value.startswith(b"-"))):
         return []
     characters = list(_CHARACTER.finditer(value.decode("latin-1")))
-    text = "".join(character["quote"] or html.unescape(character[0]) or " " for character in characters)
+    text = "".join(character["quote"] or unescape(character[0]) or " " for character in characters)
     if is_command and has_safe_arguments(text):
         spans = list(private_arguments(text))
     else:

@@ -27,7 +27,7 @@ _INVISIBLE_MARK = lazy_compile(r"<U\+[0-9A-F]{4}>")  # how a parsed line shows, 
 _MAX_LENGTH = 16384  # longer lines are masked whole
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class FileValues:
     """Reads the lines of one file in order."""
 

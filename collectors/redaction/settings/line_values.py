@@ -62,7 +62,7 @@ class PrivateSpan(NamedTuple):
     is_secret: bool = False  # true if its name denotes a secret; otherwise it is merely not known to be harmless
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class LineValues:
     """Scans one line.  Afterwards, its fields show whether a value continues on the next line."""
 

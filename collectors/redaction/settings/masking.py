@@ -1,11 +1,10 @@
 """Masks the service settings of one bundle, giving equal values equal masks and remembering the masked lines."""
 
-import html
-import secrets
-import string
 import threading
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
+from random import SystemRandom
+from string import ascii_lowercase
 
 from collectors.redaction.detect import MASK, Secret, SecretFinder
 from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
@@ -14,6 +13,7 @@ from collectors.redaction.settings.keywords import is_keyword
 from collectors.redaction.settings.quoted_lines import QuotedLines
 from collectors.redaction.settings.sections import Sections
 from collectors.redaction.settings.shapes import KnownNames, looks_like_password
+from ha_report.common.markup import unescape
 from ha_report.common.safe_regex import lazy_compile
 
 SERVICE_SETTING = "setting of a service"
@@ -41,9 +41,7 @@ class SettingsMask:
         self.others: set[str] = set()
         self.lines = QuotedLines()
         self._finder = finder
-        self._run_id = "".join(
-            secrets.choice(string.ascii_lowercase) for _ in range(_RUN_LETTERS * uses_run_id)
-        ).encode()
+        self._run_id = "".join(SystemRandom().choices(ascii_lowercase, k=_RUN_LETTERS * uses_run_id)).encode()
         self._numbers: dict[int, int] = {}  # by the hash of a value
         self._lock = threading.Lock()
 
@@ -93,7 +91,7 @@ class SettingsMask:
     def _number_parameter_masks(self, text: bytes, detected: Sequence[Secret]) -> Sequence[Secret]:
         arguments = [secret for secret in detected if secret.name == PARAMETER_ARGUMENTS]
         for name, (begin, end) in filter(None, {parameter_at(text, secret.context_begin) for secret in arguments}):
-            unescaped = html.unescape(text[begin:end].decode("latin-1")).encode("latin-1", "replace")
+            unescaped = unescape(text[begin:end].decode("latin-1")).encode("latin-1", "replace")
             self.learn_parameter(name, unescaped)
         masks = [self._with_numbered_mask(text, secret) for secret in merge_secrets(text, arguments)]
         if masks:

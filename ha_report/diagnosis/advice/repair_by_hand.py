@@ -16,12 +16,10 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between,
 from ha_report.cluster.model.core import PROMOTED, OcfRc
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.copies.data_warnings import erased_primary
 from ha_report.copies.directories import data_directory
-from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.model import BROKEN, CopyState
-from ha_report.copies.states import copies_at, only_current_copy
+from ha_report.copies.states import copies_at, erased_primary, only_current_copy
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases, storage
@@ -98,6 +96,8 @@ def repair_file_system(data: ClusterData, resource: str, node: str, device: str)
 
 def force_drbd_primary(data: ClusterData, resource: str, node: str, drbd_resource: str) -> Iterator[str]:
     """Yield the steps to make a node primary, if the files show that no better copy is within reach."""
+    from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced  # noqa: PLC0415 - only with DRBD
+
     if has_unseen_disk(data, resource):
         yield Phrase(
             "Do not force a promotion yet: a diskless node may have the newest data on a detached disk. Compare the"

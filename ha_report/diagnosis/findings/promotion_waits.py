@@ -10,10 +10,9 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import GALERA, PGSQL
 from ha_report.copies.bootstrap import awaited_nodes
 from ha_report.copies.copy_sentences import copy_label
-from ha_report.copies.data_warnings import erased_primary
 from ha_report.copies.model import Copy
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.states import copy_proof, latest_primary, only_current_copy, refused_copies
+from ha_report.copies.states import copy_proof, erased_primary, latest_primary, only_current_copy, refused_copies
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
     cleanup,

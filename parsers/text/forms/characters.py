@@ -1,9 +1,9 @@
 """Undoes what word processors, web pages, chats and programs do to single characters."""
 
-import html
 import re
 from collections.abc import Iterator
 
+from ha_report.common.markup import unescape
 from ha_report.common.safe_regex import lazy_compile
 from parsers.text.forms.model import Form, Lines, NumberedLine, per_line
 
@@ -38,7 +38,7 @@ def _has_html_entities(head: str) -> bool:
 def _unescaped(text: str) -> str:
     """Unescape HTML entities, including doubly escaped ones."""
     while _HTML_ENTITY.search(text):
-        text = html.unescape(text)
+        text = unescape(text)
     return text
 
 
@@ -89,7 +89,7 @@ MARKDOWN_ESCAPES = Form(
 HTML_ENTITIES = Form(
     "text with HTML escapes",
     _has_html_entities,
-    per_line(lambda text: html.unescape(_unescaped(text)) if "&" in text else text),
+    per_line(lambda text: unescape(_unescaped(text))),
 )
 MOJIBAKE = Form(
     "text in a misread encoding", _has_mojibake, per_line(lambda text: _MOJIBAKE.sub(_repair_mojibake, text))

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from html import escape
 
 from ha_report.common.safe_regex import lazy_compile
 from parsers.recognise import xml_format
@@ -37,6 +36,8 @@ def _is_xml_page(head: str) -> bool:
 
 def _extract_xml_text(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the text in an XML document of a ticket system; the description in it may be a page itself."""
+    from html import escape  # noqa: PLC0415 - few inputs are pages
+
     raw = list(lines)
     texts = _visible_lines(raw, _CDATA.sub(lambda match: escape(match[1]), joined(raw)))
     if any(_TAG.search(text) for _, text in texts):

@@ -9,9 +9,9 @@ from collections import Counter
 
 import pytest
 
+from collectors.redaction.block_reader import reader
 from collectors.redaction.detect import Secret, SecretFinder, apply_masks, embedded_secrets
 from collectors.redaction.encodings import base64_of, decodings, encoded_forms
-from collectors.redaction.hold_until_masked import reader
 from collectors.redaction.mask_file import OVERLAP_BYTES, Redactor
 from collectors.redaction.repeated_values import KnownSecrets
 
