@@ -1,7 +1,7 @@
 """The needs of twelve services on a lab cluster, whose spare is healthy in one bundle and has hidden faults in the other.
 
 PostgreSQL, on storage that moves, and nginx have OCF agents; Apache, Redis, HAProxy, ngIRCd, Tinyproxy and five programs
-of tests/lab/rounds/spare have units.  The healthy spare has its own certificate, names, addresses and log level.
+of tests/lab/scenarios/spare have units.  The healthy spare has its own certificate, names, addresses and log level.
 """
 
 import re

@@ -226,12 +226,12 @@ def test_an_error_explains_the_absence_of_its_node_only_if_they_began_together(t
 
 
 def test_a_pending_start_does_not_explain_the_failed_start_before_it():
-    with data_of(STORED / "recorded/25/in") as data:
+    with data_of(STORED / "recorded/fencing-fails-25/in") as data:
         assert fault_finding(data, incidents_of(data)[0], findings_of(data)).rule == "start-failed"
 
 
 def test_a_crash_is_not_explained_by_the_error_of_the_next_start():
-    with data_of(STORED / "ski_resort/12-tidy-up-crash/in") as data:
+    with data_of(STORED / "incidents/file-moved-then-crash/in") as data:
         crash = fault_finding(data, incidents_of(data)[0], findings_of(data))
     assert (crash.rule, crash.open_question) == ("service-died", WHY_IT_CRASHED)
     assert not any(part.is_trigger for part in crash.parts)

@@ -4,28 +4,22 @@ import json
 from functools import cache
 
 import pytest
-from click.testing import CliRunner
 
-from ha_report.commands.main import main
 from ha_report.history.run_intervals import possibly_running_periods
 from tests.reports.postmortem.web_cluster import report_of
 from tests.support.cluster_data import copied, data_of, unpack_archives
+from tests.support.outputs import printed, unwrapped
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
 
 
 def folder_of(case):
-    [folder] = ROOT.glob(f"tests/data/{case}-*/in")
-    return folder
-
-
-def run(*arguments):
-    return CliRunner().invoke(main, [*map(str, arguments)], catch_exceptions=False).stdout
+    return ROOT / "tests/data/incidents" / case / "in"
 
 
 def listing_of(folder):
-    return json.loads(run("list", folder, "--format", "json"))
+    return json.loads(printed("list", folder, "--format", "json"))
 
 
 def most_planned(listing):
@@ -45,7 +39,7 @@ def rewrite_logs(folder, old, new):
 
 
 def test_a_move_is_not_put_down_to_a_later_shutdown():
-    move, shutdown = listing_of(folder_of("waterworks/03"))["planned"]
+    move, shutdown = listing_of(folder_of("healthy-move-then-shutdown"))["planned"]
     assert "imke told the cluster to move g_plant" in move["title"]
     assert move["response"] == "moved it to node02"
     assert "node01 left" in shutdown["title"]
@@ -54,7 +48,7 @@ def test_a_move_is_not_put_down_to_a_later_shutdown():
 
 @pytest.mark.parametrize("setting", ['name="maintenance" value="true"', 'name="is-managed" value="false"'])
 def test_an_unmanaged_service_is_planned_work_of_unknown_downtime(setting):
-    with copied(folder_of("waterworks/09")) as folder:
+    with copied(folder_of("healthy-resource-maintenance")) as folder:
         rewrite_logs(folder, 'name="maintenance" value="true"', setting)
         listing = listing_of(folder)
     assert [row["service"] for row in listing["planned"][0]["services"]] == ["metering"]
@@ -62,37 +56,57 @@ def test_an_unmanaged_service_is_planned_work_of_unknown_downtime(setting):
 
 
 def test_unseen_time_is_not_booked_as_planned_without_planned_work():
-    assert most_planned(listing_of(folder_of("waterworks/06"))) == {"metering": None, "g_plant": None}
+    assert most_planned(listing_of(folder_of("power-loss-lock-file-on-spare"))) == {"metering": None, "g_plant": None}
 
 
 @pytest.mark.parametrize("command", ["list", "show"])
 def test_a_node_that_could_not_be_collected_is_named(command):
-    assert "files of node01 are missing" in " ".join(run(command, folder_of("waterworks/06")).split())
-    assert "missing" not in run(command, folder_of("waterworks/03"))
+    assert "files of node01 are missing" in unwrapped(printed(command, folder_of("power-loss-lock-file-on-spare")))
+    assert "missing" not in printed(command, folder_of("healthy-move-then-shutdown"))
+
+
+@pytest.mark.parametrize("command", ["list", "show"])
+def test_missing_files_are_mentioned_once(command):
+    text = unwrapped(printed(command, folder_of("wrong-node-powered-off")))
+    assert text.count("the files of node01 are missing") == 1
+    assert "No logs from node01" not in text
+    assert "no cluster messages from node02" in unwrapped(printed(command, folder_of("read-only-disk-no-spare")))
 
 
 @pytest.mark.parametrize(
-    ("case", "group"), [("waterworks/03", "g_plant"), ("ski_resort/02", "g_lifts"), ("ski_resort/12", "g_lifts")]
+    ("case", "group"),
+    [
+        ("healthy-move-then-shutdown", "g_plant"),
+        ("power-loss-name-unresolved-on-spare", "g_lifts"),
+        ("file-moved-then-crash", "g_lifts"),
+    ],
 )
 def test_a_group_does_not_run_in_part_because_a_member_has_not_been_seen_yet(case, group):
     assert "part" not in chart_of(case)[group]
 
 
 def test_the_view_of_a_former_dc_makes_no_node_unclean():
-    chart = chart_of("waterworks/11")
+    chart = chart_of("link-lost-then-service-killed")
     assert {*chart["node02"], *chart["node03"]} == {"online"}
     assert "fenced" in chart["node01"]
 
 
-@pytest.mark.parametrize(("case", "lane"), [("01", "g_plant"), ("07", "g_plant"), ("12", "metering")])
+@pytest.mark.parametrize(
+    ("case", "lane"),
+    [
+        ("port-taken-standby-ended", "g_plant"),
+        ("file-unreadable-on-all-nodes", "g_plant"),
+        ("three-nodes-three-obstacles", "metering"),
+    ],
+)
 def test_a_unit_that_exited_in_its_start_is_down(case, lane):
-    states = chart_of(f"waterworks/{case}")[lane]
+    states = chart_of(case)[lane]
     assert "down" in states
     assert "possibly" not in states
 
 
 def test_the_exit_of_another_unit_leaves_it_possibly_running():
-    with copied(folder_of("waterworks/01")) as folder:
+    with copied(folder_of("port-taken-standby-ended")) as folder:
         rewrite_logs(folder, "Cluster Controlled dosing", "Cluster Controlled other")
         with data_of(folder) as data:
             assert [period.resource for period in possibly_running_periods(data)] == ["dosing"]

@@ -28,6 +28,8 @@ from tests.support.sample import turns_of
 FIELD = {f"field/{name}": case / "in" for name, case in cases_in(INCLUDED).items()}
 FIELD |= {path.parent.relative_to(SHARED).as_posix(): path for path in outside_files("field", "in")}
 LAB = {case.relative_to(SHARED).as_posix(): case for case in outside_cases("lab")}
+# Bundles from the labs that have a truth, but no label to score.  Only the tests that name them read them.
+STAGED = {"/".join(folder.parts[-3:-1]): folder for folder in sorted(DATA.parent.glob("*/*/in"))}
 HEALTHY = "rules/quiet/healthy"
 OWN = [*small_cases.NAMES, HEALTHY]
 FOLDERS = FIELD | LAB | {HEALTHY: DATA / "quiet/healthy"}
@@ -43,6 +45,11 @@ def case_parameter(name, *values, marks=()):
     return pytest.param(name, *values, id=name, marks=marks)
 
 
+def staged(*names):
+    """Parametrize a test with the fixture `case`, for bundles of tests/data/incidents."""
+    return each_case(f"incidents/{name}" for name in names)
+
+
 def each_case(names):
     """Parametrize a test with the fixture `case`."""
     return pytest.mark.parametrize("case", [case_parameter(name) for name in names], indirect=True)
@@ -53,7 +60,7 @@ def size_of(name):
     """Return the bytes that a case takes as it is stored."""
     if name in small_cases.PASTES:
         return sum(map(len, small_cases.PASTES[name].files.values()))
-    folder = FOLDERS.get(name) or small_cases.FOLDERS[name]
+    folder = FOLDERS.get(name) or STAGED.get(name) or small_cases.FOLDERS[name]
     return sum(path.stat().st_size for path in (folder, *folder.rglob("*")) if path.is_file())
 
 
@@ -119,7 +126,8 @@ class Case(Diagnosed):
 
     def copy(self):
         """Give the files in a new folder."""
-        return copied(FOLDERS[self.name]) if self.name in FOLDERS else small_cases.folder_of(self.name)
+        stored = FOLDERS.get(self.name) or STAGED.get(self.name)
+        return copied(stored) if stored else small_cases.folder_of(self.name)
 
     @contextmanager
     def read(self, folder):

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.support.all_cases import each_case
+from tests.support.all_cases import each_case, staged
+from tests.support.outputs import full_screen, only_line, screen, screen_lines, ticket
 
 pytestmark = pytest.mark.bulk
 
@@ -22,3 +23,37 @@ def test_titles_and_steps_fit_the_evidence(case):
     apt, misleading = WORDS[case.name]
     assert apt in text
     assert misleading not in text
+
+
+@staged("node-frozen-typo-on-spare")
+def test_the_first_step_removes_the_fault_that_outlasts_the_loss_of_a_node(case):
+    assert "1. Correct line 2 of /etc/radio/encoder.conf" in only_line(screen_lines(case), " 1. ")
+    assert "useradd" not in screen(case)
+
+
+@staged("power-loss-costs-quorum")
+def test_the_ticket_on_a_lost_node_asks_for_no_journal_that_it_has(case):
+    assert "attach the event log of the BMC" in ticket(case)
+    assert "journalctl -b -1" not in ticket(case)
+
+
+@staged("unit-user-missing-after-kill")
+def test_a_user_that_the_fix_replaces_need_not_exist(case):
+    assert "Set User=hub" in ticket(case)
+    assert "getent passwd labelsvc" not in ticket(case)
+
+
+@staged("nginx-worker-frozen")
+def test_a_process_that_outlived_the_stop_needs_no_other_port(case):
+    assert "nginx (pid 12125) is probably left over from the last run of web on node02" in screen(case)
+    assert "another port" not in screen(case)
+
+
+@staged("port-taken-by-debug-server")
+def test_a_foreign_process_is_no_leftover(case):
+    assert "Stop python3 (pid 4533) on node01, or give it another port" in screen(case)
+
+
+@staged("disk-full-failover", "addresses-flushed")
+def test_after_a_failover_the_lack_of_a_spare_is_about_the_next_one(case):
+    assert "It now runs on node02, and has no node left to fail over to" in full_screen(case)

@@ -13,7 +13,7 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
 
-CAPTURES = ROOT / "tests/data/incidents"
+CAPTURES = ROOT / "tests/data/census"
 
 
 def without_rows_for(agent):
@@ -31,7 +31,7 @@ def resources_with_errors(report):
 
 
 @pytest.mark.parametrize("rows_off", [False, True], ids=["all rows", "rows off"])
-@pytest.mark.parametrize("name", ["0011-inhouse-name", "0021-apache-package", "0026-nginx-inodes"])
+@pytest.mark.parametrize("name", ["inhouse-name-unresolved", "apache-library-removed", "nginx-no-inodes"])
 def test_the_title_names_what_was_broken_and_nothing_else_is_blamed(name, rows_off):
     truth = json.loads((CAPTURES / name / "truth.json").read_text())
     report = report_on(CAPTURES / name, without_rows_for(truth["agent"]) if rows_off else None)
@@ -47,6 +47,6 @@ def test_the_title_names_what_was_broken_and_nothing_else_is_blamed(name, rows_o
 
 
 def test_a_healthy_control_is_quiet():
-    report = report_on(CAPTURES / "0016-postgresql-control")
+    report = report_on(CAPTURES / "postgresql-healthy")
     assert (report["state"]["resources_running"], report["state"]["outages"]) == (4, [])
     assert resources_with_errors(report) == set()

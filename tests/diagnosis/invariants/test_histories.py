@@ -106,7 +106,7 @@ def test_each_tab_of_a_recurring_fault_has_its_own_lines(tmp_path):
 
 @pytest.mark.long
 def test_a_window_that_cuts_through_a_recorded_incident_does_not_change_it(tmp_path):
-    folder = unpack(STORED / "10003", Form.WHOLE, tmp_path)
+    folder = unpack(STORED / "history-10003", Form.WHOLE, tmp_path)
     told = told_of(folder)
     assert len(told) == 4
     for span, answer in told.items():

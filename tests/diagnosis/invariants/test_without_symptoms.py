@@ -35,7 +35,7 @@ INCIDENTS = [
     for case in outside_cases("field/incidents")
 ]
 HEALTHY = {name: folder for name, folder in FIELD.items() if label_of(name).get("quiet")}
-HEALTHY["generated"] = min((ROOT / "tests/data/incidents").glob("*-control/bundle*"))
+HEALTHY["generated"] = min((ROOT / "tests/data/census").glob("*-healthy/bundle*"))
 
 
 def has_error_line(case):

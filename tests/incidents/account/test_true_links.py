@@ -88,41 +88,46 @@ def test_a_trouble_whose_end_set_a_move_off_is_not_its_cause(case):
     assert fault.title.startswith("The fencing of node01 failed")  # which is why it cannot start again
 
 
-def recorded_account(seed, number=1):
-    folder = ROOT / f"tests/data/recorded/{seed}/in"
+def recorded_account(run, number=1):
+    folder = ROOT / f"tests/data/recorded/{run}/in"
     with data_of(folder) as data:
         return incident_entries(data, Diagnosed(folder, data).findings)[number - 1].account
 
 
 def test_links_to_two_peers_are_not_one_link_that_failed_twice():
-    broken = [link for link in recorded_account(2066) if link.kind is FactKind.LINK_DOWN]
+    broken = [link for link in recorded_account("both-links-2066") if link.kind is FactKind.LINK_DOWN]
     assert [len(link.statement.facts) for link in broken] == [1, 1]
     assert all(link.statement.text.startswith("Link 1") for link in broken)  # link 0 went with the split
 
 
 def test_a_second_crash_of_a_node_is_counted():
-    assert "twice" in recorded_account(2068)[0].statement.text
+    assert "twice" in recorded_account("twice-2068")[0].statement.text
 
 
 def test_a_shutdown_begins_before_the_stops_that_it_causes():
-    trigger, fault, *_ = recorded_account(24, 2)
+    trigger, fault, *_ = recorded_account("resources-24", 2)
     assert trigger.kind is FactKind.ABSENT
     assert trigger.time.latest_us <= fault.time.latest_us
 
 
 def test_a_repair_is_credited_only_with_a_start_that_the_files_show():
-    [repair] = (link for link in recorded_account(17) if link.role is LinkRole.REPAIR)
+    [repair] = (link for link in recorded_account("confirmed-17") if link.role is LinkRole.REPAIR)
     assert "start" not in repair.statement.text
 
 
 def test_a_split_after_the_return_of_a_node_has_its_own_end():
-    assert [link.kind for link in recorded_account(2063) if link.tells_end] == [FactKind.ABSENT, FactKind.SPLIT]
+    assert [link.kind for link in recorded_account("absent-at-start-2063") if link.tells_end] == [
+        FactKind.ABSENT,
+        FactKind.SPLIT,
+    ]
 
 
 def test_the_failed_stop_of_a_healthy_resource_is_a_further_fault():
-    assert [link.role for link in recorded_account(2101) if link.kind is FactKind.FAILED] == [LinkRole.FAULT]
+    assert [link.role for link in recorded_account("fencing-fails-2101") if link.kind is FactKind.FAILED] == [
+        LinkRole.FAULT
+    ]
 
 
 def test_bans_that_one_command_clears_are_each_told_once():
-    repairs = [link for link in recorded_account(10111, 2) if link.role is LinkRole.REPAIR]
+    repairs = [link for link in recorded_account("history-10111", 2) if link.role is LinkRole.REPAIR]
     assert [(link.kind, link.is_decisive) for link in repairs] == [(FactKind.CHANGED, True), (FactKind.CHANGED, False)]

@@ -19,6 +19,11 @@ class Form(Enum):
     LOGS = "logs"  # of all nodes, without a status, a CIB or a scheduler input
 
 
+def seed_of(run: Path) -> int:
+    """Return the seed of a run, with which the name of its folder ends."""
+    return int(run.name.rpartition("-")[2])
+
+
 def files_of(run: Path) -> tuple[Files, dict[str, float]]:
     """Return the files of a run's bundle, and when each was written."""
     files, created = {}, {}
@@ -40,7 +45,7 @@ def names_in(form: Form, files: Files, run: Path) -> list[str]:
     if form is Form.WHOLE:  # without a report that came with it
         return [name for name in files if "/" in name or name == MANIFEST]
     nodes = sorted({name.partition("/")[0] for name in logs_in(files) if name.startswith("node")})
-    node = nodes[zlib.crc32(run.name.encode()) % len(nodes)]
+    node = nodes[zlib.crc32(str(seed_of(run)).encode()) % len(nodes)]
     return [name for name in files if name.startswith(f"{node}/")]
 
 

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from tests.lab.truth.forms import BUNDLE, MANIFEST, Files, files_of
 from tests.lab.truth.questions import questions_of
+from tests.lab.truth.recording import Recording
 
 STORED = Path(__file__).resolve().parents[2] / "data/recorded"
 KEPT = set(
@@ -82,8 +83,9 @@ def write_archive(files: Files, created: dict[str, float], path: Path) -> None:
 
 
 def store(run: Path, folder: Path = STORED) -> Path:
-    """Copy a run into `folder`, with only those files of its bundles from which facts are made."""
-    target = folder / run.name
+    """Copy a run into `folder` as STORY-SEED, with only those files of its bundles from which facts are made."""
+    chosen = Recording(run).chosen
+    target = folder / f"{chosen['story']}-{chosen['seed']}"
     shutil.rmtree(target, ignore_errors=True)
     shutil.copytree(run, target, ignore=shutil.ignore_patterns(BUNDLE.name, "cib.xml"))
     for place in (run, *questions_of(run)):

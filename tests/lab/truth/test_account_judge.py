@@ -1,4 +1,4 @@
-"""The judge of accounts notices each kind of mistake: see tests/data/recorded/10402/actions.txt for what was done."""
+"""The judge of accounts notices each kind of mistake: see tests/data/recorded/history-10402/actions.txt for what was done."""
 
 import math
 from dataclasses import replace
@@ -18,7 +18,7 @@ from tests.lab.truth.world import World
 
 pytestmark = pytest.mark.long
 
-RUN = STORED / "10402"
+RUN = STORED / "history-10402"
 SECOND_FAILURE, LEFTOVER_BAN, FAILED_STOP, EARLY_BOOT = range(4)
 NEEDED = [
     (SECOND_FAILURE, "fault", "absent"),

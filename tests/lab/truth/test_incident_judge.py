@@ -10,7 +10,7 @@ from tests.lab.truth.recording import Recording
 from tests.lab.truth.store import STORED
 from tests.lab.truth.trial import told_of
 
-RUN = STORED / "10003"
+RUN = STORED / "history-10003"
 
 
 @pytest.mark.long

@@ -1,4 +1,4 @@
-"""The judge, on facts that are written by hand for a stored recording: see tests/data/recorded/2/recording/truth.txt."""
+"""The judge, on facts that are written by hand for a stored recording: see tests/data/recorded/both-links-2/recording/truth.txt."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from tests.lab.truth.store import STORED
 
 pytestmark = pytest.mark.bulk
 
-RECORDING = Recording(STORED / "2")
+RECORDING = Recording(STORED / "both-links-2")
 ALL_LOGS = {"node01", "node02", "node03"}
 
 

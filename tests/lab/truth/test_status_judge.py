@@ -12,7 +12,7 @@ from tests.lab.truth.replay import AS_JSON, replay
 from tests.lab.truth.store import STORED
 from tests.lab.truth.world import World
 
-RUN = STORED / "11013"
+RUN = STORED / "history-11013"
 QUESTION = RUN / "asked/2-fencing"
 
 

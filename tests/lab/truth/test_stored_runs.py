@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lab.truth.forms import Form, unpack
+from tests.lab.truth.forms import Form, seed_of, unpack
 from tests.lab.truth.judge import judge
 from tests.lab.truth.plan import FIRST_HISTORY, HISTORY, STORIES
 from tests.lab.truth.questions import Occasion, notes_of, questions_of
@@ -13,8 +13,8 @@ from tests.support.long_cases import first_is_quick
 
 pytestmark = [pytest.mark.cases, pytest.mark.bulk]
 
-RUNS = sorted(STORED.iterdir(), key=lambda run: int(run.name))
-HISTORIES = [run for run in RUNS if int(run.name) >= FIRST_HISTORY]
+RUNS = sorted(STORED.iterdir(), key=seed_of)
+HISTORIES = [run for run in RUNS if seed_of(run) >= FIRST_HISTORY]
 
 
 def test_the_runs_cover_all_that_a_seed_draws():

@@ -98,7 +98,7 @@ def test_no_part_of_the_explanation_is_both_shown_and_folded(case):
 
 
 def test_a_command_that_has_a_card_is_not_repeated_beside_the_steps():
-    path = ROOT / "tests/data/ski_resort/06-disk-full-ban/in"
+    path = ROOT / "tests/data/incidents/disk-full-spare-banned/in"
     with data_of(path) as data:
         report = Diagnosed(path, data).report
 
