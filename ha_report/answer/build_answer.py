@@ -60,7 +60,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         has_lost_writes = data_at_risk.warns_of_lost_writes(warnings)
     if subject.incident:
         account = account_of(data, subject.incident, subject.findings, course_of(data, subject.incident))
-        covers_replicas = has_lost_writes or any(each.claim.is_about_replicas for each in answer.findings)
+        covers_replicas = has_lost_writes or any(each.claim.scope.is_about_replicas for each in answer.findings)
         course = account.course._replace(replication=()) if covers_replicas else account.course
         links = events.events_of(account, answer.state_lines, answer.findings)
         answer = answer._replace(
@@ -98,7 +98,7 @@ def _may_not_serve(data: ClusterData, finding: Finding | None) -> bool:
     """Say whether a service runs although it complains, or on the node where it has an error that is not over."""
     if finding is None:
         return False
-    if finding.claim.is_live_warning:
+    if finding.claim.at_end.is_live_warning:
         return True
     is_lasting_error = finding.severity == "error" and not finding.claim.over_us
     if finding.resource is None or not is_lasting_error:
@@ -122,7 +122,7 @@ def _other_troubles(
 def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:
     """Say whether a warning rests on a line that already proves the headline or what followed it."""
     has_nothing_to_do = finding.severity == "warning" and not finding.remedy
-    is_mere_warning = finding.claim.is_live_warning or has_nothing_to_do
+    is_mere_warning = finding.claim.at_end.is_live_warning or has_nothing_to_do
     return is_mere_warning and not shown.isdisjoint(finding.evidence)
 
 
@@ -183,4 +183,4 @@ def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], an
 def _gaps(findings: Sequence[Finding], answer: Answer) -> Iterator[str]:
     shown = set(map(id, answer.findings))
     gaps = (each for each in findings if each.claim.topic is Topic.MISSING_DATA and id(each) not in shown)
-    return (gap.title for gap in gaps if not gap.claim.repeats_caveat and not answer.headline.is_healthy)
+    return (gap.title for gap in gaps if not gap.claim.scope.repeats_caveat and not answer.headline.is_healthy)

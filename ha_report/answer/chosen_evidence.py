@@ -89,7 +89,7 @@ def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[
         return [*major, *_minor_clues(name, finding, evidence)]
     if name == "waited":
         return major
-    culprit = finding.claim.faulty or ""
+    culprit = finding.claim.reasoning.faulty_object or ""
     is_traceable = culprit.isdecimal() or _THING.search(culprit)  # a port, a path or an address
     if name in ("done", "differs") and not is_traceable:
         return major[:1]
@@ -146,7 +146,9 @@ def _gist(message: str) -> str:
 
 def _is_in_headline(clue: Clue, finding: Finding) -> bool:
     """Say whether the chosen cause, or how the process ended, already has a message."""
-    said = " ".join(tested.clause for tested in finding.claim.tested if tested.is_chosen or tested.kind == "ending")
+    said = " ".join(
+        tested.clause for tested in finding.claim.reasoning.tested if tested.is_chosen or tested.kind == "ending"
+    )
     if clue.program == "systemd" and (end := _UNIT_END.search(clue.text)):
         return f"SIG{end['signal']}" in said if end["signal"] else f"status {end['status']}" in said
     words = " ".join(clause_of(clue.text).split())

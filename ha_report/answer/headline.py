@@ -84,7 +84,7 @@ def _unresolved(findings: Sequence[Finding], fault: Finding | None) -> list[Find
 def _needs_attention(finding: Finding) -> bool:
     claim = finding.claim
     # A service is down, or would be after one more failure, or runs and keeps logging an error.
-    affects_service = claim.outages or claim.lacks_redundancy or claim.is_live_warning
+    affects_service = claim.outages or claim.at_end.lacks_redundancy or claim.at_end.is_live_warning
     if affects_service:
         return True
     return finding.severity == "error" and claim.depth < Depth.QUOTATION

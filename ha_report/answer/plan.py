@@ -100,10 +100,10 @@ def _way_back(remedies: Sequence[_Remedy], undoing: Sequence[PlannedStep]) -> It
 
 def _removal_of_causes(remedies: Sequence[_Remedy], restoring: Sequence[Finding]) -> Iterator[PlannedStep]:
     """Yield the first step against each known cause that restores nothing itself, such as a full disk."""
-    causes = {finding.claim.caused_by for finding in restoring} - {None}
+    causes = {finding.claim.links.caused_by for finding in restoring} - {None}
     for remedy in (each for each in remedies if not each.restoring):
         finding = remedy.finding
-        is_in_the_way = bool(finding.claim.outages) or finding.claim.number in causes
+        is_in_the_way = bool(finding.claim.outages) or finding.claim.links.number in causes
         if is_in_the_way and finding.basis.names_cause:
             yield from remedy.of_kind("fix")[:1]
 

@@ -106,7 +106,7 @@ def _quotation_candidates(finding: Finding, symptom: Symptom | None) -> Iterator
     quotations = [
         (line, part.words or "") for part in finding.parts if part.aspect is Aspect.SAID for line in part.proof
     ]
-    preferred = None if finding.claim.faulty else symptom
+    preferred = None if finding.claim.reasoning.faulty_object else symptom
     yield from _symptom_candidates([line for line, _ in quotations], preferred)
     yield from quotations
 
@@ -136,6 +136,6 @@ def _setting_candidates(finding: Finding, events: Mapping[Source, Event]) -> Ite
     if finding.claim.topic is Topic.HELD_BACK:
         yield from ((line, match[0]) for line in finding.evidence if (match := _BLOCKING_SETTING.search(line.text)))
     for line in finding.evidence[:1]:
-        name = "value" if "nvpair" in line.text else finding.claim.setting
+        name = "value" if "nvpair" in line.text else finding.claim.scope.setting
         if name and Source(line.file, line.line) not in events:
             yield from ((line, pair[0]) for pair in _ATTRIBUTE.finditer(line.text) if pair[1] == name)

@@ -254,8 +254,8 @@ def _was_disruptive(incident: Incident) -> bool:
 
 def _harms_service(finding: Finding) -> bool:
     """Say whether a running service keeps logging an error, or its replica is broken."""
-    has_broken_replica = finding.claim.is_about_replicas and finding.severity != "notice"
-    return finding.claim.is_live_warning or has_broken_replica
+    has_broken_replica = finding.claim.scope.is_about_replicas and finding.severity != "notice"
+    return finding.claim.at_end.is_live_warning or has_broken_replica
 
 
 def _is_understood_trouble(finding: Finding) -> bool:

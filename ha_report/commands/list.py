@@ -163,8 +163,8 @@ def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
 def _deserves_note(data: ClusterData, finding: Finding) -> bool:
     """Say whether a finding outside all incidents is an error, harms a running service, or is a gap in the files."""
     facts = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
-    if finding.claim.repeats_caveat or is_bygone(data, facts):
+    if finding.claim.scope.repeats_caveat or is_bygone(data, facts):
         return False
     is_freeze = any(fact_with_id(data, fact_id).kind is FactKind.STALLED for fact_id in finding.claim.stated)
-    is_trouble = finding.severity == "error" or finding.claim.is_live_warning or is_freeze
+    is_trouble = finding.severity == "error" or finding.claim.at_end.is_live_warning or is_freeze
     return is_trouble or finding.claim.topic is Topic.MISSING_DATA

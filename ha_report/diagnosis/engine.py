@@ -95,7 +95,7 @@ class _ClaimGraph:
     def share_cures(self) -> None:
         """Give each claim that waits for a failure the cure of the claim that explains it."""
         for number, finding in self._kept.items():
-            if finding.claim.waits_for:
+            if finding.claim.repair.awaited_failures:
                 self._kept[number] = with_cures(self._data, finding, self._kept.values())
 
     def explain_the_rest(self) -> None:
@@ -132,7 +132,7 @@ class _ClaimGraph:
 
     def _add(self, drafts: Iterable[Finding]) -> None:
         for draft in list(drafts):
-            claim = _with_outcome(self._data, draft._replace(claim=draft.claim._replace(number=len(self._all))))
+            claim = _with_outcome(self._data, draft.with_links(draft.claim.links._replace(number=len(self._all))))
             self._kept[len(self._all)] = claim
             self._all.append(claim)
 

@@ -33,7 +33,9 @@ class Rule(NamedTuple):
         found = self.find(data, findings) if self.after_others or self.last_resort else self.find(data)
         for finding in found:
             claim = finding.claim._replace(
-                topic=self.topic, depth=max(finding.claim.depth, self.depth), is_about_replicas=self.about_replicas
+                topic=self.topic,
+                depth=max(finding.claim.depth, self.depth),
+                scope=finding.claim.scope._replace(is_about_replicas=self.about_replicas),
             )
             # By default, a repair is verified by checking the cluster's status.
             is_repair = finding.remedy and self.depth is not Depth.ADVICE and not self.after_others

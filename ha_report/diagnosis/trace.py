@@ -23,7 +23,7 @@ def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding])
         for number in (source, target):
             edges[number].append(f"#{source + 1} {relation.value} #{target + 1}")
     for effect in diagnosis.ranks:
-        if (cause := claims[effect].claim.caused_by) is not None:
+        if (cause := claims[effect].claim.links.caused_by) is not None:
             for number in (cause, effect):
                 edges[number].append(f"#{cause + 1} causes #{effect + 1}")
     explanations = dict(_rank_explanations(diagnosis.ranks))
@@ -35,7 +35,7 @@ def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding])
         yield f"  claim: {finding.severity}, {finding.confidence}, {finding.claim.topic.value}, {_format_enum(finding.claim.depth)}"
         if names:
             yield f"  affects: {', '.join(names)}"
-        for kind, confidence, clause, is_chosen in finding.claim.tested:
+        for kind, confidence, clause, is_chosen in finding.claim.reasoning.tested:
             chosen = ", chosen" if is_chosen else ""
             yield f"  hypothesis: {confidence}, {kind}{chosen}: {clause}"
         yield from (f"  edge: {edge}" for edge in edges[number])

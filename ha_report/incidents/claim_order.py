@@ -16,7 +16,7 @@ def quoted_messages(finding: Finding) -> list[str]:
 
 def are_of_different_incidents(first: Finding, second: Finding) -> bool:
     """Say whether both claims belong to incidents, and share none."""
-    own, other = first.claim.incidents, second.claim.incidents
+    own, other = first.claim.links.incidents, second.claim.links.incidents
     return bool(own and other) and set(own).isdisjoint(other)
 
 
@@ -28,7 +28,7 @@ def can_follow(cause: Finding, effect: Finding, lead_s: float = 0, within_s: flo
     seconds = seconds_between(cause, effect)
     if seconds < -lead_s:
         return False
-    if cause.claim.incidents and effect.claim.incidents:
+    if cause.claim.links.incidents and effect.claim.links.incidents:
         return not are_of_different_incidents(cause, effect)
     return seconds <= within_s
 

@@ -43,7 +43,7 @@ def _resources_lost_with(data: ClusterData, node: str) -> set[str]:
 
 def affected_nodes(data: ClusterData, finding: Finding) -> frozenset[str]:
     """Return the nodes of a claim; a split and a lost quorum concern all nodes."""
-    if finding.claim.topic == Topic.SPLIT or finding.claim.includes_quorum:
+    if finding.claim.topic == Topic.SPLIT or finding.claim.scope.includes_quorum:
         return frozenset(cluster_nodes(data))
     return frozenset(filter(None, (finding.node, *finding.claim.nodes)))
 
@@ -51,7 +51,7 @@ def affected_nodes(data: ClusterData, finding: Finding) -> frozenset[str]:
 def involves_node_loss(data: ClusterData, finding: Finding) -> bool:
     """Say whether a claim is about the loss of a node, or a fencing followed from the facts that it explains."""
     claim = finding.claim
-    context = () if claim.topic is Topic.MESSAGE else claim.placed_by  # a daemon may only complain of the loss
+    context = () if claim.topic is Topic.MESSAGE else claim.links.placed_by  # a daemon may only complain of the loss
     if any(_is_node_loss(fact_with_id(data, fact_id)) for fact_id in (*claim.facts, *context)):
         return True
     if not fencings(data):

@@ -14,5 +14,5 @@ def decided_troubles(_data: ClusterData) -> dict[TroubleId, Trouble]:
 
 def trouble_of_finding(data: ClusterData, finding: Finding) -> Trouble | None:
     """Return the very trouble on which a finding was decided; None if it needed no decision."""
-    trouble_id = finding.claim.trouble_id
+    trouble_id = finding.claim.reasoning.trouble_id
     return decided_troubles(data)[trouble_id] if trouble_id else None

@@ -12,7 +12,7 @@ from ha_report.results.finding import Finding, Topic
 def incidents_about(data: ClusterData, finding: Finding) -> list[Incident]:
     """Return the incidents that a finding carries, in order of time, except those that a window hides."""
     by_number = _incidents_by_number(data)
-    return [by_number[number] for number in finding.claim.incidents if number in by_number]
+    return [by_number[number] for number in finding.claim.links.incidents if number in by_number]
 
 
 @per_window
@@ -37,7 +37,7 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
     by_number: dict[int | None, list[Finding]] = {}
     for finding in findings:
         numbers = [incident.number for incident in incidents_about(data, finding)]
-        own = {each.number: repeat for repeat in finding.claim.repeats for each in incidents_about(data, repeat)}
+        own = {each.number: repeat for repeat in finding.claim.links.repeats for each in incidents_about(data, repeat)}
         for number in numbers[:-1]:
             by_number.setdefault(number, []).append(own.get(number, finding))
         by_number.setdefault(numbers[-1] if numbers else None, []).append(finding)
@@ -46,11 +46,11 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
         if is_bare_outage and incident.number not in by_number:
             down = {fact.resource for outage in incident.outages for fact in outage.facts}
             by_number[incident.number] = [each for each in findings if not down.isdisjoint(each.claim.outages)]
-    by_claim = {finding.claim.number: finding for finding in findings}
+    by_claim = {finding.claim.links.number: finding for finding in findings}
     for number, own_findings in by_number.items():
         if number is not None:
-            causes = (each.claim.caused_by for each in own_findings if each.claim.caused_by is not None)
-            outside = dict.fromkeys(causes).keys() - {each.claim.number for each in own_findings}
+            causes = (each.claim.links.caused_by for each in own_findings if each.claim.links.caused_by is not None)
+            outside = dict.fromkeys(causes).keys() - {each.claim.links.number for each in own_findings}
             own_findings += [by_claim[cause] for cause in sorted(outside) if cause in by_claim]
     return by_number
 

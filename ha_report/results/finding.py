@@ -2,7 +2,7 @@
 
 from datetime import datetime
 from enum import Enum, IntEnum
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
@@ -10,6 +10,12 @@ from ha_report.results.trouble_evidence import TroubleEvidence, TroubleId
 
 SEVERITIES = ("error", "warning", "notice")
 WHAT_LED_TO_IT = Phrase("what led to that is not known")  # the most general open question
+_RENAMED_FIELDS = {
+    "faulty": "faulty_object",
+    "quoted": "quoted_messages",
+    "blocks": "blocked_resources",
+    "waits_for": "awaited_failures",
+}
 
 
 class Topic(Enum):
@@ -61,6 +67,53 @@ class Tested(NamedTuple):
     is_chosen: bool
 
 
+class Scope(NamedTuple):
+    """What a claim is about, beyond its topic."""
+
+    includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
+    is_about_replicas: bool = False  # the copies of replicated data are not as they should be
+    awaits_fencing: bool = False  # a daemon hangs until a peer is fenced, so it follows that peer's loss
+    setting: str | None = None  # the name of the option or parameter that it objects to
+    repeats_caveat: bool = False  # a caveat beside the answer already names this gap in the data
+
+
+class Reasoning(NamedTuple):
+    """How the cause of a claim was decided.  It is empty for a risk, a known bug or a gap in the data."""
+
+    trouble_id: TroubleId | None = None  # the trouble that needed a cause
+    basis: Basis | None = None
+    tested: tuple[Tested, ...] = ()
+    faulty_object: str | None = None  # the path, port or other thing that the files show to be the cause
+    quoted_messages: tuple[str, ...] = ()  # those that the cause contains, and that the explanation need not repeat
+
+
+class StateAtEnd(NamedTuple):
+    """What is still wrong when the files end, besides a claim's outages."""
+
+    lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing
+    is_live_warning: bool = False  # a running service still repeats an error
+    still_reported_by: str | None = None  # the daemon that still repeats the error
+    blocked_resources: tuple[str, ...] = ()  # those whose chain of reasons leads to this error of a daemon
+
+
+class Repair(NamedTuple):
+    """How the remedy of one claim depends on that of another."""
+
+    cure: tuple[str, ...] = ()  # the steps without which a clean-up would only repeat its failures
+    awaited_failures: tuple[str, ...] = ()  # ids of the failures that its remedy cleans up, but another claim explains
+
+
+class ClaimLinks(NamedTuple):
+    """Where a claim stands among the other claims and the incidents.  No rule sets this."""
+
+    number: int | None = None  # among all claims of the diagnosis
+    caused_by: int | None = None  # the number of the claim that caused it
+    repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
+    incidents: tuple[int, ...] = ()  # the incidents that it is about, as numbered without a window
+    placed_by: tuple[str, ...] = ()  # ids of the facts by which it belongs to these
+    sequel_to: tuple[str, ...] = ()  # those of them that had long held when its trouble began
+
+
 class Claim(NamedTuple):
     """What a finding claims.  Its subject, time, confidence and proof are fields of the finding."""
 
@@ -68,33 +121,26 @@ class Claim(NamedTuple):
     depth: Depth = Depth.CAUSE
     resources: tuple[str, ...] = ()  # affected resources other than the finding's own
     nodes: tuple[str, ...] = ()  # affected nodes other than the finding's own
-    faulty: str | None = None  # the path, port or other thing that the files show to be the cause
-    includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
-    tested: tuple[Tested, ...] = ()
-    quoted: tuple[str, ...] = ()  # the messages that its cause contains, and that the explanation need not repeat
-    over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
     facts: tuple[str, ...] = ()  # ids of the facts that it explains; its title states the first
-    still_reported_by: str | None = None  # the daemon that repeats the error until the files end
-    lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
-    is_about_replicas: bool = False  # the copies of replicated data are not as they should be
-    awaits_fencing: bool = False  # a daemon hangs until a peer is fenced, so it follows that peer's loss
-    is_live_warning: bool = False  # a running service still repeats an error at the end of the files
-    blocks: tuple[str, ...] = ()  # the resources whose chain of reasons leads to this error of a daemon
-    outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
-    number: int | None = None  # among all claims of the diagnosis
-    caused_by: int | None = None  # the number of the claim that caused it
-    stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
-    basis: Basis | None = None  # None if no cause was decided
-    repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
-    trouble_id: TroubleId | None = None  # the trouble that was decided; None for a risk, a known bug or a gap
     failures: tuple[str, ...] = ()  # ids of the failed operations that it explains, including their consequences
-    placed_by: tuple[str, ...] = ()  # ids of the facts by which it belongs to its incidents
-    sequel_to: tuple[str, ...] = ()  # those of them that had long held when its trouble began
-    incidents: tuple[int, ...] = ()  # the incidents that it is about, as numbered without a window
-    setting: str | None = None  # the name of the option or parameter that it objects to
-    cure: tuple[str, ...] = ()  # the steps without which a clean-up would only repeat its failures
-    waits_for: tuple[str, ...] = ()  # ids of the failures that its remedy cleans up, but another claim explains
-    repeats_caveat: bool = False  # a caveat beside the answer already names this gap in the data
+    stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
+    over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
+    outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
+    at_end: StateAtEnd = StateAtEnd()
+    scope: Scope = Scope()
+    reasoning: Reasoning = Reasoning()
+    repair: Repair = Repair()
+    links: ClaimLinks = ClaimLinks()
+
+    if not TYPE_CHECKING:  # type: ignore[misc]  # mypy keeps our own code off these names
+
+        def __getattr__(self, name: str) -> object:
+            """Return a field of a part.  Notebooks may read it from the claim itself, where releases had it."""
+            field = _RENAMED_FIELDS.get(name, name)
+            for part in (self.at_end, self.scope, self.reasoning, self.repair, self.links):
+                if field in part._fields:
+                    return getattr(part, field)
+            raise AttributeError(f"a claim has no attribute {name!r}")
 
     @property
     def is_about_future(self) -> bool:
@@ -104,7 +150,7 @@ class Claim(NamedTuple):
     @property
     def chosen_clauses(self) -> list[str]:
         """The words of the cause that was chosen."""
-        return [tested.clause for tested in self.tested if tested.is_chosen]
+        return [tested.clause for tested in self.reasoning.tested if tested.is_chosen]
 
     @property
     def is_cause_unknown(self) -> bool:
@@ -114,9 +160,9 @@ class Claim(NamedTuple):
     @property
     def lacks_cause(self) -> bool:
         """Whether it names no cause.  A quoted reason alone is not a cause, though it ranks like one."""
-        if self.basis is None:
+        if self.reasoning.basis is None:
             return self.is_cause_unknown
-        return not self.basis.names_cause
+        return not self.reasoning.basis.names_cause
 
 
 class Aspect(Enum):
@@ -186,6 +232,10 @@ class Finding(NamedTuple):
     @property
     def basis(self) -> Basis:
         """What its cause rests on."""
-        if self.claim.basis:
-            return self.claim.basis
+        if self.claim.reasoning.basis:
+            return self.claim.reasoning.basis
         return Basis.NONE if self.claim.is_cause_unknown else Basis.STATED
+
+    def with_links(self, links: ClaimLinks) -> "Finding":
+        """Return the finding with other links in its claim."""
+        return self._replace(claim=self.claim._replace(links=links))

@@ -140,8 +140,8 @@ def _evidence_adder(data: ClusterData, wanted: Iterable[Finding]) -> Callable[[F
     def completed(finding: Finding) -> Finding:
         if id(finding) not in done:
             new = with_evidence(data, [finding])[0] if id(finding) in wanted_ids else finding
-            if repeats := finding.claim.repeats:
-                new = new._replace(claim=new.claim._replace(repeats=tuple(map(completed, repeats))))
+            if repeats := finding.claim.links.repeats:
+                new = new.with_links(new.claim.links._replace(repeats=tuple(map(completed, repeats))))
             done[id(finding)] = new
         return done[id(finding)]
 
@@ -157,9 +157,9 @@ def _entries(
     entries = incident_entries(data, findings, report.answer.incident, latest=latest)
     if question.incident is None:
         return entries
-    numbers = [finding.claim.number for finding in report.findings]
+    numbers = [finding.claim.links.number for finding in report.findings]
     leading = report.answer.leading_finding
-    positions = {report.answer.incident: numbers.index(leading.claim.number)} if leading else {}
+    positions = {report.answer.incident: numbers.index(leading.claim.links.number)} if leading else {}
     return tuple(entry._replace(finding=positions.get(entry.number)) for entry in entries)
 
 

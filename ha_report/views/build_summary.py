@@ -73,9 +73,9 @@ def summary_of(
 
 def _failing_daemons(findings: Sequence[Finding]) -> tuple[FailingDaemon, ...]:
     daemons = (
-        FailingDaemon(finding.claim.still_reported_by, finding.node)
+        FailingDaemon(finding.claim.at_end.still_reported_by, finding.node)
         for finding in findings
-        if finding.claim.still_reported_by and finding.node and finding.severity == "error"
+        if finding.claim.at_end.still_reported_by and finding.node and finding.severity == "error"
     )
     return tuple(dict.fromkeys(daemons))
 

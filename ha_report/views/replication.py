@@ -33,7 +33,7 @@ def copy_periods(data: ClusterData) -> Iterator[CopyPeriod]:
 
 def gap_entries(data: ClusterData, findings: Sequence[Finding]) -> Iterator[GapEntry]:
     """Yield the gaps, each with the title of its finding if it has one."""
-    by_trouble = {finding.claim.trouble_id: finding for finding in findings}
+    by_trouble = {finding.claim.reasoning.trouble_id: finding for finding in findings}
     for gap in gaps_in_window(data):
         finding = by_trouble.get(trouble_of_gap(data, gap).id)
         yield GapEntry(

@@ -91,7 +91,7 @@ def test_asynchronous_standbys_raise_their_score_once_the_primary_is_gone(tmp_pa
     assert ("db-clone is to be promoted on the replica with the newest data" in audit) is takes_over
     assert ("promoted nowhere" in audit) is not takes_over
     with logs(tmp_path, files) as data:
-        assert any(finding.claim.lacks_redundancy for finding in findings_of(data)) is not takes_over
+        assert any(finding.claim.at_end.lacks_redundancy for finding in findings_of(data)) is not takes_over
 
 
 @pytest.mark.parametrize(

@@ -18,7 +18,7 @@ from ha_report.incidents.account.causal_links import with_causes
 from ha_report.incidents.account.cause_tests import TESTS
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Claim, Depth, Finding
+from ha_report.results.finding import Claim, ClaimLinks, Depth, Finding, Repair
 from tests.support.all_cases import each_case
 from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.growth import grows_evenly
@@ -267,17 +267,19 @@ def test_of_a_snapshot_alone_what_still_fails_comes_first(tmp_path):
 )
 def test_nearness_links_two_findings_only_if_their_incidents_cannot_decide(failed, incidents, seconds, is_linked):
     data, _ = failed
-    cause = PLAIN._replace(rule="disk-full", resource=None, claim=Claim(incidents=(1,)))
-    claim = Claim(depth=Depth.FAILURE, incidents=incidents)
+    cause = PLAIN._replace(rule="disk-full", resource=None, claim=Claim(links=ClaimLinks(incidents=(1,))))
+    claim = Claim(depth=Depth.FAILURE, links=ClaimLinks(incidents=incidents))
     effect = PLAIN._replace(rule="unexplained", time=NOON + timedelta(seconds=seconds), claim=claim)
-    assert (with_causes(data, {0: cause, 1: effect})[1].claim.caused_by == 0) == is_linked
+    assert (with_causes(data, {0: cause, 1: effect})[1].claim.links.caused_by == 0) == is_linked
 
 
 def test_a_claim_that_waits_for_a_failure_takes_the_cure_of_the_winning_claim(monkeypatch, failed):
     data, claim = failed
     steps = CLEAN_UP, cleanup(data, failures(data)[0].resource, failures(data)[0].node)
-    waiting = PLAIN._replace(rule="start-refused", remedy=steps, claim=Claim(waits_for=claim.failures))
-    loser = PLAIN._replace(claim=claim._replace(cure=("Guess.",)))
-    winner = PLAIN._replace(confidence="certain", claim=claim._replace(cure=("Mend it.",)))
+    waiting = PLAIN._replace(
+        rule="start-refused", remedy=steps, claim=Claim(repair=Repair(awaited_failures=claim.failures))
+    )
+    loser = PLAIN._replace(claim=claim._replace(repair=Repair(cure=("Guess.",))))
+    winner = PLAIN._replace(confidence="certain", claim=claim._replace(repair=Repair(cure=("Mend it.",))))
     remedies = {each.rule: each.remedy for each in diagnosed_with(monkeypatch, data, waiting, loser, winner)}
     assert remedies["start-refused"] == ("Mend it.", *steps)

@@ -30,7 +30,9 @@ def diagnosis_after(folder, times, lines=None):
 
 
 def compared_days(diagnosis):
-    claims = (each for each in diagnosis.claims if any(tested.kind == "compared" for tested in each.claim.tested))
+    claims = (
+        each for each in diagnosis.claims if any(tested.kind == "compared" for tested in each.claim.reasoning.tested)
+    )
     return sorted(each.time.day - 2 for each in claims)
 
 
@@ -46,8 +48,8 @@ def test_the_finding_is_the_same_as_if_each_had_been_explained(tmp_path, monkeyp
     [quick] = diagnosis_after(tmp_path / "quick", 9).findings
     monkeypatch.setattr(equal_failures, "MAX_SHORT_SERIES", 9)
     [thorough] = diagnosis_after(tmp_path / "thorough", 9).findings
-    assert [each.time for each in quick.claim.repeats] == [each.time for each in thorough.claim.repeats]
-    quick = quick._replace(claim=quick.claim._replace(repeats=thorough.claim.repeats))
+    assert [each.time for each in quick.claim.links.repeats] == [each.time for each in thorough.claim.links.repeats]
+    quick = quick.with_links(quick.claim.links._replace(repeats=thorough.claim.links.repeats))
     assert quick._replace(cause=quick.cause.replace(COMPARED, ""), parts=()) == thorough._replace(parts=())
 
 
@@ -78,4 +80,4 @@ def test_failures_that_come_in_pairs_with_two_causes_are_compared_too(tmp_path):
         claims = [
             each for each in diagnosis_of(data).claims if (each.rule, each.resource) == ("start-failed", "r_quiet")
         ]
-    assert any(tested.kind == "compared" for each in claims for tested in each.claim.tested)
+    assert any(tested.kind == "compared" for each in claims for tested in each.claim.reasoning.tested)

@@ -56,7 +56,7 @@ def test_a_line_of_another_host_in_a_shared_log_is_no_lead(tmp_path):
 def test_the_facts_of_a_node_explain_why_a_daemon_ended(tmp_path):
     missing = "May  4 10:00:00 red corosync[900]: FATAL: cannot open /srv/vault/keyring.db: No such file or directory"
     first = found(tmp_path, {"red/messages": [missing, UNIT_ENDED], "red/paths.txt": paths("missing\t/srv/vault")})[0]
-    assert first.claim.faulty == "/srv/vault"
+    assert first.claim.reasoning.faulty_object == "/srv/vault"
     assert first.title.startswith("corosync exited on red")
 
 
@@ -64,7 +64,7 @@ def test_the_fix_of_a_failed_stop_comes_after_the_warning_that_the_service_may_s
     error = "May  4 10:00:00 red ledger(app)[70]: ERROR: cannot read /etc/ledger/stop.conf: No such file or directory"
     files = {"red/messages": [error, result("stop")], "red/paths.txt": paths("missing\t/etc/ledger")}
     first = found(tmp_path, files)[0]
-    assert first.claim.faulty == "/etc/ledger"
+    assert first.claim.reasoning.faulty_object == "/etc/ledger"
     assert "may still be running" in first.remedy[0]
 
 
@@ -73,7 +73,11 @@ def test_two_nodes_that_fail_for_two_faults_get_two_findings(tmp_path):
     for node, folder in (("red", "/etc/ledger"), ("blue", "/opt/books")):
         error = f"May  4 10:00:00 {node} ledger(app)[70]: ERROR: cannot read {folder}/a.conf: No such file or directory"
         files |= {f"{node}/messages": [error, result("start", node)], f"{node}/paths.txt": paths(f"missing\t{folder}")}
-    faults = {finding.node: finding.claim.faulty for finding in found(tmp_path, files) if finding.claim.faulty}
+    faults = {
+        finding.node: finding.claim.reasoning.faulty_object
+        for finding in found(tmp_path, files)
+        if finding.claim.reasoning.faulty_object
+    }
     assert faults == {"red": "/etc/ledger", "blue": "/opt/books"}
 
 

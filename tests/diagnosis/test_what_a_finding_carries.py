@@ -86,7 +86,7 @@ def test_an_old_reason_for_a_fencing_is_decided_and_certain_but_not_confirmed(tm
     finding = first_finding(tmp_path, *TO_BE_FENCED)
     assert finding.title.endswith(": a resource had failed there")
     assert (finding.confidence, finding.basis) == ("certain", Basis.STATED)
-    assert [tested.kind for tested in finding.claim.tested if tested.is_chosen] == ["state"]
+    assert [tested.kind for tested in finding.claim.reasoning.tested if tested.is_chosen] == ["state"]
     assert "most often a stop" in finding.remedy[0]
 
 
@@ -120,8 +120,8 @@ def test_a_split_is_decided_and_shows_the_kernel_lines_of_either_side(tmp_path, 
     split_with_kernel_line(tmp_path, writer, "quux0: transmit ring error, draining")
     with data_of(tmp_path) as data:
         claim = findings_of(data)[0].claim
-        assert decided_troubles(data)[claim.trouble_id].kind is TroubleKind.SPLIT
-        assert any(tested.is_chosen for tested in claim.tested)
+        assert decided_troubles(data)[claim.reasoning.trouble_id].kind is TroubleKind.SPLIT
+        assert any(tested.is_chosen for tested in claim.reasoning.tested)
     assert f"kernel on {writer}: “quux0: transmit ring error" in ticket_of(tmp_path)
 
 
@@ -135,7 +135,7 @@ def test_an_error_without_facts_does_not_join_the_incident_beside_it(tmp_path):
     stray = "pacemaker-attrd[6]: error: Could not frobnicate the quux"
     first_finding(tmp_path, STARTED, DIED, stray, RESULT.format("stop", "ok"), STARTED)
     with data_of(tmp_path) as data:
-        incidents = {finding.rule: finding.claim.incidents for finding in findings_of(data)}
+        incidents = {finding.rule: finding.claim.links.incidents for finding in findings_of(data)}
     assert (incidents["service-died"], incidents["unexplained-errors"]) == ((1,), ())
 
 
@@ -146,7 +146,7 @@ def write_status(folder, *rows):
 
 def incidents_of_rule(folder, rule):
     with data_of(folder) as data:
-        return [finding.claim.incidents for finding in findings_of(data) if finding.rule == rule]
+        return [finding.claim.links.incidents for finding in findings_of(data) if finding.rule == rule]
 
 
 def test_a_pending_start_belongs_to_the_outage_that_it_is_to_end(tmp_path):

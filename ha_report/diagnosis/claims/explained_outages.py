@@ -27,7 +27,7 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
     subjects: set[str | None] = (
         {*names, finding.node} if claim.topic in (Topic.FENCING, Topic.LOST_NODE) else set(names)
     )
-    names.update(claim.blocks)
+    names.update(claim.at_end.blocked_resources)
     names.update(name for subject in subjects for name in _resources_by_blocker(data).get(subject, ()))
     if claim.topic == Topic.LOST_NODE:
         names |= _resources_queued_behind(data, names)

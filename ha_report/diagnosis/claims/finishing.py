@@ -55,7 +55,7 @@ def finish_findings(
     findings = []
     for number in order:
         finding = _with_monitor(data, claims[number], monitors.get(number))
-        if (cause := finding.claim.caused_by) is not None:
+        if (cause := finding.claim.links.caused_by) is not None:
             finding = _with_mention_of(claims[cause], finding, rules[finding.rule])
         findings.append(with_misspelt_node(data, finding))
     for addition in (_with_card_fault, _with_fence_race, _with_lost_quorum):
@@ -70,9 +70,9 @@ def finish_findings(
 def with_cures(data: ClusterData, finding: Finding, claims: Collection[Finding]) -> Finding:
     """Put the cure that was decided for each awaited failure before the clean-up of that failure."""
     steps = list(finding.remedy)
-    for fact_id in finding.claim.waits_for:
+    for fact_id in finding.claim.repair.awaited_failures:
         failed = fact_with_id(data, fact_id)
-        cure = next((other.claim.cure for other in claims if fact_id in other.claim.failures), ())
+        cure = next((other.claim.repair.cure for other in claims if fact_id in other.claim.failures), ())
         command = cleanup(data, str(failed.resource), failed.node)
         if command not in steps:
             continue
@@ -95,7 +95,7 @@ def with_repeats(
         repeat = _with_monitor(data, claims[target], monitors.get(target))
         repeats[source].append(_finish_finding(data, with_impact(data, with_changes(data, repeat))))
     return [
-        finding._replace(claim=finding.claim._replace(repeats=tuple(repeats[number])))
+        finding.with_links(finding.claim.links._replace(repeats=tuple(repeats[number])))
         for number, finding in findings.items()
     ]
 
@@ -147,7 +147,9 @@ def _finish_finding(data: ClusterData, finding: Finding) -> Finding:
     parts = tuple(part for aspect in Aspect for part in distinct if part.aspect is aspect and part.sentence)
     failed = (failed_facts(data)[failure] for failure in explained_failures(data, finding))
     return with_shown_confidence(with_explained_facts(finding, failed))._replace(
-        cause=Phrase.joined(part.sentence for part in parts if part.words not in finding.claim.quoted),
+        cause=Phrase.joined(
+            part.sentence for part in parts if part.words not in finding.claim.reasoning.quoted_messages
+        ),
         parts=parts,
         evidence=tuple(dict.fromkeys((*finding.evidence, *(line for part in parts for line in part.proof)))),
         remedy=for_this_cluster(data, finding.remedy),
@@ -163,7 +165,8 @@ def _with_monitor(data: ClusterData, start: Finding, monitor: Finding | None) ->
     sentence = Phrase("{failure}, for the same reason.", failure=describe_start([failed]).text)
     part = Part(Aspect.IMPACT, sentence, monitor.evidence, facts=(failed.id,))
     claim = joined_claims(start.claim, monitor.claim)._replace(
-        trouble_id=monitor.claim.trouble_id, failures=(*start.claim.failures, *monitor.claim.failures)
+        reasoning=start.claim.reasoning._replace(trouble_id=monitor.claim.reasoning.trouble_id),
+        failures=(*start.claim.failures, *monitor.claim.failures),
     )
     return start._replace(time=monitor.time, parts=(part, *start.parts), claim=claim)
 
@@ -217,7 +220,7 @@ def _with_fence_race(data: ClusterData, finding: Finding) -> Finding | None:
 
 def _with_lost_quorum(data: ClusterData, finding: Finding) -> Finding | None:
     """Add the loss of quorum to a finding about absent nodes; None if not applicable."""
-    if finding.claim.includes_quorum:
+    if finding.claim.scope.includes_quorum:
         return finding
     if finding.claim.topic not in _NETWORK_TOPICS or not is_blocked_by_lost_quorum(data):
         return None

@@ -143,7 +143,9 @@ def preceding_monitor_edges(data: ClusterData, claims: Claims) -> Iterator[Edge]
 
 
 def _precedes_with_same_cause(data: ClusterData, monitor: Finding, later: Finding) -> bool:
-    is_inherited = any(tested.is_chosen and tested.kind == CauseKind.EARLIER.value for tested in later.claim.tested)
+    is_inherited = any(
+        tested.is_chosen and tested.kind == CauseKind.EARLIER.value for tested in later.claim.reasoning.tested
+    )
     is_same = _cause_of(data, monitor) is not None and _cause_of(data, monitor) == _cause_of(data, later)
     is_soon = 0 <= seconds_between(monitor, later) <= CAUSE_TO_EFFECT // SECOND
     return (is_inherited or is_same) and (is_soon or can_follow(monitor, later))
@@ -154,8 +156,8 @@ def _cause_of(data: ClusterData, finding: Finding) -> str | None:
 
     Messages are ignored before Pacemaker 1.1.18, which can repeat a stale exit reason.
     """
-    for tested in finding.claim.tested:
+    for tested in finding.claim.reasoning.tested:
         if tested.is_chosen and tested.kind == CauseKind.INSTANCE.value and finding.basis.names_cause:
             return tested.clause  # the agent's message is the same, whatever ended the instance
     messages = quoted_messages(finding) if has_pacemaker(data, 1, 1, 18) else []
-    return finding.claim.faulty or finding.symptom or next(iter(messages), None)
+    return finding.claim.reasoning.faulty_object or finding.symptom or next(iter(messages), None)

@@ -160,7 +160,7 @@ def _explains_outage(data: ClusterData, finding: Finding) -> bool:
 def _urgency(data: ClusterData, finding: Finding, rule: Rule, outage: OutageRelevance, *, is_old: bool) -> Urgency:
     claim, is_warning = finding.claim, finding.severity == "warning"
     explains_outage = _explains_outage(data, finding)
-    if claim.is_live_warning:
+    if claim.at_end.is_live_warning:
         return Urgency.SERVICE_COMPLAINS
     if is_old and not explains_outage:
         return Urgency.OUTDATED
@@ -170,10 +170,10 @@ def _urgency(data: ClusterData, finding: Finding, rule: Rule, outage: OutageRele
         return Urgency.ERROR_IS_OVER
     if claim.depth >= Depth.QUOTATION:
         return Urgency.NONE
-    if claim.lacks_redundancy:
+    if claim.at_end.lacks_redundancy:
         return Urgency.NODE_OR_QUORUM_IS_LOST
     is_node_down = finding.node is not None and is_node_up(data, finding.node) is False
-    lacks_quorum = claim.includes_quorum and bool(data.snapshots) and is_blocked_by_lost_quorum(data)
+    lacks_quorum = claim.scope.includes_quorum and bool(data.snapshots) and is_blocked_by_lost_quorum(data)
     if is_warning and ((is_node_down and rule.until_node_returns and claim.depth < Depth.STATE) or lacks_quorum):
         return Urgency.NODE_OR_QUORUM_IS_LOST
     if explains_outage:

@@ -70,7 +70,7 @@ def _is_kept_separate(
 
 def _fault_key(data: ClusterData, finding: Finding, failed: Sequence[Failure], rule: Rule) -> Hashable | None:
     """Return a key shared by all claims about the same fault, or None if the claim cannot recur."""
-    subject = finding.rule, finding.severity, finding.resource, finding.symptom, finding.claim.faulty
+    subject = finding.rule, finding.severity, finding.resource, finding.symptom, finding.claim.reasoning.faulty_object
     if failed:
         return subject, cause_key(finding), frozenset((failure.operation, failure.rc) for failure in failed)
     lasts = finding.claim.over_us is None
@@ -112,13 +112,14 @@ def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
 def joined_claims(kept: Claim, *dropped: Claim) -> Claim:
     """Return a claim with the facts and incidents of the claims that it replaces."""
     claims = kept, *dropped
-    opening = {fact_id for claim in claims for fact_id in claim.placed_by if fact_id not in claim.sequel_to}
-    return kept._replace(
-        facts=_union(claim.facts for claim in claims),
-        placed_by=_union(claim.placed_by for claim in claims),
-        sequel_to=tuple(fact_id for fact_id in _union(claim.sequel_to for claim in claims) if fact_id not in opening),
-        incidents=tuple(sorted({number for claim in claims for number in claim.incidents})),
+    links = [claim.links for claim in claims]
+    opening = {fact_id for each in links for fact_id in each.placed_by if fact_id not in each.sequel_to}
+    joined = kept.links._replace(
+        placed_by=_union(each.placed_by for each in links),
+        sequel_to=tuple(fact_id for fact_id in _union(each.sequel_to for each in links) if fact_id not in opening),
+        incidents=tuple(sorted({number for each in links for number in each.incidents})),
     )
+    return kept._replace(facts=_union(claim.facts for claim in claims), links=joined)
 
 
 def _union(groups: Iterable[tuple[str, ...]]) -> tuple[str, ...]:

@@ -41,20 +41,20 @@ def are_investigated_together(data: ClusterData, first: Failure, second: Failure
 
 def is_only_compared(finding: Finding) -> bool:
     """Say whether a finding takes its cause from the ends of its series."""
-    return any(tested.kind == CauseKind.COMPARED.value for tested in finding.claim.tested)
+    return any(tested.kind == CauseKind.COMPARED.value for tested in finding.claim.reasoning.tested)
 
 
 def cause_key(finding: Finding) -> tuple[str | None, ...]:
     """Return a key that is equal for findings about failures with the same cause."""
     rule_clauses = (
         tested.clause
-        for tested in finding.claim.tested
+        for tested in finding.claim.reasoning.tested
         if tested.is_chosen and tested.kind in (CauseKind.RULE.value, CauseKind.INSTANCE.value)
     )
     quotation = next((part.words for part in finding.parts if part.words), "")
     return (
         finding.symptom,
-        finding.claim.faulty,
+        finding.claim.reasoning.faulty_object,
         without_varying_numbers(next(rule_clauses, "")),
         without_varying_numbers(quotation),
     )

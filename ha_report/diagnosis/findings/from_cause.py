@@ -121,13 +121,16 @@ def completed(
         parts = tuple(part for part in parts if cause.longer_timeout_may_help or part.aspect is not Aspect.OPEN)
         verify = _verify_steps(data, draft, decision)
     if cause.kind in (CauseKind.PROBE, CauseKind.MACHINE, CauseKind.WAIT):
-        claim = claim._replace(faulty=cause.culprit)
+        claim = claim._replace(reasoning=claim.reasoning._replace(faulty_object=cause.culprit))
     symptom = decision.row.symptom if decision.row and cause.kind is not CauseKind.MACHINE else None
     if symptom and not symptom.event:
         draft = draft._replace(
             symptom=symptom.id, references=(f"{symptom.id}: {symptom.versions}", *symptom.references)
         )
     parts = (*quotations, *parts, *_supporting_parts(decision), *_uncollected_files_note(data, decision))
+    reasoning = claim.reasoning._replace(
+        basis=cause.basis, tested=tuple(tested), quoted_messages=_messages_in_cause(decision, parts)
+    )
     return draft._replace(
         title=title,
         confidence=decision.confidence,
@@ -137,9 +140,7 @@ def completed(
         evidence=tuple(evidence),
         remedy=remedy_for(data, decision, frame, draft, peers),
         verify=verify,
-        claim=claim._replace(
-            basis=cause.basis, tested=tuple(tested), cure=cause.cure, quoted=_messages_in_cause(decision, parts)
-        ),
+        claim=claim._replace(reasoning=reasoning, repair=claim.repair._replace(cure=cause.cure)),
     )
 
 

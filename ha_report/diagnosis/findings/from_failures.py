@@ -167,8 +167,9 @@ def _repeat_finding(
     trouble = as_state(from_failures.trouble_of_failure(data, failures[0]), facts=draft.claim.facts)
     decision, frame = decide(data, trouble, offer), FindingFrame()
     finding = completed(data, draft, decision, frame, title_of_trouble(decision, frame))
-    chosen = (tested for tested in first.claim.tested if tested.is_chosen)
-    return finding._replace(claim=finding.claim._replace(tested=(*finding.claim.tested, *chosen)))
+    chosen = (tested for tested in first.claim.reasoning.tested if tested.is_chosen)
+    reasoning = finding.claim.reasoning._replace(tested=(*finding.claim.reasoning.tested, *chosen))
+    return finding._replace(claim=finding.claim._replace(reasoning=reasoning))
 
 
 def _investigate_failures(

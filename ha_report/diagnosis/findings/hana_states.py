@@ -43,7 +43,7 @@ from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, StateAtEnd
 
 _NEEDS_SYNC = Phrase(
     "The agent starts and promotes a database only if the replication state shows which database has the latest data."
@@ -106,7 +106,9 @@ def _with_failures(data: ClusterData, database: HanaDatabase, sites: Sequence[Ha
     )
     trouble = next(troubles, None) or trouble_of_state(TroubleKind.REPLICATION, node=sites[0].node)
     offer = state._replace(confidence=CERTAIN, parts=(*state.parts, Part(Aspect.MEANING, _NO_FAILOVER)))
-    draft = Finding(severity="warning", node=sites[0].node, claim=Claim(lacks_redundancy=not is_consequence))
+    draft = Finding(
+        severity="warning", node=sites[0].node, claim=Claim(at_end=StateAtEnd(lacks_redundancy=not is_consequence))
+    )
     return decided_finding(data, trouble, draft, offer)
 
 

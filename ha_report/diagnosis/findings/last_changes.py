@@ -65,7 +65,7 @@ def _can_follow_change(finding: Finding, trouble: Trouble) -> bool:
     if trouble.kind is TroubleKind.REPLICATION and not finding.resource:  # it tells a promotion, and nothing failed
         return False
     if claim.topic is Topic.HELD_BACK:  # its chain of reasons may have the change, and none costs quorum
-        return not (claim.includes_quorum or any(part.aspect is Aspect.CHANGED for part in finding.parts))
+        return not (claim.scope.includes_quorum or any(part.aspect is Aspect.CHANGED for part in finding.parts))
     return trouble.time_us is not None
 
 
@@ -115,10 +115,13 @@ def _is_to_other_card(data: ClusterData, change: Change) -> bool:
 
 def _fits_fault(finding: Finding, change: Change) -> bool:
     """Say whether a change can have caused the fault that was proved, if there is one."""
-    if not finding.claim.faulty or finding.confidence != CERTAIN:
+    if not finding.claim.reasoning.faulty_object or finding.confidence != CERTAIN:
         return True
     text = " ".join(filter(None, (change.name, change.subject, change.before, change.command)))
-    return text.startswith(("params ", "/etc/hosts", "ip ", "nmcli ", "ifdown ")) or finding.claim.faulty in text
+    return (
+        text.startswith(("params ", "/etc/hosts", "ip ", "nmcli ", "ifdown "))
+        or finding.claim.reasoning.faulty_object in text
+    )
 
 
 def _is_in_proof(finding: Finding, change: Change) -> bool:

@@ -22,13 +22,16 @@ def claim_on(data: ClusterData, trouble: Trouble, draft: Claim) -> Claim:
     failures = (fact_id for fact_id in facts if fact_id.startswith(_FAILURE_PREFIX))
     own = tuple(fact_id for fact_id in facts if fact_id in numbers)
     context = () if own else tuple(fact_id for fact_id in trouble.context if fact_id in numbers)
-    return draft._replace(
-        trouble_id=trouble_id,
-        facts=facts,
-        failures=tuple(dict.fromkeys((*failures, *draft.failures))),
+    links = draft.links._replace(
         placed_by=own or context,
         sequel_to=tuple(fact_id for fact_id in context if _is_sequel(trouble, fact_with_id(data, fact_id))),
         incidents=tuple(sorted({number for fact_id in own or context for number in numbers[fact_id]})),
+    )
+    return draft._replace(
+        facts=facts,
+        failures=tuple(dict.fromkeys((*failures, *draft.failures))),
+        reasoning=draft.reasoning._replace(trouble_id=trouble_id),
+        links=links,
     )
 
 

@@ -20,7 +20,7 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.last_state import promoted_nodes
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Claim, Finding
+from ha_report.results.finding import Claim, Finding, StateAtEnd
 from ha_report.wording.times import time_formatter
 
 
@@ -48,7 +48,7 @@ def _finding(data: ClusterData, setback: Setback) -> Finding:
         time=utc(setback.time_us),
         evidence=quotes(data, setback.sources),
         remedy=(*protecting_steps(data), *_steps_to_rejoin(data, resource, holders), step),
-        claim=Claim(lacks_redundancy=True),
+        claim=Claim(at_end=StateAtEnd(lacks_redundancy=True)),
     )
     context = outage_of_service(data, resource, setback.time_us - SECOND)
     trouble = trouble_of_state(TroubleKind.REPLICATION, time_us=setback.time_us, context=context)

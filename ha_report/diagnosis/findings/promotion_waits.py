@@ -38,7 +38,7 @@ from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.status_lines import status_lines_with_marks
-from ha_report.results.finding import Aspect, Claim, Finding, Part
+from ha_report.results.finding import Aspect, Claim, Finding, Part, Repair
 
 
 def wait_finding(data: ClusterData, resource: str, dependents: Sequence[str]) -> Finding | None:
@@ -54,7 +54,7 @@ def wait_finding(data: ClusterData, resource: str, dependents: Sequence[str]) ->
         parts=tuple(_lag_parts(data, copy, lag)),
         evidence=copy_proof(data, copy),
         remedy=(*_steps_for_primary(data, resource, former), *_steps_to_follow(copy, lag)),
-        claim=Claim(waits_for=_recorded_failure(data, resource, former)),
+        claim=Claim(repair=Repair(awaited_failures=_recorded_failure(data, resource, former))),
     )
     return refusal_finding(data, [resource, *dependents], copy, draft)
 
@@ -103,7 +103,9 @@ def _bootstrap_finding(data: ClusterData, names: Sequence[str], nodes: Sequence[
     draft = Finding(
         evidence=status_lines_with_marks(data, "", GALERA.position.format(resource)),
         remedy=tuple(chain(*dict.fromkeys(tuple(steps_to_bring_back(data, resource, node)) for node in nodes))),
-        claim=Claim(waits_for=tuple(chain(*(_recorded_failure(data, resource, node) for node in nodes)))),
+        claim=Claim(
+            repair=Repair(awaited_failures=tuple(chain(*(_recorded_failure(data, resource, node) for node in nodes))))
+        ),
     )
     return _unpromoted_finding(data, names, None, draft, offer)
 
@@ -116,7 +118,7 @@ def _unpromoted_finding(
     trouble = trouble_of_refusal(data, names, node=node, time_us=since_us or None)
     draft = draft._replace(
         verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
-        claim=Claim(resources=tuple(names), waits_for=draft.claim.waits_for),
+        claim=Claim(resources=tuple(names), repair=Repair(awaited_failures=draft.claim.repair.awaited_failures)),
     )
     return decided_finding(data, trouble, draft, offer)
 

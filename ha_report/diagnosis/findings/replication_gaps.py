@@ -22,7 +22,7 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.evidence.troubles.from_replicas import trouble_of_gap
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, StateAtEnd
 
 _MAX_PAST_GAPS = 3  # of a resource; `list` has all
 
@@ -57,7 +57,9 @@ def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
         parts=(*network_parts(data, gap.copy), *_risk_parts(data, gap)),
         remedy=() if gap.end_us else (*saving, step, command),
         verify=(Phrase("{node} must follow the primary again:", node=gap.copy.node), command),
-        claim=Claim(depth=Depth.FAILURE, over_us=repaired_us(data, gap), lacks_redundancy=gap.end_us is None),
+        claim=Claim(
+            depth=Depth.FAILURE, over_us=repaired_us(data, gap), at_end=StateAtEnd(lacks_redundancy=gap.end_us is None)
+        ),
     )
     offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
     frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why), before=saving)

@@ -25,7 +25,7 @@ from ha_report.evidence.troubles.from_replicas import trouble_of_pending
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.last_state import resource_location
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Basis, Claim, Finding
+from ha_report.results.finding import Basis, Claim, Finding, StateAtEnd
 
 _OPERATIONS: dict[str | None, str] = {"Starting": "start", "Promoting": "promote"}
 _COLLECT_AGAIN = Phrase(
@@ -39,7 +39,9 @@ def stalled_promotions(data: ClusterData) -> Iterator[Finding]:
         instances = states_of(data, resource)
         if any(instance.role in PROMOTED for instance in instances):
             joining = [instance for instance in instances if instance.role == "Promoting"]
-            draft = Finding(severity="warning", resource=resource, claim=Claim(lacks_redundancy=True))
+            draft = Finding(
+                severity="warning", resource=resource, claim=Claim(at_end=StateAtEnd(lacks_redundancy=True))
+            )
             yield from filter(None, [first_stalled(data, joining, draft)])
 
 

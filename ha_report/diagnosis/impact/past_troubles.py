@@ -38,9 +38,9 @@ def _last_outage_of_service(data: ClusterData, finding: Finding) -> ServiceOutag
     """Return the last outage of a failed resource's service in the incident of a finding."""
     claim = finding.claim
     service = service_of(data, finding.resource) if finding.resource and claim.failures else None
-    if service is None or not claim.incidents:
+    if service is None or not claim.links.incidents:
         return None
-    return _last_outages(data.whole or data, claim.incidents[-1]).get(service.name)
+    return _last_outages(data.whole or data, claim.links.incidents[-1]).get(service.name)
 
 
 @per_window

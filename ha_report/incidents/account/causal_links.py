@@ -27,7 +27,7 @@ def with_causes(data: ClusterData, claims: Mapping[int, Finding]) -> dict[int, F
     linked = dict(claims)
     for effect, cause in _causes(data, claims):
         claim = linked[effect].claim
-        linked[effect] = linked[effect]._replace(claim=claim._replace(caused_by=cause))
+        linked[effect] = linked[effect].with_links(claim.links._replace(caused_by=cause))
         if claim.is_cause_unknown and claim.topic is Topic.FAULT:
             linked[cause] = _with_outages(linked[cause], claim.outages)
     return linked
@@ -75,7 +75,7 @@ def _faulty_objects(data: ClusterData, finding: Finding) -> list[str]:
     """Return the mount point or address that a failed resource provides, and the object proved to be faulty."""
     if finding.severity != "error" or finding.claim.topic is not Topic.FAULT:
         return []
-    objects = [finding.claim.faulty]
+    objects = [finding.claim.reasoning.faulty_object]
     if finding.resource and (parameters := parameters_of(data, base_name(finding.resource))):
         objects = [parameters.get("directory"), parameters.get("ip"), *objects]
     return [name for name in objects if name]
@@ -83,7 +83,7 @@ def _faulty_objects(data: ClusterData, finding: Finding) -> list[str]:
 
 def _mentioned_objects(finding: Finding) -> Iterator[str]:
     """Yield the addresses, paths and parent directories in the messages of a failure that has no proven fault."""
-    if not finding.resource or finding.claim.faulty:
+    if not finding.resource or finding.claim.reasoning.faulty_object:
         return
     for message in map(Message, quoted_messages(finding)):
         yield from map(str, message.addresses)

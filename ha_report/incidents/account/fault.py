@@ -101,7 +101,7 @@ def _weakness(finding: Finding) -> tuple[int, ...]:
 
 
 def _order_in_time(finding: Finding) -> tuple[int, int]:
-    return microseconds(finding.time) if finding.time else END_OF_TIME, finding.claim.number or 0
+    return microseconds(finding.time) if finding.time else END_OF_TIME, finding.claim.links.number or 0
 
 
 def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Finding | None:
@@ -118,11 +118,15 @@ def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Find
 
 def root_of(finding: Finding, findings: Sequence[Finding]) -> Finding:
     """Follow the links from a finding to its cause, until one is certain of its own."""
-    if finding.claim.caused_by is None:
+    if finding.claim.links.caused_by is None:
         return finding
-    untried = {each.claim.number: each for each in findings if each is not finding and each.claim.number is not None}
-    while finding.claim.caused_by in untried and not finding.is_cause_certain:
-        finding = untried.pop(finding.claim.caused_by)
+    untried = {
+        each.claim.links.number: each
+        for each in findings
+        if each is not finding and each.claim.links.number is not None
+    }
+    while finding.claim.links.caused_by in untried and not finding.is_cause_certain:
+        finding = untried.pop(finding.claim.links.caused_by)
     return finding
 
 
@@ -150,7 +154,7 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
     is_mere_outcome = onset[0].kind is FactKind.FAILED and finding.resource and finding.claim.lacks_cause
     if is_mere_outcome:
         return False
-    placing = (fact_id for fact_id in finding.claim.placed_by if fact_id not in finding.claim.sequel_to)
+    placing = (fact_id for fact_id in finding.claim.links.placed_by if fact_id not in finding.claim.links.sequel_to)
     return not _opening_facts(data, incident.number).isdisjoint(placing)
 
 
@@ -188,7 +192,7 @@ def _indexed_troubles(data: ClusterData, number: int | None) -> tuple[list[Fact]
 
 def can_explain(finding: Finding, trouble: Fact) -> bool:
     """Say whether a finding can give a trouble's cause.  One on a refused start or a fencing may only mention it."""
-    if finding.claim.awaits_fencing and trouble.kind in _LOSSES_OF_CONTACT:
+    if finding.claim.scope.awaits_fencing and trouble.kind in _LOSSES_OF_CONTACT:
         return False
     if finding.claim.topic is Topic.HELD_BACK:
         return _can_hold_back(trouble, finding)
@@ -201,7 +205,7 @@ def _can_hold_back(trouble: Fact, refusal: Finding) -> bool:
     """Say whether a trouble can be why the cluster refuses to start a resource: no quorum, no ping, or no node."""
     claim = refusal.claim
     if trouble.kind is FactKind.NO_QUORUM:
-        is_about_quorum = claim.includes_quorum or trouble.id in claim.stated
+        is_about_quorum = claim.scope.includes_quorum or trouble.id in claim.stated
         return is_about_quorum and trouble.lasts
     if trouble.kind is FactKind.PING_LOST:
         return trouble.lasts or trouble.id in (*claim.facts, *claim.stated)
@@ -211,5 +215,5 @@ def _can_hold_back(trouble: Fact, refusal: Finding) -> bool:
 def cause_key(finding: Finding) -> tuple[str | None, ...]:
     """Return a key that is the same for findings with the same cause.  A symptom that only leads to a quotation is none."""
     symptom = None if finding.basis is Basis.QUOTED else finding.symptom
-    named_cause = finding.claim.faulty or symptom
+    named_cause = finding.claim.reasoning.faulty_object or symptom
     return finding.resource, named_cause or finding.rule

@@ -89,7 +89,7 @@ def _is_failed_action(trouble: Fact) -> bool:
 
 def _causing_changes(data: ClusterData, incident: Incident, finding: Finding) -> list[Fact]:
     """Return the changes that are part of the proof, or name the faulty thing."""
-    faulty = finding.claim.faulty
+    faulty = finding.claim.reasoning.faulty_object
     lines = [line for part in finding.parts if part.is_trigger or part.aspect is Aspect.CAUSE for line in part.proof]
     changed = [line for part in finding.parts if part.aspect is Aspect.CHANGED for line in part.proof]
     lines += [line for line in changed if faulty and faulty in line.text]

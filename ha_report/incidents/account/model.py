@@ -147,7 +147,7 @@ def explained_by(link: AccountLink, finding: Finding | None) -> ExplainedLink:
     if finding is None:
         return ExplainedLink(link)
     return ExplainedLink(
-        link._replace(title=finding.title, claim=finding.claim.number, proof=finding.evidence), finding
+        link._replace(title=finding.title, claim=finding.claim.links.number, proof=finding.evidence), finding
     )
 
 

@@ -26,7 +26,9 @@ def _begin_of_logs(data: ClusterData) -> int | None:
 
 def is_outdated(data: ClusterData, finding: Finding) -> bool:
     """Return whether a finding is about a failure that predates the logs and no longer keeps anything down."""
-    if finding.claim.lacks_redundancy or finding.claim.is_live_warning:  # these hold at the end of the files
+    if (
+        finding.claim.at_end.lacks_redundancy or finding.claim.at_end.is_live_warning
+    ):  # these hold at the end of the files
         return False
     if finding.time is None or not is_older_than_logs(data, microseconds(finding.time)):
         return False

@@ -33,7 +33,9 @@ def incident_entries(
     """Return all incidents; with `latest`, only number `told` and, without their courses, so many of the last."""
     incidents, by_number = incidents_of(data), findings_by_number(data, findings)
     positions = {
-        id(each): position for position, finding in enumerate(findings) for each in (finding, *finding.claim.repeats)
+        id(each): position
+        for position, finding in enumerate(findings)
+        for each in (finding, *finding.claim.links.repeats)
     }
     entries = []
     for age, incident in enumerate(reversed(incidents)):

@@ -34,8 +34,10 @@ def explains_state(data, report):
 def answer_explains_outages(data, report):
     down = {name for each in report.state.outages if each.trouble == "down" for name in primitives_in(data, each.name)}
     explained = {name for finding in report.findings for name in finding.claim.outages}
-    shown = {finding.claim.number for finding in report.answer.findings}
-    told = (each for each in report.findings if not shown.isdisjoint((each.claim.number, each.claim.caused_by)))
+    shown = {finding.claim.links.number for finding in report.answer.findings}
+    told = (
+        each for each in report.findings if not shown.isdisjoint((each.claim.links.number, each.claim.links.caused_by))
+    )
     return down & explained <= {name for finding in told for name in finding.claim.outages}
 
 

@@ -14,7 +14,7 @@ from tests.support.all_cases import OWN, each_case
 def test_a_finding_records_the_cause_that_was_chosen(case):
     for finding in case.findings:
         if finding.claim.topic not in (Topic.RISK, Topic.KNOWN_BUG, Topic.MISSING_DATA):
-            assert sum(tested.is_chosen for tested in finding.claim.tested) == 1, finding.title
+            assert sum(tested.is_chosen for tested in finding.claim.reasoning.tested) == 1, finding.title
 
 
 @each_case(OWN)
@@ -26,7 +26,7 @@ def test_a_finding_carries_its_trouble_and_the_incidents_of_its_facts(case):
             assert set(trouble.facts) <= set(claim.facts), finding.title
             assert trouble.time_us is not None or finding.time is None, finding.title
         for incident in incidents_about(case.data, finding):
-            assert set(ids_of(incident.request, *incident.facts)) & set(claim.placed_by), finding.title
+            assert set(ids_of(incident.request, *incident.facts)) & set(claim.links.placed_by), finding.title
 
 
 @each_case(OWN)

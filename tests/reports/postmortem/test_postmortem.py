@@ -8,7 +8,7 @@ import pytest
 
 from ha_report import demo
 from ha_report.history.time_bounds import Bounds
-from ha_report.results.finding import Aspect, Basis, Claim, Part
+from ha_report.results.finding import Aspect, Basis, Claim, Part, Reasoning
 from ha_report.views.build_report import build_report
 from ha_report.views.postmortem.blocks import MAX_ITEMS, ListItem, bullets
 from ha_report.views.postmortem.build_postmortem import postmortem_of
@@ -187,7 +187,7 @@ def test_a_cause_says_how_sure_it_is_and_a_guess_is_not_explained(confidence, is
 
 
 def test_a_symptom_that_only_restates_the_failure_is_not_given_as_the_cause():
-    finding = NO_ROUTE._replace(claim=Claim(basis=Basis.NONE))
+    finding = NO_ROUTE._replace(claim=Claim(reasoning=Reasoning(basis=Basis.NONE)))
     text = render(build_report(quiet(), [finding], version=VERSION))
     assert f"{finding.title} (cause not known)" in text
     assert finding.cause[:30] not in text

@@ -5,7 +5,7 @@ import pytest
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
 from ha_report.cluster.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
-from ha_report.results.finding import Claim, Depth, Topic
+from ha_report.results.finding import Claim, ClaimLinks, Depth, Topic
 from ha_report.views.build_report import build_report
 from reports.terminal import full_view
 from tests.reports.sample_data import (
@@ -199,7 +199,7 @@ STILL_LISTED = NO_ROUTE._replace(
     rule="failure-still-listed",
     severity="notice",
     title="r_ip runs well, and its failure is still listed",
-    claim=Claim(Topic.OLD_RECORD, facts=("failed-1",), incidents=(1,)),
+    claim=Claim(Topic.OLD_RECORD, facts=("failed-1",), links=ClaimLinks(incidents=(1,))),
 )
 
 

@@ -3,7 +3,7 @@
 from ha_report.answer.plan import AccountSteps, plan_of
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.checks.fence_winner import delay_advice
-from ha_report.results.finding import Basis, Claim, Finding, Topic
+from ha_report.results.finding import Basis, Claim, ClaimLinks, Finding, Reasoning, Topic
 from reports.findings.planned_steps import steps_in
 from tests.support.timed_logs import logs
 
@@ -16,7 +16,7 @@ def clean_up(node):
 
 def failure(node, *steps, basis=Basis.CONFIRMED, **changes):
     remedy = *steps, *clean_up(node)
-    claim = Claim(basis=basis, outages=("db",))
+    claim = Claim(outages=("db",), reasoning=Reasoning(basis=basis))
     finding = Finding(resource="db", node=node, remedy=remedy, restore=remedy[-1:], verify=(STATUS,), claim=claim)
     return finding._replace(**changes)
 
@@ -52,9 +52,9 @@ def test_saving_data_comes_first_and_then_the_way_back_that_needs_no_repair():
 
 
 def test_a_full_disk_that_another_finding_reports_is_emptied_before_the_clean_up():
-    full = Finding(node="a", remedy=("Free some space:", Command("du /srv")), claim=Claim(number=7))
+    full = Finding(node="a", remedy=("Free some space:", Command("du /srv")), claim=Claim(links=ClaimLinks(number=7)))
     effect = failure("a", basis=Basis.NONE)
-    effect = effect._replace(claim=effect.claim._replace(caused_by=7))
+    effect = effect.with_links(ClaimLinks(caused_by=7))
     assert commands(effect, full)[:2] == [("restore", "/srv"), ("restore", "a")]
 
 
@@ -93,7 +93,9 @@ def test_a_step_stands_once_although_only_one_finding_names_its_machine():
 def test_a_lost_node_is_checked_before_it_is_started_although_another_finding_names_a_cause():
     start = "If it responds, start the cluster:", Command("systemctl start pacemaker", "changes")
     remedy = "Does it respond?", Command("ping a"), *start, "If not, switch it on.", "Why?", Command("last -x")
-    lost = Finding(node="a", remedy=remedy, restore=start, claim=Claim(Topic.LOST_NODE, basis=Basis.NONE))
+    lost = Finding(
+        node="a", remedy=remedy, restore=start, claim=Claim(Topic.LOST_NODE, reasoning=Reasoning(basis=Basis.NONE))
+    )
     plan = plan_of([lost, failure("b")], (), AccountSteps())
     assert [step.sentence for step in plan if step.kind == "restore"][:3] == [remedy[0], start[0], remedy[4]]
 

@@ -29,7 +29,7 @@ from ha_report.history.operations.address_failures import is_address, monitor_fo
 from ha_report.history.operations.folded_failures import agent_message, lines_of_agent
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Basis, Claim, Finding
+from ha_report.results.finding import Basis, Claim, Finding, Scope
 
 _COLLISION = lazy_compile(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")
 # The agent checks only whether the address exists, and removes it on a stop, whichever resource added it.
@@ -165,7 +165,7 @@ def _shared_address_risk_finding(data: ClusterData, address: str, resources: lis
         remedy=_change_address_steps(data, resources),
         verify=_verify_steps(address),
         references=(_REFERENCE,),
-        claim=Claim(setting="ip"),
+        claim=Claim(scope=Scope(setting="ip")),
     )
     return decided_finding(data, trouble, draft, offer)
 

@@ -22,7 +22,7 @@ from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import Reason
-from ha_report.results.finding import Claim, Finding
+from ha_report.results.finding import Claim, Finding, StateAtEnd
 
 
 def unhealthy_node_findings(data: ClusterData) -> Iterator[Finding]:
@@ -83,6 +83,6 @@ def _finding(data: ClusterData, subject: Phrase, reasons: list[Reason], names: S
         parts=blocking.parts(data, why),
         evidence=blocking.proof(data),
         remedy=blocking.remedy(data),
-        claim=Claim(lacks_redundancy=True),
+        claim=Claim(at_end=StateAtEnd(lacks_redundancy=True)),
     )
     return decided_finding(data, trouble, draft, offer)

@@ -31,7 +31,7 @@ from ha_report.logs.lines.message_form import clause_of
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
-from ha_report.results.finding import Basis, Claim, Finding
+from ha_report.results.finding import Basis, Claim, Finding, StateAtEnd
 
 _CANNOT_WRITE = ("agent-no-space", "agent-read-only")
 
@@ -42,7 +42,7 @@ def service_repeats_error(data: ClusterData, findings: Sequence[Finding]) -> Ite
     if not any(name.endswith(SERVICE_LOGS_FILE) for name in log_reader(data).logs):
         return
     # The errors of a broken replication belong to the finding on it.
-    explained = {finding.resource for finding in findings if finding.claim.lacks_redundancy}
+    explained = {finding.resource for finding in findings if finding.claim.at_end.lacks_redundancy}
     explained &= {gap.resource for gap in lasting_gaps(data)}
     for run in all_run_intervals(data):
         if run.end_us is not None or run.resource in explained:
@@ -116,6 +116,6 @@ def _finding(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage],
         remedy=(
             Phrase("Check whether clients can use {resource}; its monitor may not notice.", resource=run.resource),
         ),
-        claim=Claim(is_live_warning=True),
+        claim=Claim(at_end=StateAtEnd(is_live_warning=True)),
     )
     return decided_finding(data, trouble, draft, *causes)

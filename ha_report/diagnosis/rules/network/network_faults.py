@@ -49,7 +49,7 @@ from ha_report.history.nodes.partitions import Partition, links_lost, partitions
 from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
-from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Claim, Finding, Part, Scope, StateAtEnd, Topic
 from ha_report.wording.statements import describe_start
 
 
@@ -98,8 +98,8 @@ def _partition_finding(data: ClusterData, partition: Partition) -> Finding:
         node=next(iter(partition.cut_off), None),
         claim=Claim(
             nodes=nodes,
-            includes_quorum=not set(nodes).isdisjoint(partition.without_quorum),
             stated=ids_of(*stalls),
+            scope=Scope(includes_quorum=not set(nodes).isdisjoint(partition.without_quorum)),
         ),
         time=utc(partition.begin_us),
         evidence=quotes(data, [*sources, property_source(data, "no-quorum-policy")]),
@@ -277,7 +277,7 @@ def quorum_device_silent(data: ClusterData) -> Iterator[Finding]:
             severity="warning",
             evidence=quotes(data, [facts.sources["device_votes"], facts.sources.get("total_votes")]),
             verify=(Phrase("The Qdevice row must show a vote:"), QUORUM),
-            claim=Claim(lacks_redundancy=bool(facts.quorate)),
+            claim=Claim(at_end=StateAtEnd(lacks_redundancy=bool(facts.quorate))),
         )
         steps = (
             Phrase("Check on each node whether the device is connected, and if not, why:"),

@@ -35,4 +35,4 @@ def _is_unexplained(data: ClusterData, episode: Episode, finding: Finding) -> bo
         episode.onset is Onset.LOST and leave_message(data, episode.departure) is None
     )
     is_named_full_node = finding.node is not None and finding.resource is None
-    return has_vanished and is_named_full_node and finding.claim.basis is Basis.NONE and not episode.stall
+    return has_vanished and is_named_full_node and finding.claim.reasoning.basis is Basis.NONE and not episode.stall
