@@ -28,7 +28,7 @@ from tests.support.sample import turns_of
 FIELD = {f"field/{name}": case / "in" for name, case in cases_in(INCLUDED).items()}
 FIELD |= {path.parent.relative_to(SHARED).as_posix(): path for path in outside_files("field", "in")}
 LAB = {case.relative_to(SHARED).as_posix(): case for case in outside_cases("lab")}
-# Bundles from the labs that have a truth, but no label to score.  Only the tests that name them read them.
+# Bundles from the labs that have a truth, but no label to score.
 STAGED = {"/".join(folder.parts[-3:-1]): folder for folder in sorted(DATA.parent.glob("*/*/in"))}
 HEALTHY = "rules/quiet/healthy"
 OWN = [*small_cases.NAMES, HEALTHY]

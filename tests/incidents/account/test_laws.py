@@ -16,10 +16,8 @@ from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import total_length
 from ha_report.wording.times import for_how_long
 from reports.incident_list.entry_texts import downtime_text
-from tests.support.all_cases import FOLDERS, OWN, Diagnosed, each_case
-from tests.support.cluster_data import data_of
+from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases
 from tests.support.known_failures import listed_in
-from tests.support.paths import ROOT
 
 SLACK_US = CLOCK_SKEW + ROUNDING
 SINGLE_EVENTS = (FactKind.FAILED, FactKind.FENCED, FactKind.MOVED, FactKind.PROMOTED, FactKind.SPLIT, FactKind.HUNG)
@@ -127,9 +125,7 @@ def test_the_laws_hold(case):
         pytest.xfail("see tests/data/broken_laws.txt")
 
 
-@pytest.mark.sweeps
-@pytest.mark.parametrize("folder", sorted(ROOT.glob("tests/data/*/*/in")), ids=lambda path: "/".join(path.parts[-3:-1]))
-def test_the_laws_hold_on_the_bundles_from_the_lab(folder):
-    with data_of(folder) as data:
-        case = Diagnosed(folder, data)
-        assert not [breach for law in LAWS for breach in law(case)]
+@pytest.mark.long
+@sampled_cases(STAGED)
+def test_the_laws_hold_on_the_bundles_from_the_lab(case):
+    assert not [breach for law in LAWS for breach in law(case)]

@@ -17,9 +17,7 @@ from reports.terminal import brief_view, default_view, full_view
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line
 from reports.text.language import ENGLISH
-from tests.support.all_cases import FOLDERS, OWN, Diagnosed, each_case
-from tests.support.cluster_data import data_of
-from tests.support.paths import ROOT
+from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases
 
 START_OF_TITLE = 60  # characters; a row or a short screen may leave out the middle of a long quotation
 
@@ -96,12 +94,10 @@ def test_all_outputs_name_one_fault_and_the_screen_has_the_way_back(case):
         assert [*one_fault(case), *way_back(case)] == []
 
 
-@pytest.mark.sweeps
-@pytest.mark.parametrize("folder", sorted(ROOT.glob("tests/data/*/*/in")), ids=lambda path: "/".join(path.parts[-3:-1]))
-def test_both_laws_hold_on_the_bundles_from_the_lab(folder):
-    with data_of(folder) as data:
-        case = Diagnosed(folder, data)
-        assert [*one_fault(case), *way_back(case)] == []
+@pytest.mark.long
+@sampled_cases(STAGED)
+def test_both_laws_hold_on_the_bundles_from_the_lab(case):
+    assert [*one_fault(case), *way_back(case)] == []
 
 
 @each_case(["field/machines/unit-sandbox--collect"])
