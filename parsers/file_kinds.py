@@ -38,7 +38,7 @@ from parsers.recognise import (
     text_format,
     xml_format,
 )
-from parsers.source_files import Bundle, FoundFile
+from parsers.source_files import Bundle, FoundFile, Origin
 from parsers.status.printed_times import offset_in_status
 from parsers.status.recognise import looks_like_status
 from parsers.text import journal_file
@@ -209,6 +209,8 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
 def _set_format(file: BundleFile) -> None:
     """Set a text file's format from the bundle layout, or else from its content."""
     kind = file.found.kind
+    if file.found.origin is Origin.COLLECTED_OUTPUT and file.found.path.name == "sysinfo.txt":
+        kind = "system-release"  # other collectors list the packages under that name
     if kind in (bundle_layouts.BY_CONTENT, bundle_layouts.OUTPUT):
         kind = system_format(file.head) or kind
     if kind not in bundle_layouts.NON_FORMAT_KINDS:

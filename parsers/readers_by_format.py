@@ -23,6 +23,7 @@ SYSTEM_READERS = {
     "system-crash": "system.boots.panics",
     "system-paths": "system.paths.read",
     "system-listing": "system.paths.read_listing",
+    "system-release": "membership.versions.read_release",
     "system-passwd": "system.resource_needs.passwd_and_group",
     "system-accounts": "system.resource_needs.accounts",
     "system-needs": "system.resource_needs.needs",

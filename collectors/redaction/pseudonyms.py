@@ -19,6 +19,7 @@ from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
 from collectors.redaction.settings.keywords import is_in_vocabulary
 from collectors.redaction.structure.documents import xml_value_spans
+from collectors.redaction.system_accounts import SystemAccounts
 from collectors.redaction.user_names import accounts_in, mail_addresses_in
 from ha_report.common.literal_search import Match, text_finder
 from ha_report.common.safe_regex import lazy_compile
@@ -52,6 +53,7 @@ NUMBERED = lazy_compile(rb"(?:node|cluster|host|server)-?\d+")
 QUALIFIED = lazy_compile(rb"(?<![\w.-])(?P<host>[\w.-]{1,253}?)\.(?P<domain>domain\d+\.example)(?![A-Za-z0-9])")
 PSEUDONYM = lazy_compile(rb"(?<![A-Za-z0-9])host\d+(?![A-Za-z0-9])")
 CERTIFICATE = lazy_compile(rb"(-----BEGIN CERTIFICATE(?: REQUEST)?-----\s?)[A-Za-z0-9+/=\s\\]{1,65536}?(\s?-----END )")
+FINGERPRINT = lazy_compile(rb"SHA256:[A-Za-z0-9+/]{43}(?![A-Za-z0-9+/])")  # of an ssh key, which identifies its owner
 RESOURCE = lazy_compile(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})["']""")
 URL_ESCAPE = lazy_compile(rb"%[0-9A-F]{2}")
 MIN_HOST_LENGTH = 4  # letters of a host that only a parameter names; shorter ones are parts of the names of agents
@@ -66,14 +68,25 @@ class Pseudonyms:
     addresses: Addresses = field(default_factory=lambda: Addresses(secrets.token_bytes(32)))
     hosts: dict[bytes, bytes] = field(default_factory=dict)
     domains: dict[bytes, bytes] = field(default_factory=dict)
-    users: dict[bytes, bytes] = field(default_factory=dict)
+    clusters: dict[bytes, bytes] = field(default_factory=dict)  # only those that `learn_cluster` was given
+    system_accounts: SystemAccounts = field(default_factory=SystemAccounts)
     resources: set[bytes] = field(default_factory=set)  # they stay, unless a host or user has the same name
+    _users: dict[bytes, bytes] = field(default_factory=dict)
+    _accounts: dict[bytes, None] = field(default_factory=dict)  # without a pseudonym so far
     _qualified_hosts: dict[bytes, bytes] = field(
         default_factory=dict
     )  # other hosts, each with the pseudonym of its domain
     _host_names: Iterator[bytes] = field(default_factory=lambda: (b"host%d" % number for number in count(1)))
     _names: list[bytes] = field(default_factory=list)  # the literals that `_find` searches for
     _find: Callable[[str], Iterable[Match]] | None = None
+
+    @property
+    def users(self) -> dict[bytes, bytes]:
+        """The pseudonyms of people.  They are given late, as any file may show that an account is a service's."""
+        for name in [name for name in self._accounts if name not in self.system_accounts]:
+            del self._accounts[name]
+            self._users.setdefault(name, b"user%d" % (len(self._users) + 1))
+        return self._users
 
     def learn(self, file: str, text: bytes) -> None:
         """Note the hosts in `text`, the beginning of `file`."""
@@ -85,6 +98,7 @@ class Pseudonyms:
     def learn_anywhere(self, text: bytes) -> None:
         """Note what any part of a file can name: users, other hosts, and how long the prefixes of networks are."""
         self.addresses.learn(text)
+        self.system_accounts.learn(text)
         self.resources.update(RESOURCE.findall(text))
         for name in dict.fromkeys(accounts_in(text)):
             self.learn_account(name)
@@ -133,7 +147,14 @@ class Pseudonyms:
             and not name.isdigit()
             and not name.startswith(SYSTEM_PREFIXES)
         ):
-            self.users.setdefault(name, b"user%d" % (len(self.users) + 1))
+            self._accounts[name] = None
+
+    def learn_cluster(self, name: bytes) -> None:
+        """Note the name of the cluster, unless it is also a word of logs, such as the default hacluster."""
+        name = name.lower()
+        is_word = name in COMMON or name in SYSTEM_USERS or is_in_vocabulary(name.decode("latin-1"))
+        if len(name) >= MIN_HOST_LENGTH and not is_word and not KEPT_HOSTS.fullmatch(name):
+            self.clusters.setdefault(name, b"cluster%d" % (len(self.clusters) + 1))
 
     def learn_host(self, name: bytes) -> None:
         """Note a host, and its domain if it has one."""
@@ -163,7 +184,7 @@ class Pseudonyms:
             self.domains.setdefault(name.lower(), b"domain%d.example" % (len(self.domains) + 1))
 
     def pseudonymise(self, text: bytes) -> bytes:
-        """Replace all known names and addresses, and mask certificate bodies, which contain host names."""
+        """Replace all known names and addresses, and mask the fingerprints of keys and the bodies of certificates."""
         pieces, copied_to = [], 0
         for begin, end, pseudonym in sorted(
             _outside_markup(text, self._names_in(text)), key=lambda span: (span[0], -span[1])
@@ -174,6 +195,8 @@ class Pseudonyms:
         text = b"".join((*pieces, text[copied_to:]))
         if self.domains and b".example" in text:
             text = QUALIFIED.sub(self._replace_qualified_host, text)
+        if b"SHA256:" in text:
+            text = FINGERPRINT.sub(b"SHA256:******", text)
         return self.addresses.pseudonymise(CERTIFICATE.sub(rb"\1******\2", text))
 
     def certificates_in(self, text: bytes) -> Iterator[Secret]:
@@ -185,8 +208,9 @@ class Pseudonyms:
 
     def _names_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
         """Yield the span and pseudonym of each name.  A host may be part of a resource id; a user must be a whole word."""
-        if len(self._names) != len(self.users) + len(self.domains) + len(self.hosts):
-            self._names = [*self.hosts, *self.domains, *self.users]
+        users = self.users
+        if len(self._names) != len(users) + len(self.domains) + len(self.hosts) + len(self.clusters):
+            self._names = [*self.hosts, *self.domains, *self.clusters, *users]
             self._find = text_finder([name.lower().decode("latin-1") for name in self._names])
         if not self._find:
             return
@@ -194,12 +218,12 @@ class Pseudonyms:
             name, before, after = self._names[number], text[max(0, begin - 1) : begin], text[end : end + 1]
             if (before.isalnum() and not URL_ESCAPE.fullmatch(text, max(0, begin - 3), begin)) or after.isalnum():
                 continue
-            if pseudonym := self.hosts.get(name) or self.domains.get(name):
+            if pseudonym := self.hosts.get(name) or self.domains.get(name) or self.clusters.get(name):
                 yield begin, end, pseudonym
             elif text[begin:end] == name:
                 is_word = before not in (b"_", b".", b"-") and after not in (b"_", b"-")
                 if is_word or name in self.resources:  # as in shop_start_0 and fail-count-shop
-                    yield begin, end, self.users[name]
+                    yield begin, end, users[name]
 
     def _replace_qualified_host(self, match: re.Match[bytes]) -> bytes:
         """Return a name in a known domain with a pseudonym for its host, unless it has one."""
@@ -225,6 +249,8 @@ class Pseudonyms:
             "users": self.users,
             "addresses": self.addresses.known,
         }
+        if self.clusters:
+            tables["clusters"] = self.clusters
         decoded_tables = {
             what: {
                 name.decode("utf-8", "replace"): pseudonym.decode()

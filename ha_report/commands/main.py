@@ -27,6 +27,7 @@ COMMAND_GROUPS = {
         "diff": "Show what changed between two bundles from the same cluster.",
     },
     "Write and share a report": {
+        "share": "Write an anonymised archive and a text for a public bug report.",
         "analyze": "Write an incident report from bundles, logs and status output.",
         "redact": "Copy a bundle or file, masking its secrets.",
     },
@@ -56,7 +57,7 @@ With --format nagios: 0 OK, 1 warning, 2 critical, 3 unknown.
 
 _GLOBAL_OPTIONS = ("-h", "--help", "-V", "--version")
 # `ha-report list` showed a path of that name before there was such a command, and still does.
-_YIELD_TO_PATHS = frozenset({"lines", "list", "status"})
+_YIELD_TO_PATHS = frozenset({"lines", "list", "share", "status"})
 _HINTS = {
     "help": " For help, run 'ha-report --help' or 'ha-report COMMAND --help'.",
     "logs": " 'ha-report lines' prints the logs of a bundle, and 'ha-report collect' gathers them.",

@@ -128,6 +128,10 @@ logs = click.option(
 redact = click.option(
     "--redact/--no-redact", default=True, help="Mask passwords, keys and tokens in the output. [default: yes]"
 )
+secrets = click.option(
+    "-p", "--secret", "secrets", multiple=True, metavar="PATTERN",
+    help="Also mask the values of names that match PATTERN; can be repeated.",
+)  # fmt: skip
 form = _format_option("text", "json", "nagios", "prometheus")
 report_form = _format_option("text", "markdown", "json", "nagios", "prometheus")
 length = combined(

@@ -32,8 +32,7 @@ MAX_LISTED, MAX_LISTED_IN_ERROR = 100, 5  # files that were left out
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("source", metavar="BUNDLE", type=click.Path(path_type=Path, exists=True))
 @click.argument("out", type=click.Path(path_type=Path))
-@click.option("-p", "--secret", "secrets", multiple=True, metavar="PATTERN",
-              help="Also mask the values of names that match PATTERN; can be repeated.")  # fmt: skip
+@options.secrets
 @click.option("--anonymize", is_flag=True,
               help="Replace hosts, users, IP and MAC addresses with pseudonyms, and list them in OUT.map.json.")  # fmt: skip
 @options.unpack_limit

@@ -39,11 +39,23 @@ def learn_names(pseudonyms: Pseudonyms, data: ClusterData, settings: Iterable[tu
             networks = [f"{address.address}/{address.prefix}" for address in file.facts.addresses]
             pseudonyms.addresses.learn(encoded(" ".join(networks)))
         elif isinstance(file.facts, SystemFacts):
+            _learn_kinds_of_accounts(pseudonyms, file.facts)
             for account in dict.fromkeys(filter(None, _accounts(file.facts))):
                 pseudonyms.learn_account(encoded(account))
             config_lines = [line.text for config in file.facts.config_files for line in config.lines]
             config_lines += [f"{line.name}={line.value}" for line in file.facts.unit_lines]
             pseudonyms.learn_configuration(encoded("\n".join(config_lines)))
+
+
+def _learn_kinds_of_accounts(pseudonyms: Pseudonyms, facts: SystemFacts) -> None:
+    """Note who is a person before any text is masked; the lines that show it may come too late, or not at all."""
+    for account in facts.accounts:
+        if account.uid is not None:
+            pseudonyms.system_accounts.learn_id(encoded(account.name), account.uid)
+    for name in filter(
+        None, {*(row.user for row in facts.sudo_commands), *(row.user for row in facts.package_changes)}
+    ):
+        pseudonyms.system_accounts.learn_person(encoded(name))
 
 
 def _accounts(facts: SystemFacts) -> Iterator[str | None]:

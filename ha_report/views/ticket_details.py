@@ -1,4 +1,4 @@
-"""Chooses the agents, changes and settings that a ticket lists for its incident."""
+"""Chooses the agents, versions, changes and settings that a ticket lists for its incident."""
 
 from collections.abc import Iterator, Sequence
 from heapq import nsmallest
@@ -14,6 +14,7 @@ from ha_report.facts.model import FactKind
 from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.facts.specifics import DeviceAnswer
 from ha_report.incidents.their_findings import incidents_about
+from ha_report.views.software_versions import software_versions
 from ha_report.views.story_steps import held_facts
 from reports.content.report_data import PARENT_KINDS, ConfigurationRow, Report, TicketDetails
 
@@ -39,6 +40,7 @@ def ticket_details(data: ClusterData, report: Report, until_us: int | None = Non
         change_count=len(changes),
         settings=_relevant_settings(report),
         attachment_request=attachment_request(report),
+        software=software_versions(data, (agents[name] for name in failed if name in agents)),
     )
 
 

@@ -112,6 +112,12 @@ def read(lines: Sequence[str], file: str) -> VersionFacts:
     return VersionFacts(programs | packages, distribution, kernel)
 
 
+def read_release(lines: Sequence[str], file: str) -> VersionFacts:
+    """Return the versions in the collector's sysinfo.txt.  The packages are in a file of their own."""
+    facts = read(lines, file)
+    return VersionFacts(distribution=facts.distribution, kernel=facts.kernel, programs=facts.packages)
+
+
 def _name_and_version(rows: Sequence[tuple[re.Pattern[str], str | None]], text: str) -> tuple[str, str] | None:
     """Return the name and the version in a line, by the first row that matches."""
     matches = ((pattern.fullmatch(text), name) for pattern, name in rows)

@@ -205,6 +205,14 @@ class Postmortem(NamedTuple):
     sections: tuple[tuple[str, tuple[PostmortemBlock, ...]], ...]  # each with its heading
 
 
+class SoftwareVersion(NamedTuple):
+    """The version of a program, a package, the distribution or the kernel."""
+
+    name: str
+    version: str | None
+    nodes: tuple[str, ...] = ()  # that have it, if the nodes differ
+
+
 class TicketDetails(NamedTuple):
     """What a ticket adds for a reader without the bundle."""
 
@@ -213,6 +221,7 @@ class TicketDetails(NamedTuple):
     change_count: int = 0  # including those that are not listed
     settings: tuple[ConfigurationRow, ...] = ()  # the most relevant first
     attachment_request: str | None = None  # which files would reveal the cause
+    software: tuple[SoftwareVersion, ...] = ()
 
 
 class IncidentTab(NamedTuple):

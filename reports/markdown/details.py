@@ -6,6 +6,7 @@ from ha_report.common.translation import Phrase
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import Report, StoryStep
 from reports.content.story_parts import shortened_story
+from reports.content.ticket_texts import version_texts
 from reports.findings.labelled_parts import row_title
 from reports.markdown.escaping import MarkdownSection, code, code_in_cell, escaped, table_section
 from reports.markdown.finding import finding_lines, prose
@@ -98,7 +99,13 @@ def cluster_section(report: Report, say: Language) -> MarkdownSection:
 
 
 def versions_line(report: Report, say: Language) -> str:
-    """Return the name, the stack and the versions of the cluster in a line."""
+    """Return the versions that a maintainer asks for first in a line."""
+    texts = [f"{name} {versions}" for name, versions in version_texts(report.ticket.software, say)]
+    return prose(Phrase("{label}: {text}", label=Phrase("Versions"), text="; ".join(texts)), say) if texts else ""
+
+
+def cluster_line(report: Report, say: Language) -> str:
+    """Return the name, the stack and the further versions of the cluster in a line."""
     cluster_facts = report.cluster
     quorum = {True: "yes", False: "no", None: None}[cluster_facts.quorum]
     facts = {
@@ -107,7 +114,12 @@ def versions_line(report: Report, say: Language) -> str:
         "DC": cluster_facts.dc,
         say("quorum"): quorum,
     }
-    facts |= {name.replace("_", " "): version for name, version in cluster_facts.versions.items()}
+    stated = {(row.name.lower(), row.version) for row in report.ticket.software}
+    facts |= {
+        name.replace("_", " "): version
+        for name, version in cluster_facts.versions.items()
+        if (name, version) not in stated
+    }
     texts = [f"{name} {say(value)}" for name, value in facts.items() if value is not None]
     if not texts:
         return ""

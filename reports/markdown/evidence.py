@@ -8,7 +8,8 @@ from ha_report.common.times import local
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect
 from reports.content.differences_table import differences_table
-from reports.content.report_data import PARENT_KINDS, ConfigurationRow, Report
+from reports.content.report_data import Report
+from reports.content.ticket_texts import setting_text
 from reports.markdown.escaping import MarkdownSection, code, code_block, escaped, shortened, table_section
 from reports.markdown.finding import proof_block, prose
 from reports.text.control_characters import one_line
@@ -102,18 +103,7 @@ def changes_section(report: Report, say: Language) -> MarkdownSection:
 def configuration_section(report: Report, say: Language) -> MarkdownSection:
     """Return the settings, a line for each subject."""
     lines = [
-        f"- {escaped(subject or say('Cluster'))}: {', '.join(code(shortened(_setting_text(setting), LONGEST_NEIGHBOUR)) for setting in run)}"
+        f"- {escaped(subject or say('Cluster'))}: {', '.join(code(shortened(setting_text(setting), LONGEST_NEIGHBOUR)) for setting in run)}"
         for subject, run in groupby(report.ticket.settings, lambda setting: setting.subject)
     ]
     return MarkdownSection(say("Configuration"), lines, weight=2)
-
-
-def _setting_text(setting: ConfigurationRow) -> str:
-    if setting.kind in ("primitive", "template", *PARENT_KINDS):
-        return f"{setting.kind} {setting.value}"
-    if setting.kind == "operation":
-        if setting.value:
-            return f"op {setting.name}: {setting.value}"
-        return f"op {setting.name}"
-    is_pair = setting.kind in ("parameter", "meta", "property") or setting.kind.endswith("default")
-    return f"{setting.name}={setting.value}" if is_pair else setting.value

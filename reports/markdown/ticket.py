@@ -43,7 +43,10 @@ def text_of(report: Report, say: Language) -> str:
     origin = say(
         "Window: {window}. Made by ha-report {version}.", window=window_text(report.window), version=report.version
     )
-    footer = "\n\n".join(filter(None, (details.versions_line(report, say), origin))) + "\n"
+    footer = (
+        "\n\n".join(filter(None, (details.versions_line(report, say), details.cluster_line(report, say), origin)))
+        + "\n"
+    )
     printed = set[str]()  # sentences and commands, to print each once
     top = fit_top([*headline_blocks(report, say), *cause_and_remedy_blocks(report, say, printed)], say)
     other_error_count = sum(finding.severity == "error" for finding in report.other_findings)

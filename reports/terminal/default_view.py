@@ -72,6 +72,20 @@ def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> 
     return printed
 
 
+def diagnosis_lines(report: Report, terminal: Terminal) -> list[str]:
+    """Return the answer without its steps, for people who do not run the cluster; its times must be local."""
+    answer = report.answer
+    return [
+        *state_lines(report, terminal),
+        "",
+        *headline_lines(answer.headline, terminal),
+        *_explanation_lines(report, terminal, next(_selections(report, ()))),
+        *_sequel_lines(report, terminal),
+        *event_lines(event_rows(report), answer.notes, terminal),
+        *_other_trouble_lines(answer.other_troubles, terminal),
+    ]
+
+
 def _selections(report: Report, plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
     """Yield shorter and shorter selections.  Steps are dropped from the end, as each may rely on those before it."""
     aspects = frozenset(Aspect) - {Aspect.RULED_OUT}

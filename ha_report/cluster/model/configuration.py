@@ -235,6 +235,7 @@ class VersionFacts:
     packages: dict[str, Version] = field(default_factory=dict)  # "pacemaker", "cluster-glue", ... in lower case
     distribution: Version | None = None  # "Debian GNU/Linux 12 (bookworm)"
     kernel: Version | None = None  # "4.12.14-110-default"
+    programs: dict[str, Version] = field(default_factory=dict)  # as they report themselves, besides a list of packages
 
 
 class ListeningPort(NamedTuple):

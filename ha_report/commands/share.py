@@ -1,0 +1,213 @@
+"""The command `share`: writes one anonymised archive and a plain text for a public bug report."""
+
+import shlex
+from collections.abc import Iterator
+from datetime import tzinfo
+from pathlib import Path
+from typing import NamedTuple
+
+import click
+
+from collectors.archives.limits import UnpackLimits
+from collectors.redaction.clean_bundle import EARLIER_REPORT, BundleCleaner
+from collectors.redaction.mask_file import Redactor
+from ha_report.answer.subject import Question
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
+from ha_report.commands import options
+from ha_report.commands.incomplete_input import exit_with_problems, print_problems
+from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.progress import progress_bar
+from ha_report.commands.share_destination import DEFAULT_NAME, check_destination, shared_files, write_shared_files
+from ha_report.commands.share_summary import Contents, summary_lines
+from ha_report.errors import UserError
+from ha_report.files.bundle_format import first_names
+from ha_report.files.destination import temporary_folder
+from ha_report.files.vendor_traces import is_vendor_trace
+from ha_report.incidents.choice import chosen_incident
+from ha_report.logs.reader.line_times import overlaps
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.reporting.masked_report import report_on
+from ha_report.reporting.sharing.anonymous_copy import names_that_stay, pseudonyms_for, write_anonymous_copy
+from ha_report.reporting.sharing.chosen_files import FileChoice, NamedRoots, chosen_files
+from ha_report.reporting.sharing.shortest_copy import (
+    Subject,
+    incident_in_copy,
+    periods_to_try,
+    shortest_copy,
+    subject_of,
+)
+from reports.content.report_data import Report
+from reports.terminal import bug_report
+from reports.terminal.brief_view import state_and_headline
+from reports.text.control_characters import one_line
+from reports.text.formatting import count_text
+from reports.write_report import write_files
+
+_SHARED_REPORT_FILES = ("index.html", "report.md")  # the others are large, and `analyze` makes them again
+
+
+class _Anonymised(NamedTuple):
+    """What is known of the copy once it is written."""
+
+    subject: Subject
+    pseudonym_map: str
+    kept_names: list[str]
+    is_shortened: bool
+    notes: list[str]
+    problems: list[str]
+
+
+@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@options.sources
+@click.option("-o", "--output", type=click.Path(path_type=Path), metavar="NAME",
+              help=f"Write NAME.tar.gz, NAME.txt and NAME.map.json; in a directory, the name is the default. [default: {DEFAULT_NAME}]")  # fmt: skip
+@options.incident
+@options.reading
+@options.secrets
+@options.logs
+@click.option("-Z", "--force", is_flag=True, help="Replace the three files if they exist.")
+@options.quiet
+@with_knowledge
+def share(
+    sources: tuple[str, ...],
+    output: Path | None,
+    choice: str | None,
+    begin: str | None,
+    end: str | None,
+    zone: tzinfo | None,
+    cluster: str | None,
+    language: str,
+    limits: UnpackLimits | None,
+    jobs: int | None,
+    secrets: tuple[str, ...],
+    logs: str,
+    force: bool,
+    quiet: bool,
+) -> None:
+    """Write an anonymised archive and a text for a public bug report.
+
+    A SOURCE is anything that show reads. The archive has its files and the report; secrets are masked, and
+    hosts, people and addresses get pseudonyms. Nothing is sent anywhere. With --incident, --from or --to, the
+    logs are cut to that time, plus as much as the diagnosis needs.
+
+    \b
+    ha-report share incident.tar.xz
+    ha-report share last-week.tar.xz --incident 3
+    ha-report share pacemaker.log cib.xml --from 14:00 -o failed-start
+    """  # noqa: D301 - click needs a literal backspace
+    asked = options.window_of(begin, end, zone)
+    files = shared_files(output)
+    check_destination(files, sources, force=force)
+    roots: list[tuple[Path, str]] = []
+    with progress_bar(quiet=quiet) as progress, temporary_folder() as scratch:
+        bundle = scratch / "shared" / files.name
+        with read_cluster_data(
+            sources, zone, progress.opening, asked, limits, jobs,
+            cluster=cluster, on_read=progress.reading, on_open=roots.extend,
+        ) as (data, problems):  # fmt: skip
+            progress.opening("Replacing names")
+            window = asked.for_logs(data.window_us, data.zone)
+            copy = _anonymise(data, roots, window, choice, zone, Redactor(secrets), scratch, bundle)
+        progress.writing()
+        report, incident = _add_report(bundle, copy.subject, zone, language, logs, scratch)
+        text = bug_report.render(report, language, files.archive.name, _show_command(files.archive, incident))
+        write_shared_files(files, bundle, text, copy.pseudonym_map)
+    if not quiet:
+        terminal = options.terminal(language)
+        summary = summary_lines(files, _contents(report, copy), options.terminal("en"))
+        click.echo("\n".join([*state_and_headline(report, terminal), "", *summary]))
+    print_problems(copy.notes)
+    finding = report.headline.finding
+    if (finding.rule if finding else None) != copy.subject.verdict.rule:
+        print_problems(["with names and secrets replaced, the diagnosis is different; compare it with that of show"])
+    exit_with_problems([*problems, *copy.problems])
+
+
+def _anonymise(
+    data: ClusterData,
+    roots: NamedRoots,
+    window: Window,
+    choice: str | None,
+    zone: tzinfo | None,
+    redactor: Redactor,
+    scratch: Path,
+    bundle: Path,
+) -> _Anonymised:
+    """Write the anonymised copy of the open sources into the new directory `bundle`."""
+    incident = None if choice is None else chosen_incident(data, choice, zone)
+    if incident is None and window != ALL_TIMES and not _has_lines_in(data, window):
+        raise UserError("The logs have no lines of that time.\n`ha-report list` shows which time they cover.")
+    subject, files, pseudonyms = subject_of(data, incident), chosen_files(data, roots), pseudonyms_for(data)
+    periods = list(periods_to_try(data, window, incident))
+    cleaner = BundleCleaner(redactor, pseudonyms, scratch)
+    try:
+        copy = shortest_copy(data, files, periods, subject, zone, scratch / "copy")
+        write_anonymous_copy(cleaner, scratch / "copy", copy.shortened, bundle)
+    except OSError as error:
+        raise UserError(
+            f"The copy could not be written in {scratch.parent}: {error.strerror or error}.\nSet TMPDIR to another directory."
+        ) from error
+    notes = [*_left_out_notes(files), *redactor.warnings]
+    if cleaner.pseudonymised(bundle.name) != bundle.name:
+        notes.append(f"{bundle.name} has a real name in it, and appears in the archive and the text; see -o")
+    if periods and copy.period == ALL_TIMES:
+        notes.append("the logs are not cut, because a part of them gives another diagnosis")
+    elif periods and copy.period != periods[0] and window != ALL_TIMES:
+        notes.append("the logs reach beyond the time that you gave, because the diagnosis needs those lines")
+    return _Anonymised(
+        subject=subject,
+        pseudonym_map=pseudonyms.as_json(),
+        kept_names=names_that_stay(data, cleaner),
+        is_shortened=copy.period != ALL_TIMES,
+        notes=notes,
+        problems=[
+            one_line(f"{file}: left out: {why}") for file, why in cleaner.left_out.items() if why != EARLIER_REPORT
+        ],
+    )
+
+
+def _has_lines_in(data: ClusterData, window: Window) -> bool:
+    spans = ((entry.first_time_us, entry.last_time_us) for entry in data.inputs)
+    return any(first_us and last_us and overlaps((first_us, last_us), window) for first_us, last_us in spans)
+
+
+def _left_out_notes(files: FileChoice) -> Iterator[str]:
+    for reason, names in files.left_out.items():
+        yield one_line(f"left out {first_names(names)}: {reason}")
+    if files.unrelated_count:
+        yield f"left out {count_text(files.unrelated_count, 'file')}: not about the cluster"
+
+
+def _add_report(
+    bundle: Path, subject: Subject, zone: tzinfo | None, language: str, logs: str, scratch: Path
+) -> tuple[Report, int | None]:
+    """Write the report on the copy into it; return it with the number of its incident, if that must be asked for."""
+    written = scratch / "report"
+    written.mkdir()
+    with read_cluster_data([str(bundle)], zone, lambda _: None) as (data, _):
+        data.sources = [bundle.name]
+        incident = incident_in_copy(data, subject)
+        contents = report_on(data, question=Question(incident), logs=logs)
+        write_files(contents, written, language)
+    for name in _SHARED_REPORT_FILES:
+        (written / name).rename(bundle / name)
+    return contents.report, incident.number if incident else None
+
+
+def _show_command(archive: Path, incident: int | None) -> str:
+    words = ["ha-report", "show", archive.name]
+    if incident:
+        words += "--incident", str(incident)
+    if zone_name := click.get_current_context().meta.get(options.ZONE_NAME):
+        words.append(f"--timezone={zone_name}")
+    return shlex.join(words)
+
+
+def _contents(report: Report, copy: _Anonymised) -> Contents:
+    return Contents(
+        file_count=len(report.inputs),
+        period=bug_report.logs_period(report.in_local_time),
+        kept_names=copy.kept_names,
+        has_traces=any(entry.bytes and is_vendor_trace(entry.path) for entry in report.inputs),
+        is_shortened=copy.is_shortened,
+    )

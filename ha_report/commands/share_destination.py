@@ -1,0 +1,83 @@
+"""Names the three files of `share`, and writes either all of them or none."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+import click
+
+from collectors.archives import pack
+from collectors.archives.destination import staging
+from ha_report.commands.analyze import ARCHIVE_SUFFIXES
+from ha_report.commands.redact import MAP_SUFFIX
+from ha_report.errors import DestinationExists
+from ha_report.files.destination import refuse_links, write_private
+from ha_report.files.interrupts import uninterrupted
+
+DEFAULT_NAME = "bug-report"  # says nothing of the site
+_SUFFIX = ".tar.gz"  # GitHub refuses .xz, .zst and .bz2
+
+
+class SharedFiles(NamedTuple):
+    """The paths of the results."""
+
+    archive: Path
+    text: Path
+    pseudonym_map: Path
+
+    @property
+    def name(self) -> str:
+        """What the three names have in common."""
+        return self.text.stem
+
+
+def shared_files(output: Path | None) -> SharedFiles:
+    """Return the paths for the value of -o."""
+    base = output or Path(DEFAULT_NAME)
+    if output and output.is_dir():
+        base = output / DEFAULT_NAME
+    name = base.name.removesuffix(_SUFFIX)
+    if not name or not name.isprintable() or name.lower().endswith(ARCHIVE_SUFFIXES):
+        raise click.BadParameter(f"give a name without a suffix, or with {_SUFFIX}.", param_hint="-o")
+    return SharedFiles(*(base.with_name(name + suffix) for suffix in (_SUFFIX, ".txt", MAP_SUFFIX)))
+
+
+def check_destination(files: SharedFiles, sources: Sequence[str], *, force: bool) -> None:
+    """Raise DestinationExists unless all three files may be written."""
+    refuse_links(*files)
+    for path in filter(Path.exists, files):
+        if any(path.resolve().is_relative_to(Path(source).resolve()) for source in sources):
+            raise DestinationExists(f"{path} exists and is among the sources.\nChoose another place with -o.")
+        if not path.is_file():
+            raise DestinationExists(f"{path} exists and is not a file.\nChoose another name with -o.")
+        if not force:
+            raise DestinationExists(
+                f"{path} already exists.\nChoose another name with -o, or replace it with -Z/--force."
+            )
+
+
+def write_shared_files(files: SharedFiles, bundle: Path, text: str, pseudonym_map: str) -> None:
+    """Pack `bundle` and write the two texts, all readable only by their owner."""
+    with staging(files.archive) as folder:
+        pack.pack(bundle, folder / files.archive.name)
+        write_private(folder / files.text.name, text)
+        write_private(folder / files.pseudonym_map.name, pseudonym_map)
+        with uninterrupted():
+            _move_all(files, folder)
+
+
+def _move_all(files: SharedFiles, folder: Path) -> None:
+    """Rename the files into place; after an error, put back what was there.  An old map would not fit a new archive."""
+    moves = [(path, folder / f"old-{number}") for number, path in enumerate(files) if path.exists()]
+    moves += [(folder / path.name, path) for path in files]
+    done = []
+    try:
+        for old, new in moves:
+            old.rename(new)
+            done.append((old, new))
+    except OSError:
+        for old, new in reversed(done):
+            with suppress(OSError):  # keep the original error
+                new.rename(old)
+        raise

@@ -1,0 +1,84 @@
+"""Tells the user what `share` has written, where it fits, and what to check."""
+
+import shlex
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.commands.share_destination import SharedFiles
+from ha_report.files.bundle_format import first_names
+from reports.terminal.style import Terminal
+from reports.text.formatting import count_text, size_text
+
+_MAX_NAMES = 12
+
+
+class Tracker(NamedTuple):
+    """A place to post to, with its limit for an attachment."""
+
+    name: str
+    limit_bytes: int
+    limit_text: str
+
+
+# Sources: "Attaching files" in GitHub's documentation; maxattachmentsize in Bugzilla/Config/Attachment.pm, which counts
+# units of 1,024 bytes; DEFAULT_MAX_MESSAGE_SIZE in Mailman's Defaults.py.
+TRACKERS = (
+    Tracker("GitHub", 25_000_000, "25 MB"),
+    Tracker("Bugzilla", 1000 * 1024, "1,000 KB, unless the site has changed it"),
+)
+
+
+class Contents(NamedTuple):
+    """What the archive has."""
+
+    file_count: int
+    period: str | None  # that the logs cover
+    kept_names: list[str]
+    has_traces: bool  # of SAP or of a database
+    is_shortened: bool
+
+
+def summary_lines(files: SharedFiles, contents: Contents, terminal: Terminal) -> Iterator[str]:
+    """Yield the lines for the user."""
+    size = files.archive.stat().st_size
+    logs = f", with the logs of {contents.period}" if contents.period else ""
+    archive = (
+        f"Wrote {files.archive} ({size_text(size)}): the file to attach. It has the report and "
+        f"{count_text(contents.file_count, 'file')}{logs}. Secrets are masked, and hosts, people and "
+        "addresses have pseudonyms."
+    )
+    texts = (
+        archive,
+        f"Wrote {files.text}: the text to paste.",
+        f"Wrote {files.pseudonym_map}: the list of pseudonyms. Do not share it.",
+    )
+    for text in texts:
+        yield from terminal.wrapped(text, "", "  ", cuts_words=False)
+    yield ""
+    yield from _limit_lines(size, is_shortened=contents.is_shortened)
+    yield from terminal.heading("Before you post")
+    for text in _checks(files, contents):
+        yield from terminal.wrapped(text, "- ", "  ", cuts_words=False)
+    yield f"  $ tar xzf {shlex.quote(str(files.archive))} && grep -rliF YOUR_COMPANY {shlex.quote(files.name)}"
+
+
+def _limit_lines(size: int, *, is_shortened: bool) -> Iterator[str]:
+    for tracker in TRACKERS:
+        verdict = "Fits" if size <= tracker.limit_bytes else "Too large for"
+        yield f"{verdict} {tracker.name} (limit: {tracker.limit_text})."
+    yield "For a mailing list, link to the archive: Mailman's default limit is 40 KB."
+    if any(size > tracker.limit_bytes for tracker in TRACKERS):
+        options = "--logs none" if is_shortened else "--incident N, --from TIME or --logs none"
+        yield f"To make it smaller, add {options}."
+
+
+def _checks(files: SharedFiles, contents: Contents) -> Iterator[str]:
+    yield f"Describe the problem at the top of {files.text}, and read the rest."
+    if contents.kept_names:
+        yield f"These names stay: {first_names(contents.kept_names, _MAX_NAMES)}."
+    if contents.has_traces:
+        yield "The archive has traces of SAP or of a database, which can hold business data."
+    yield (
+        "Names of files and of services' accounts stay, too. Masking can miss a secret, and does not recognise "
+        "business data. Search the files for words that must not become public:"
+    )

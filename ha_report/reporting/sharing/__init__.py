@@ -1,0 +1,1 @@
+"""Makes the copy of the files that `ha-report share` packs."""

@@ -1,0 +1,53 @@
+"""Writes the copy without secrets and names, as `redact --anonymize` does, with all that the diagnosis knows of them."""
+
+import re
+from collections.abc import Iterable
+from pathlib import Path
+
+from collectors.redaction.clean_bundle import BundleCleaner
+from collectors.redaction.pseudonyms import Pseudonyms
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import configurations, known_nodes
+from ha_report.cluster.model.core import base_name
+from ha_report.masking.names import learn_names
+from ha_report.reporting.sharing.chosen_files import SharedFile
+from ha_report.reporting.sharing.manifests import note_changes
+
+_STOCK_AGENT = r"ocf:+(?:heartbeat|pacemaker|linbit|suse):.*|(?:systemd|service|lsb):+\w+"
+# Words in the names of stock fence agents.  Those of a site's own agents get the pseudonym.
+_FENCED_PLATFORMS = set(
+    "aliyun azure cisco compute kubevirt openstack powervs rhevm scsi vbox vcloud virsh virt vmware".split()
+)
+
+
+def pseudonyms_for(data: ClusterData) -> Pseudonyms:
+    """Return pseudonyms for the names that the parsers have found, the cluster's own included."""
+    pseudonyms = Pseudonyms()
+    learn_names(pseudonyms, data, ())
+    name = data.cluster.name
+    if name and name.lower() not in _words_of_agents(data):
+        pseudonyms.learn_cluster(name.encode("utf-8", "replace"))
+    return pseudonyms
+
+
+def _words_of_agents(data: ClusterData) -> set[str]:
+    """Return the words of stock agents and units, which the diagnosis needs: a cluster may be called after its service."""
+    agents = [resource.agent for resource in data.resources]
+    agents += [resource.agent for configuration in configurations(data) for resource in configuration.resources]
+    stock = (agent.lower() for agent in agents if agent and re.fullmatch(_STOCK_AGENT, agent))
+    return {word for agent in stock for word in re.split(r"[\W_]+", agent)} | _FENCED_PLATFORMS
+
+
+def write_anonymous_copy(cleaner: BundleCleaner, copy: Path, shortened: Iterable[SharedFile], into: Path) -> None:
+    """Write `copy` into a new directory.  The lines that it lacks count, too: they may label a secret or a name."""
+    for file in shortened:
+        cleaner.learn_names(file.text, file.name)
+        cleaner.learn_secrets(file.text, file.name)
+    cleaner.clean(copy, into)
+    note_changes(into)
+
+
+def names_that_stay(data: ClusterData, cleaner: BundleCleaner) -> list[str]:
+    """Return the names of the cluster, its nodes and its resources that get no pseudonym."""
+    names = [data.cluster.name, *known_nodes(data), *(base_name(resource.id) for resource in data.resources)]
+    return [name for name in dict.fromkeys(names) if name and cleaner.pseudonymised(name) == name]

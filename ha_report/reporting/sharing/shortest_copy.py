@@ -1,0 +1,118 @@
+"""Finds a short period whose files still give the diagnosis of the whole.
+
+A cause can lie long before its failure, so no fixed margin would do: each copy is diagnosed, and the period grows until
+the result is the same.
+"""
+
+from collections.abc import Iterable, Iterator
+from datetime import tzinfo
+from pathlib import Path
+from typing import NamedTuple
+
+from ha_report import __version__
+from ha_report.answer.subject import Question
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
+from ha_report.common.times import SECOND, instant
+from ha_report.diagnosis.engine import findings_of
+from ha_report.errors import UserError
+from ha_report.files.destination import remove_folder
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.choice import chosen_incident, period_of
+from ha_report.incidents.model import Incident
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.reporting.sharing.chosen_files import FileChoice, SharedFile
+from ha_report.reporting.sharing.period_copy import copy_period
+from ha_report.views.build_summary import build_summary
+
+_MARGINS_S = (0, 120, 600, 3600, 6 * 3600, 24 * 3600)  # an incident starts with the second
+
+
+class Verdict(NamedTuple):
+    """The part of a diagnosis that a copy must keep."""
+
+    sentence: str
+    confidence: str | None
+    rule: str | None
+
+
+class Subject(NamedTuple):
+    """What the report on the sources is about."""
+
+    verdict: Verdict
+    time: str | None  # of its incident, as --incident takes it; the number may be another in the copy
+
+
+class Copy(NamedTuple):
+    """A copy of the chosen files."""
+
+    period: Window
+    shortened: list[SharedFile]  # of which it has a part, or nothing
+
+
+def subject_of(data: ClusterData, chosen: Incident | None) -> Subject:
+    """Return the subject of the report on an incident, or of the default report."""
+    findings = findings_of(data, chosen)
+    answer = build_summary(data, findings, version=__version__, is_short=True, question=Question(chosen)).answer
+    headline = answer.headline
+    verdict = Verdict(str(headline.sentence), headline.confidence, headline.finding.rule if headline.finding else None)
+    incident = next((each for each in incidents_of(data) if each.number == answer.incident), None)
+    if incident is None or not incident.begin.time_us:
+        return Subject(verdict, None)
+    return Subject(verdict, instant(incident.span[0]).isoformat())
+
+
+def incident_in_copy(data: ClusterData, subject: Subject) -> Incident | None:
+    """Return the incident that must be asked for in a copy; None if the default report is about it, or it is missing."""
+    if subject.time is None:
+        return None
+    try:
+        incident = chosen_incident(data, subject.time)
+    except UserError:
+        return None
+    return None if subject_of(data, None) == subject_of(data, incident) else incident
+
+
+def periods_to_try(data: ClusterData, window: Window, incident: Incident | None) -> Iterator[Window]:
+    """Yield longer and longer periods around an incident, or else the window; none covers all the logs."""
+    if incident is not None and incident.begin.time_us:
+        periods = [period_of(data, incident, margin_s * SECOND) for margin_s in _MARGINS_S[1:]]
+        if incident.lasts:
+            periods = [period._replace(end_us=window.end_us) for period in periods]
+        periods.insert(0, _overlap(periods[0], window))
+    else:
+        begin_us, end_us = window
+        margins_us = [margin_s * SECOND for margin_s in _MARGINS_S]
+        periods = [Window(begin_us and begin_us - margin, end_us and end_us + margin) for margin in margins_us]
+    first_us = min((entry.first_time_us for entry in data.inputs if entry.first_time_us), default=None)
+    last_us = max((entry.last_time_us for entry in data.inputs if entry.last_time_us), default=None)
+    yield from (period for period in dict.fromkeys(periods) if not (period.holds(first_us) and period.holds(last_us)))
+
+
+def _overlap(one: Window, other: Window) -> Window:
+    begins, ends = (list(filter(None, pair)) for pair in zip(one, other, strict=True))
+    return Window(max(begins, default=None), min(ends, default=None))
+
+
+def shortest_copy(
+    data: ClusterData,
+    choice: FileChoice,
+    periods: Iterable[Window],
+    subject: Subject,
+    zone: tzinfo | None,
+    folder: Path,
+) -> Copy:
+    """Write the first of the `periods` that keeps the verdict into a new directory, or else all times."""
+    for period in periods:
+        shortened = copy_period(data, choice, period, folder)
+        if _verdict_on(folder, subject, zone) == subject.verdict:
+            return Copy(period, shortened)
+        remove_folder(folder)
+    return Copy(ALL_TIMES, copy_period(data, choice, ALL_TIMES, folder))
+
+
+def _verdict_on(folder: Path, subject: Subject, zone: tzinfo | None) -> Verdict | None:
+    try:
+        with read_cluster_data([str(folder)], zone, lambda _: None) as (data, _):
+            return subject_of(data, incident_in_copy(data, subject)).verdict
+    except UserError:  # nothing is left of the logs
+        return None
