@@ -13,8 +13,8 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from ha_report.diagnosis.causes.symptom_match import symptom_in_messages
 from ha_report.diagnosis.engine import findings_of, rules
+from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.reading.read_sources import read_cluster_data
 
 # A string in shell, Perl or Python; a command in it may hold quotes that do not end it.

@@ -10,8 +10,8 @@ from ha_report.cluster.config.lookups import (
     stack_facts,
     states_of,
 )
-from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.cluster.service_names import has_hana
 from ha_report.common.translation import Phrase
 from ha_report.copies.copy_sentences import gap_clause
 from ha_report.copies.gaps import lasting_gaps

@@ -7,11 +7,11 @@ from typing import NamedTuple
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.advice.command_type import fill_template
 from ha_report.diagnosis.advice.symptom_steps import command_of
-from ha_report.diagnosis.causes.daemon_problems import symptom_of
 from ha_report.diagnosis.causes.row_causes import match_candidate
-from ha_report.diagnosis.causes.symptom_match import symptom_in_messages
 from ha_report.diagnosis.engine import rules
+from ha_report.diagnosis.messages.daemon_problems import symptom_of
 from ha_report.diagnosis.probes.row_tests import TESTS
+from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import active_site, built_in_symptoms
 from ha_report.knowledge.model import Advice, Step, Symptom
 from ha_report.knowledge.schema import KeyPath, did_you_mean

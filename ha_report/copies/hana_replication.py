@@ -12,9 +12,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type, configured_resources, parameters_of
-from ha_report.cluster.config.service_names import HANA_AGENTS
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.service_names import HANA_AGENTS
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.copies.agent_tables import HANA, state_of_value
 from ha_report.copies.attributes import AttributeValue, attribute_history, value_at

@@ -2,9 +2,9 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type, configured_resources, is_promotable
-from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, base_name
+from ha_report.cluster.service_names import has_hana
 from ha_report.copies.agent_tables import GALERA, HANA, PGSQL, REDIS, TABLES, AgentTable
 
 

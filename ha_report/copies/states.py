@@ -15,7 +15,7 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind, order_of
 from ha_report.history.last_state import last_promoted_node, promoted_nodes, promoted_nowhere, resource_location
-from ha_report.logs.lines.status_lines import status_lines_with_marks
+from ha_report.logs.reader.status_lines import status_lines_with_marks
 
 _ROLE = "role"
 _TIME = attrgetter("time_us")

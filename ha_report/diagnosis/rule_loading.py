@@ -8,18 +8,18 @@ from pathlib import Path
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import machine_facts
-from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.nodes.drbd_status import drbd_statuses
 from ha_report.cluster.nodes.fence_devices import fence_devices
+from ha_report.cluster.service_names import has_hana
 from ha_report.copies.replicated import replicated_resources
-from ha_report.diagnosis.causes.daemon_problems import daemon_problems
+from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.facts.episodes import episodes
 from ha_report.facts.of_daemons import notice_facts
 from ha_report.facts.of_stalls import hangs
+from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.last_state import cluster_nodes
-from ha_report.history.nodes.conflicting_memberships import separated_nodes
 from ha_report.history.nodes.daemon_deaths import corosync_stops_under_pacemaker, daemon_deaths
 from ha_report.history.nodes.fence_agent_messages import fence_agent_messages
 from ha_report.history.nodes.fencing import fencings

@@ -18,8 +18,8 @@ from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.voice import Voice, service_name, voice_of
 from ha_report.history.operations.agent_log import begin_of_run
 from ha_report.history.operations.failed_and_healthy_periods import good_periods
-from ha_report.history.operations.folded_failures import agent_message
 from ha_report.history.operations.model import Failure
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage, text_and_level

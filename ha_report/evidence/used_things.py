@@ -6,11 +6,11 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import parameters_of
-from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.nodes.node_paths import statuses_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.service_names import matches_program_name
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.voice import Voice
 from ha_report.files.needed_paths import PATH_KINDS, with_parents

@@ -6,11 +6,11 @@ from functools import cached_property, lru_cache
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, configured_resources, is_promotable, parameters_of
-from ha_report.cluster.config.service_names import matches_program_name, service_names
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.service_names import matches_program_name, service_names
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.files.service_log_paths import log_path_regex

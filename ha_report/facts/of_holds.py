@@ -4,11 +4,11 @@ from collections.abc import Collection, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import MINUS_INFINITY, constraints, is_for_promoted_role
-from ha_report.cluster.config.lookups import FALSE, TRUE, configurations, primitives_in
+from ha_report.cluster.config.lookups import configurations, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import ADDED, CONSTRAINT, DELETED
-from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.model.core import FALSE, TRUE, Source, base_name
 from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import ONE_MOMENT
 from ha_report.common.safe_regex import lazy_compile

@@ -8,7 +8,6 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import constraints, name_and_parent_names
 from ha_report.cluster.config.lookups import (
     CLONES,
-    FALSE,
     is_user_service,
     multi_node_resources,
     parents_of,
@@ -16,6 +15,7 @@ from ha_report.cluster.config.lookups import (
     states_of,
 )
 from ha_report.cluster.event_lookups import failed_by_resource
+from ha_report.cluster.model.core import FALSE
 from ha_report.cluster.time_tolerances import RETRY_PAUSE, ROUNDING
 from ha_report.common.times import SECOND
 from ha_report.history.last_state import is_node_up, resource_location

@@ -5,15 +5,9 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import (
-    FALSE,
-    configurations,
-    known_nodes,
-    resource_and_parents,
-    states_of,
-)
+from ha_report.cluster.config.lookups import configurations, known_nodes, resource_and_parents, states_of
 from ha_report.cluster.model.configuration import StackFacts
-from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source, base_name
+from ha_report.cluster.model.core import FALSE, PROMOTED, UNPROMOTED, Source, base_name
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.history.disabled_periods import REMOVED

@@ -3,10 +3,10 @@
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import FALSE, is_user_service
+from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import START_OF_TIME, cluster_events, events_of, timed_events_of
 from ha_report.cluster.model.changes import ADDED
-from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
+from ha_report.cluster.model.core import FALSE, Event, OcfRc, Source, base_name
 from ha_report.cluster.time_tolerances import LONG_TRANSITION, SHUTDOWN_DELAY
 from ha_report.common.times import microseconds
 from ha_report.history.last_state import has_outage

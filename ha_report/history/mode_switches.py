@@ -4,11 +4,11 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import TRUE, properties_of, property_source
+from ha_report.cluster.config.lookups import properties_of, property_source
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import DELETED, SETTING, Change
-from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.core import TRUE, Source
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
 from ha_report.history.changes.revisions import saved_configurations
 from ha_report.history.model import BanCause, NodePeriod

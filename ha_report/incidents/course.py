@@ -4,11 +4,11 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.service_names import has_sap
 from ha_report.cluster.event_lookups import between, events_of, logged_about
 from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, TICKET
 from ha_report.cluster.model.core import TIMED_OUT
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, TOKEN_AND_CONSENSUS, token_timeout_at
+from ha_report.cluster.service_names import has_sap
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, QUICK_RECOVERY, ROUNDING, SLOW_COMMAND
 from ha_report.common.phrases import duration_text
 from ha_report.common.safe_regex import lazy_compile

@@ -1,16 +1,9 @@
 """The state of the cluster's services at the end of the files: what runs, and what is down."""
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import (
-    TRUE,
-    group_of,
-    is_user_service,
-    multi_node_resources,
-    properties_of,
-    resource_of,
-)
+from ha_report.cluster.config.lookups import group_of, is_user_service, multi_node_resources, properties_of, resource_of
 from ha_report.cluster.event_lookups import failed_by_resource
-from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.core import TRUE, base_name
 from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
 from ha_report.copies.drbd_health import blocked_devices, degraded_devices
 from ha_report.history.degraded_and_flapping import degraded_clones, flapping_services

@@ -13,7 +13,7 @@ from ha_report.cluster.requested_window import AskedWindow
 from ha_report.common.processes import cores
 from ha_report.common.times import local_zone
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.symptom_search import has_error
+from ha_report.diagnosis.messages.symptom_search import has_error
 from ha_report.errors import NothingToRead, ReversedWindow
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import first_names

@@ -10,10 +10,10 @@ from ha_report.answer.headline import finding_on_fault
 from ha_report.answer.open_cause import time_to_look_at
 from ha_report.answer.proof_lines import proofs_of
 from ha_report.answer.subject import Question, choose_subject
-from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.core import NodeState, Source
 from ha_report.cluster.nodes.node_differences import differences_of
+from ha_report.cluster.service_names import has_hana
 from ha_report.copies.replicated import replicated_resources
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.changes.limits import notes_on_limits

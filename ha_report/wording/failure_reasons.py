@@ -10,8 +10,9 @@ from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.specifics import FailureMode, Operation
 from ha_report.history.nodes.ended_units import exit_since_last_monitor
 from ha_report.history.operations.failure_wording import reported_reason
-from ha_report.history.operations.folded_failures import agent_message, lines_of_agent
+from ha_report.history.operations.folded_failures import lines_of_agent
 from ha_report.history.operations.model import Failure
+from ha_report.logs.lines.agent_lines import agent_message
 
 _SIGNAL = lazy_compile(r"(?:killed|dumped), status=\d+/([A-Z][A-Z\d]+)")
 _USAGE = lazy_compile(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options

@@ -9,7 +9,7 @@ import ha_report
 from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.commands.analyze import analyze
 from ha_report.commands.show import show
-from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
+from ha_report.diagnosis.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
 from ha_report.diagnosis.engine import findings_of
 from ha_report.evidence.gather import LazyEvidence, evidence_on
 from ha_report.evidence.troubles.model import TroubleKind

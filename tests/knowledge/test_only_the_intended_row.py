@@ -6,8 +6,8 @@ from functools import cache
 
 import pytest
 
-from ha_report.diagnosis.causes.daemon_problems import symptom_of
-from ha_report.diagnosis.causes.symptom_match import symptom_in_messages
+from ha_report.diagnosis.messages.daemon_problems import symptom_of
+from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from parsers.logs.line_headers import LineReader
 from tests.knowledge import installed_messages

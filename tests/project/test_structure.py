@@ -55,6 +55,33 @@ def test_no_modules_import_each_other():
     assert cycles_in({module: (imported & names.keys()) - {module} for module, imported in modules.items()}) == set()
 
 
+def folders_that_import_each_other(imports):
+    """Return the pairs of neighbouring folders, at any depth; `imports` has pairs of dotted folders."""
+    edges = set()
+    for importer, imported in ((one.split("."), other.split(".")) for one, other in imports):
+        forks = (depth for depth, (one, other) in enumerate(zip(importer, imported, strict=False), 1) if one != other)
+        if depth := next(forks, None):
+            edges.add((".".join(importer[:depth]), ".".join(imported[:depth])))
+    return {edge for edge in edges if edge[::-1] in edges}
+
+
+def test_no_two_folders_of_the_main_package_import_each_other():
+    folders = {module_of(path): ".".join(path.parent.relative_to(ROOT).parts) for path in SOURCES}
+    imports = {
+        (folders[module_of(path)], folders.get(name) or folders.get(name.rpartition(".")[0], ""))
+        for path in SOURCES
+        for name in imports_of(path.read_text())
+    }
+    own = [pair for pair in imports if all(folder.startswith("ha_report.") for folder in pair)]
+    assert len(own) > 100
+    assert folders_that_import_each_other(own) == set()
+
+
+def test_folders_that_import_each_other_are_found():
+    imports = [("p.a.x", "p.b"), ("p.b.y", "p.a"), ("p.a", "p.c"), ("p.c", "p.c.z"), ("p.c.z", "p.c")]
+    assert folders_that_import_each_other(imports) == {("p.a", "p.b"), ("p.b", "p.a")}
+
+
 def test_a_cycle_is_found():
     assert cycles_in({"a": {"b"}, "b": {"c", "d"}, "c": {"a"}, "d": set(), "e": {"a"}}) == {frozenset("abc")}
 

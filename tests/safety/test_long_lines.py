@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.safe_regex import anchor_leading_runs, required_literals
-from ha_report.diagnosis.causes.symptom_match import symptom_in_messages
+from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import patterns, symptoms
 from parsers.logs.message_matching import MAX_MESSAGE_LENGTH
 from tests.support.cluster_data import diagnosed

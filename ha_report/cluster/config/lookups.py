@@ -18,6 +18,7 @@ from ha_report.cluster.model.configuration import (
 )
 from ha_report.cluster.model.core import (
     PROMOTED,
+    TRUE,
     UNPROMOTED,
     ResourceState,
     Snapshot,
@@ -46,7 +47,6 @@ _RUN_BY_HAND = lazy_compile(r"Operation \S+ for (\S+) \((ocf:\S+)\)")  # printed
 
 CLONES = ("clone", "master", "bundle")  # kinds of resources whose members run on several nodes
 
-TRUE, FALSE = ("true", "on", "yes", "y", "1"), ("false", "off", "no", "n", "0")  # crm_str_to_boolean of Pacemaker
 _CLONE_OPERATIONS = ("promote", "demote", "notify")
 
 

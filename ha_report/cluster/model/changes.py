@@ -2,8 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.cluster.config.lookups import TRUE
-from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.core import TRUE, Source
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase

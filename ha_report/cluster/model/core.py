@@ -16,6 +16,8 @@ from ha_report.common.safe_regex import lazy_compile
 
 _FENCE_DEVICE_NAME = lazy_compile(r"fence|fencing|stonith|(?:^|[_-])st[_-]", re.IGNORECASE)
 
+TRUE, FALSE = ("true", "on", "yes", "y", "1"), ("false", "off", "no", "n", "0")  # crm_str_to_boolean of Pacemaker
+
 
 class OcfRc(IntEnum):
     """What an agent's exit code means (OCF resource agent API; Pacemaker's lib/common/results.c)."""

@@ -3,16 +3,10 @@
 from collections.abc import Mapping
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import (
-    FALSE,
-    configured_resources,
-    fencing_option,
-    parameters_of,
-    properties_of,
-)
+from ha_report.cluster.config.lookups import configured_resources, fencing_option, parameters_of, properties_of
 from ha_report.cluster.event_lookups import results_of
 from ha_report.cluster.model.configuration import ConfiguredResource
-from ha_report.cluster.model.core import OcfRc, ResourceState, base_name
+from ha_report.cluster.model.core import FALSE, OcfRc, ResourceState, base_name
 from ha_report.common.safe_regex import lazy_compile
 
 _HOST = lazy_compile(r"[^\s,;]+")

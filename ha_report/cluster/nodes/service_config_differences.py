@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.ip_addresses import address_resources
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.node_system import ConfigFile, ConfigLine
 from ha_report.cluster.nodes.node_network import network_at
 from ha_report.cluster.nodes.node_system import system_of

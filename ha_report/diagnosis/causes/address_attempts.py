@@ -16,8 +16,9 @@ from ha_report.diagnosis.probes.can_start import start_faults
 from ha_report.diagnosis.probes.inquiry import Fault
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.operations.address_failures import is_address
-from ha_report.history.operations.folded_failures import agent_answered, agent_message, failures_at, lines_of_agent
+from ha_report.history.operations.folded_failures import agent_answered, failures_at, lines_of_agent
 from ha_report.history.operations.model import Failure
+from ha_report.logs.lines.agent_lines import agent_message
 
 # findif.sh (resource-agents 3.9.4 and later), then the findif program before it.
 NO_ROUTE = lazy_compile(

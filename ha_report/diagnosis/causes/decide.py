@@ -1,17 +1,17 @@
 """Chooses the cause of a trouble."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.service_names import VENDOR_AGENTS
+from ha_report.cluster.service_names import VENDOR_AGENTS
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, ProgramMessage
-from ha_report.diagnosis.causes.deciding_line import stated_wait
+from ha_report.diagnosis.cause import Cause, CauseKind, Decision, ProgramMessage
 from ha_report.diagnosis.causes.node_causes import node_causes
 from ha_report.diagnosis.causes.preceding_events import failure_before, preceding_job_cause
 from ha_report.diagnosis.causes.probed_causes import probed_causes
-from ha_report.diagnosis.causes.quotations import Testimony, is_service_reason, testimony_of
-from ha_report.diagnosis.causes.service_endings import is_beside_kill, signal_cause
-from ha_report.diagnosis.causes.symptom_match import FoundSymptom
-from ha_report.diagnosis.causes.symptom_search import symptom_for
+from ha_report.diagnosis.messages.deciding_line import stated_wait
+from ha_report.diagnosis.messages.quotations import Testimony, is_service_reason, testimony_of
+from ha_report.diagnosis.messages.service_endings import is_beside_kill, signal_cause
+from ha_report.diagnosis.messages.symptom_search import symptom_for
+from ha_report.diagnosis.symptom_match import FoundSymptom
 from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE

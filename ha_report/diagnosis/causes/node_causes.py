@@ -17,7 +17,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, networking, system
 from ha_report.diagnosis.advice.absent_nodes import stall_steps
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble

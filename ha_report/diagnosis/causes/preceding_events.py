@@ -8,9 +8,9 @@ from ha_report.cluster.nodes.drbd_status import STANDALONE, drbd_connections
 from ha_report.cluster.time_tolerances import CLUSTER_REACTION
 from ha_report.common.phrases import shortened
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.service_endings import service_end
-from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.diagnosis.cause import Cause, CauseKind
+from ha_report.diagnosis.messages.service_endings import service_end
+from ha_report.diagnosis.messages.symptom_search import symptom_of_failure
 from ha_report.evidence.gather import evidence_on_failure
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble

@@ -17,11 +17,10 @@ from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import Command, is_command
-from ha_report.diagnosis.causes.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.deciding_line import leads_of
-from ha_report.diagnosis.causes.program_messages import messages_of
-from ha_report.diagnosis.causes.service_endings import was_ended_from_outside
-from ha_report.diagnosis.causes.symptom_match import classify_message
+from ha_report.diagnosis.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.messages.deciding_line import leads_of
+from ha_report.diagnosis.messages.program_messages import messages_of
+from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
 from ha_report.diagnosis.probes.addresses import address_faults
 from ha_report.diagnosis.probes.can_start import start_faults
 from ha_report.diagnosis.probes.file_systems import space_faults
@@ -35,6 +34,7 @@ from ha_report.diagnosis.probes.inquiry import (
 from ha_report.diagnosis.probes.parameters import misspelt_parameter_faults
 from ha_report.diagnosis.probes.service_config import setting_faults, stale_value_faults
 from ha_report.diagnosis.probes.software import software_faults
+from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.changes.earlier_settings import parameters_at

@@ -9,7 +9,7 @@ from ha_report.common.phrases import duration_text, format_time, listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.advice.lasting_waits import cgroup_steps, continue_steps, holder_steps, thaw_steps
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
 from ha_report.evidence.troubles.model import Trouble, TroubleKind

@@ -12,12 +12,14 @@ from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
-from ha_report.diagnosis.causes.cause import Cause, CauseKind, ProgramMessage
-from ha_report.diagnosis.causes.program_messages import lines_of, messages_of
-from ha_report.diagnosis.causes.quotations import locate_message
+from ha_report.diagnosis.cause import Cause, CauseKind, ProgramMessage
 from ha_report.diagnosis.causes.row_values import placeholder_values, processes_using_path
-from ha_report.diagnosis.causes.service_endings import EndedBy, ended_on_full_file_system, service_end
-from ha_report.diagnosis.causes.symptom_match import (
+from ha_report.diagnosis.messages.program_messages import lines_of, messages_of
+from ha_report.diagnosis.messages.quotations import locate_message
+from ha_report.diagnosis.messages.service_endings import EndedBy, ended_on_full_file_system, service_end
+from ha_report.diagnosis.probes.inquiry import Inquiry, TestResult
+from ha_report.diagnosis.probes.row_tests import TESTS
+from ha_report.diagnosis.symptom_match import (
     MAX_SEARCHED_LENGTH,
     FoundSymptom,
     fill_sentence,
@@ -25,17 +27,15 @@ from ha_report.diagnosis.causes.symptom_match import (
     is_generic_match,
     values_in,
 )
-from ha_report.diagnosis.probes.inquiry import Inquiry, TestResult
-from ha_report.diagnosis.probes.row_tests import TESTS
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.last_state import cluster_nodes, resource_location
 from ha_report.history.nodes.boots import boots_by_node
 from ha_report.history.operations.failure_wording import exit_status_clause
-from ha_report.history.operations.folded_failures import agent_message
 from ha_report.knowledge.base import needs_service
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, RULED_OUT
 from ha_report.knowledge.model import Advice, CandidateCause, CommandStep, Step, Symptom
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.message_form import without_header
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Aspect, Basis, Part

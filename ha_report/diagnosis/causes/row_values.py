@@ -13,7 +13,7 @@ from ha_report.copies.agent_tables import TABLES
 from ha_report.diagnosis.advice.command_type import concrete_values, fill_template
 from ha_report.diagnosis.advice.database_clients import with_client_values
 from ha_report.diagnosis.advice.real_paths import real_paths
-from ha_report.diagnosis.causes.symptom_match import (
+from ha_report.diagnosis.symptom_match import (
     FoundSymptom,
     fill_sentence,
     placeholder_values_in,

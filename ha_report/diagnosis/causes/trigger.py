@@ -10,22 +10,22 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.service_names import VENDOR_AGENTS
 from ha_report.cluster.event_lookups import START_OF_TIME, quotes
 from ha_report.cluster.model.changes import FILE, PACKAGE, Change
 from ha_report.cluster.model.core import OcfRc, Source, has_name
 from ha_report.cluster.nodes.node_lookups import listener_on
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
+from ha_report.cluster.service_names import VENDOR_AGENTS
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, PROCESS_REACTION
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import CLEAN_UP
-from ha_report.diagnosis.causes.cause import CauseKind, Decision
-from ha_report.diagnosis.causes.service_endings import EndedBy, service_end, was_ended_from_outside
-from ha_report.diagnosis.causes.symptom_match import classify_message, error_class_symptom, subjects_of
+from ha_report.diagnosis.cause import CauseKind, Decision
+from ha_report.diagnosis.messages.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.probes.paths import missing_link_target
+from ha_report.diagnosis.symptom_match import classify_message, error_class_symptom, subjects_of
 from ha_report.evidence.activities import (
     Activity,
     edits_accounts,

@@ -10,9 +10,9 @@ from ha_report.common.phrases import format_time
 from ha_report.common.times import end_of_moment
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system
-from ha_report.diagnosis.causes.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.quotations import Testimony
-from ha_report.diagnosis.causes.symptom_match import FoundSymptom, symptom_in_messages
+from ha_report.diagnosis.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.messages.quotations import Testimony
+from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.evidence.activities import Activity, was_running
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.troubles.model import Trouble

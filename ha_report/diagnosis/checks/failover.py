@@ -31,7 +31,7 @@ from ha_report.diagnosis.checks.cluster import (
     services,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, check, failing_if
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.assignment.assign import reaches_threshold
 from ha_report.placement.assignment.capacity import placement_strategy
 from ha_report.placement.cib.fail_counts import fail_count

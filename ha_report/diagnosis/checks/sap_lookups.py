@@ -4,11 +4,11 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraints, outermost_resource
-from ha_report.cluster.config.service_names import HANA_AGENTS
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.model.node_system import SapFile
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.service_names import HANA_AGENTS
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.copies.hana_replication import is_true
 from ha_report.diagnosis.checks.cluster import (

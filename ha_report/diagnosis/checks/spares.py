@@ -6,8 +6,8 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import is_linked
-from ha_report.cluster.config.ip_addresses import address_resources, interfaces_in_segment, needs_route
 from ha_report.cluster.config.lookups import agent_type
+from ha_report.cluster.ip_addresses import address_resources, interfaces_in_segment, needs_route
 from ha_report.cluster.model.configuration import ListeningPort
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.access_results import are_needs_tested

@@ -50,7 +50,7 @@ from ha_report.diagnosis.checks.verdicts import (
     failing_if,
 )
 from ha_report.knowledge.checks import check_texts
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.cib.values import is_true, line_of, whole_number
 from ha_report.placement.cib_at_time import latest_cib
 

@@ -14,13 +14,13 @@ from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cleanup, for_this_cluster
-from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.network_cards import pasted_card_fault
 from ha_report.diagnosis.claims.graph import Edge, Relation
 from ha_report.diagnosis.claims.recurrences import joined_claims
 from ha_report.diagnosis.findings.from_cause import also_relevant
 from ha_report.diagnosis.findings.last_changes import with_changes
 from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
+from ha_report.diagnosis.messages.deciding_line import leads_of
 from ha_report.diagnosis.rule_definition import Rule, with_shown_confidence
 from ha_report.evidence.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.facts.all_facts import fact_with_id, facts_of

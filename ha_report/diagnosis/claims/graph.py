@@ -17,7 +17,7 @@ from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, EFFECTS_APART
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
-from ha_report.diagnosis.causes.cause import CauseKind
+from ha_report.diagnosis.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.claim_order import are_of_different_incidents, can_follow, quoted_messages, seconds_between

@@ -6,7 +6,7 @@ from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.resources import CLEAN_UP, CLEAN_UP_ONLY
-from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
+from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.origins import remote_node_of
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind

@@ -6,12 +6,13 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS, between, time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
-from ha_report.diagnosis.causes.cause import CauseKind
+from ha_report.diagnosis.cause import CauseKind
 from ha_report.history.operations.failed_and_healthy_periods import period_of
-from ha_report.history.operations.folded_failures import agent_message, failures, lines_of_agent
+from ha_report.history.operations.folded_failures import failures, lines_of_agent
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.repeats import is_repeat
 from ha_report.incidents.all_incidents import are_of_one_incident
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.message_form import without_varying_numbers
 from ha_report.results.finding import Finding
 

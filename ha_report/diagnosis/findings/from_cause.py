@@ -12,13 +12,13 @@ from ha_report.common.phrases import listed
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import watch
-from ha_report.diagnosis.causes.cause import WHY_IT_CRASHED, Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.cause import WHY_IT_CRASHED, Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.decide import decide
-from ha_report.diagnosis.causes.service_endings import was_ended_from_outside
-from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.findings.new_claim import claim_on
 from ha_report.diagnosis.findings.remedy import FindingFrame, protected_config_files, remedy_for
 from ha_report.diagnosis.findings.title import open_question_of, quotation_clause, title_of_trouble
+from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
+from ha_report.diagnosis.symptom_match import FoundSymptom
 from ha_report.evidence.troubles.from_failures import UNKNOWN_FENCE_AGENT
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.confidence import CERTAIN, POSSIBLE, shown_confidence

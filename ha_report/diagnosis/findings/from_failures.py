@@ -17,7 +17,7 @@ from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin_after_fencing
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
-from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision
+from ha_report.diagnosis.cause import Cause, CauseKind, Decision
 from ha_report.diagnosis.causes.decide import decide, precedence_of
 from ha_report.diagnosis.causes.trigger import trigger_clause, trigger_of, trigger_parts, with_trigger_step
 from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, series_ends_by_failure

@@ -1,6 +1,6 @@
 """Builds the causes that rules offer for a state, such as a split or a refused start."""
 
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, Confidence
 from ha_report.results.finding import Basis
 

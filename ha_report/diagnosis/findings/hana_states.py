@@ -27,13 +27,13 @@ from ha_report.copies.model import Copy
 from ha_report.copies.states import copies_at, copy_at, refused_copies
 from ha_report.diagnosis.advice import Command, cleanup, sap, watch_attributes
 from ha_report.diagnosis.advice.hana import registration_steps, steps_without_primary
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import finding_from
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.promotion_waits import former_primary, refusal_finding
 from ha_report.diagnosis.findings.replication_gaps import gap_finding, latest_gaps, network_parts
+from ha_report.diagnosis.messages.symptom_search import symptom_of_failure
 from ha_report.evidence.troubles.from_replicas import trouble_of_gap
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
@@ -42,7 +42,7 @@ from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, StateAtEnd
 
 _NEEDS_SYNC = Phrase(

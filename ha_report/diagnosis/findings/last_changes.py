@@ -5,12 +5,12 @@ from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list, members_in, parents_of
-from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
 from ha_report.cluster.model.core import base_name, has_name
 from ha_report.cluster.nodes.node_network import base_interface_name, network_at
+from ha_report.cluster.service_names import matches_program_name
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, RECENT_PAST, SLOW_COMMAND
 from ha_report.common.phrases import format_date_time, format_time, listed
 from ha_report.common.safe_regex import lazy_compile

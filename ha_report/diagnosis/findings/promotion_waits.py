@@ -22,7 +22,7 @@ from ha_report.diagnosis.advice import (
     watch_attributes,
 )
 from ha_report.diagnosis.advice.repair_by_hand import steps_after_erasure
-from ha_report.diagnosis.causes.cause import Cause
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.causes.decide import cause_from_evidence
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
@@ -37,7 +37,7 @@ from ha_report.history.last_state import is_node_up
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.logs.lines.status_lines import status_lines_with_marks
+from ha_report.logs.reader.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Repair
 
 

@@ -5,19 +5,19 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
-from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.model.node_system import ConfigFile
 from ha_report.cluster.nodes.node_paths import is_below, is_log_path, is_program_path
 from ha_report.cluster.nodes.service_config_differences import config_files
+from ha_report.cluster.service_names import matches_program_name
 from ha_report.common.message_clarity import Clarity
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import Command, agent_log, diagnostic_steps, is_command
 from ha_report.diagnosis.advice.agent_tracing import trace_steps
 from ha_report.diagnosis.advice.logs_and_checks import has_log, own_log_step
-from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.symptom_match import classify_message, subjects_of
+from ha_report.diagnosis.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.symptom_match import classify_message, subjects_of
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.operations.agent_traces import trace_of
 from ha_report.history.operations.model import Failure

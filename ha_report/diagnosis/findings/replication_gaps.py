@@ -17,7 +17,7 @@ from ha_report.copies.setbacks import endangered_copies
 from ha_report.copies.states import copy_proof
 from ha_report.diagnosis.advice.replicas import show_replication
 from ha_report.diagnosis.advice.save_copies import protecting_steps
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.evidence.troubles.from_replicas import trouble_of_gap

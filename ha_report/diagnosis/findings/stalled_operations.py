@@ -13,14 +13,14 @@ from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT, TROUBLE_ONSET
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.replica_symptoms import replica_symptom
-from ha_report.diagnosis.causes.symptom_match import FoundSymptom
-from ha_report.diagnosis.causes.symptom_search import symptom_for
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import lasting_outages
+from ha_report.diagnosis.messages.replica_symptoms import replica_symptom
+from ha_report.diagnosis.messages.symptom_search import symptom_for
+from ha_report.diagnosis.symptom_match import FoundSymptom
 from ha_report.evidence.troubles.from_replicas import trouble_of_pending
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.last_state import resource_location

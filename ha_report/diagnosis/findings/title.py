@@ -6,7 +6,7 @@ from pathlib import PurePosixPath
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.trigger import Trigger, trigger_clause
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.remedy import FindingFrame

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import linked_resources
-from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.config.lookups import agent_of, agent_type, is_user_service, parents_of, resource_of
+from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import OcfRc, Source
 from ha_report.cluster.nodes.node_paths import (

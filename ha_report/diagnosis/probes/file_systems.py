@@ -18,8 +18,8 @@ from ha_report.cluster.time_tolerances import LONG_JOB
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs, set_parameter, system
-from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.program_messages import messages_in
+from ha_report.diagnosis.cause import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.messages.program_messages import messages_in
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.gathered_sections import gathered_sections

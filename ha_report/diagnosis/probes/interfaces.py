@@ -6,7 +6,7 @@ Source: `findif_check_params()` and `findif()` in heartbeat/findif.sh of resourc
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import (
+from ha_report.cluster.ip_addresses import (
     address_resources,
     interfaces_in_segment,
     needs_route,

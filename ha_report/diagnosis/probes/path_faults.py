@@ -15,7 +15,6 @@ from ha_report.cluster.nodes.node_paths import (
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.diagnosis.causes.symptom_match import CONTENT_ERRORS
 from ha_report.diagnosis.probes.access import (
     foreign_owner_fault,
     other_rights_fault,
@@ -26,6 +25,7 @@ from ha_report.diagnosis.probes.file_systems import noexec_mount_fault, read_onl
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.probes.paths import missing_input_fault, probe_content
 from ha_report.diagnosis.probes.service_config import SHARED_FOLDERS, service_lines
+from ha_report.diagnosis.symptom_match import CONTENT_ERRORS
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.logs.lines.named_things import Error, Message
 

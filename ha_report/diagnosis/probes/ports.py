@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
 from ha_report.cluster.config.lookups import configurations
-from ha_report.cluster.config.service_names import matches_program_name, service_names
 from ha_report.cluster.model.configuration import ListeningPort
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.nodes.node_lookups import listener_on, listeners_on
@@ -13,6 +12,7 @@ from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
+from ha_report.cluster.service_names import matches_program_name, service_names
 from ha_report.cluster.time_tolerances import ONE_TRANSITION
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile

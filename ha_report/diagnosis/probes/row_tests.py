@@ -37,7 +37,7 @@ from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.program_messages import messages_of
+from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.diagnosis.probes.file_systems import NEARLY_FULL_PERCENT, disks_of, probe_mount
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, TestResult, sound
 from ha_report.diagnosis.probes.paths import probe_path

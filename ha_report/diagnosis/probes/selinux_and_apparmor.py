@@ -9,9 +9,9 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.node_paths import is_below, path_ancestors
+from ha_report.cluster.service_names import matches_program_name
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, units

@@ -4,19 +4,19 @@ import posixpath
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.config.lookups import configurations
-from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.model.node_system import ConfigLine
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.cluster.nodes.service_config_differences import LineDifference, config_files, key_of
+from ha_report.cluster.service_names import matches_program_name
 from ha_report.cluster.time_order import TimeRange
 from ha_report.common.phrases import shortened
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs
-from ha_report.diagnosis.causes.symptom_match import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry, per_inquiry
+from ha_report.diagnosis.symptom_match import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
 from ha_report.history.operations.folded_failures import failures, failures_of_resource
 from ha_report.history.run_intervals import run_intervals_of

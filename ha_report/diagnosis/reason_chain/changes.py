@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of
-from ha_report.cluster.config.service_names import programs_of
 from ha_report.cluster.model.changes import COMMAND, FILE, SETTING, TICKET, Change
+from ha_report.cluster.service_names import programs_of
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind

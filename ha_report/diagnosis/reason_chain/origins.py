@@ -12,7 +12,7 @@ from ha_report.common.phrases import shortened
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
 from ha_report.diagnosis.advice.resources import reprobe_command
-from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
+from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, reason_for_attribute_value
 from ha_report.diagnosis.reason_chain.changes import last_change, last_promotion_us
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure, remedies

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type
-from ha_report.cluster.config.service_names import service_names
 from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.service_names import service_names
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import SIGN_TO_FAILURE
 from ha_report.common.phrases import format_time
@@ -16,8 +16,9 @@ from ha_report.facts.model import ids_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.last_state import resource_location
 from ha_report.history.later_recovery import cluster_recovered_after
-from ha_report.history.nodes.fence_agent_messages import agent_or_device_of, fence_agent_messages_of
+from ha_report.history.nodes.fence_agent_messages import agent_or_device_of
 from ha_report.history.operations.failed_and_healthy_periods import new_lines_of_agent, period_of
+from ha_report.history.operations.failed_fence_devices import fence_agent_messages_of
 from ha_report.history.operations.model import Failure
 from ha_report.history.run_intervals import run_intervals_of
 

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of
-from ha_report.cluster.config.service_names import service_names
 from ha_report.cluster.event_lookups import events_about
+from ha_report.cluster.service_names import service_names
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import REPLICA_RETRIES, SETTLED
 from ha_report.copies.model import CopyState, ReplicationGap

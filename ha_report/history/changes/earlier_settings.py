@@ -6,17 +6,11 @@ from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.durations import parse_duration_ms
-from ha_report.cluster.config.lookups import (
-    FALSE,
-    configurations,
-    properties_of,
-    resource_and_parents,
-    resource_of,
-)
+from ha_report.cluster.config.lookups import configurations, properties_of, resource_and_parents, resource_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import ADDED, SETTING, Change
 from ha_report.cluster.model.configuration import ConfiguredOperation, ConfiguredResource
-from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.model.core import FALSE, Source, base_name
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.mode_switches import changes_of_setting, configuration_changes
 

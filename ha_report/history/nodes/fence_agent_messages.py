@@ -8,15 +8,13 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.configured_tolerances import fence_agent_run_us, one_fencing_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, file_rank, time_or_end
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, RELAYED_LOG_LAG
+from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.history.operations.folded_failures import agent_message
-from ha_report.history.operations.model import Failure
+from ha_report.logs.lines.agent_lines import agent_message
 
 _AGENT_MESSAGE_KINDS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
-_SBD = "sbd"  # the program, which the agents external/sbd and fence_sbd call; it writes to syslog itself
-_AGENT_PREFIXES = ("external/", "stonith", "fence_")  # of the programs that log for a fence device
+FENCE_AGENT_PREFIXES = ("external/", "stonith", "fence_")  # of the programs that log for a fence device
 # What Python prints before the last line of an exception, and what fence agents print after each complaint.
 _NOISE = lazy_compile(
     r"^\s*$|^\s+(?:File|raise|return|self\.)|^During handling|Please use '-h' for usage|^[\s^~]*$"
@@ -63,33 +61,9 @@ def fence_agent_text(event: Event) -> str:
 
 def is_from_fence_agent(event: Event) -> bool:
     """Say whether a line was logged by a fence agent or a stonith plugin."""
-    return event.program is not None and event.program.startswith(_AGENT_PREFIXES)
+    return event.program is not None and event.program.startswith(FENCE_AGENT_PREFIXES)
 
 
 def agent_or_device_of(event: Event) -> str | None:
     """Return the agent or device that a message names; None if the line is truncated."""
     return event.program if event.kind == "agent-error" else event.value
-
-
-def fence_agent_messages_of(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
-    """Return what the agent of a fence device reports on a failed operation: the lines nearest to it in time."""
-    related = [event for event in fence_agent_messages(data) if _may_belong_to(event, failure)]
-    if (failure.agent_type or failure.resource).endswith(_SBD):
-        events = events_of(data, "unexplained", "daemon-warning")
-        related += [event for event in events if event.program == _SBD and event.writer in (failure.node, None)]
-    if failure.time_us is None:
-        return tuple(related)
-    begin, end = failure.time_us - fence_agent_run_us(data), failure.time_us + RELAYED_LOG_LAG
-    near = [event for event in related if event.time_us is None or begin <= event.time_us <= end]
-    return tuple(near or related)
-
-
-def _may_belong_to(event: Event, failure: Failure) -> bool:
-    if failure.node is not None and event.writer not in (failure.node, None):
-        return False
-    program, agent = agent_or_device_of(event), failure.agent_type
-    if program is None or program in (failure.resource, agent) or event.resource == failure.resource:
-        return True
-    if agent is None:  # the files do not name its agent
-        return program.startswith(_AGENT_PREFIXES)
-    return "/" in agent and program == "fence_legacy"  # which runs the plugins of cluster-glue

@@ -4,12 +4,12 @@ Source: heartbeat/IPaddr2 and heartbeat/findif.sh of resource-agents.
 """
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.config.lookups import (
     agent_of,
     agent_type,
 )
 from ha_report.cluster.event_lookups import between, events_of
+from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.model.core import Event, OcfRc, base_name
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
 from ha_report.common.safe_regex import lazy_compile

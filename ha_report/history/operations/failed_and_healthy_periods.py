@@ -28,9 +28,10 @@ from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.model import PeriodCause
 from ha_report.history.nodes.ended_units import unmonitored_exit
 from ha_report.history.operations.agent_log import begin_of_run
-from ha_report.history.operations.folded_failures import agent_message, failures, lines_of_agent, result_lines
+from ha_report.history.operations.folded_failures import failures, lines_of_agent, result_lines
 from ha_report.history.operations.model import Failure
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.gathered_sections import gathered_sections
 
 # "timeout=20000ms", or as pcmk__readable_interval() writes it: "after 20s", "within 1m40s".

@@ -8,8 +8,8 @@ from ha_report.common.phrases import alternatives, listed, shortened
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.history.operations.failed_and_healthy_periods import new_lines_of_agent
-from ha_report.history.operations.folded_failures import agent_message
 from ha_report.history.operations.model import Failure
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.message_form import severe_lines
 
 NO_RESULT = Phrase("No line in these files shows how the operation ended.")

@@ -24,7 +24,6 @@ from ha_report.cluster.model.core import (
 )
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import ONE_MOMENT, PROCESS_REACTION, SIGN_TO_FAILURE
-from ha_report.common.message_clarity import without_harmless_errors
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -32,6 +31,7 @@ from ha_report.history.operations.agent_log import begin_of_run
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.repeats import is_repeat
 from ha_report.history.operations.reported_failures import has_result, inferred_failed_operations
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.reader.positions import lines_from
 
 _LINES_BEFORE = 100  # in logs without times: how far above the result an agent's lines are searched for
@@ -40,7 +40,6 @@ _NOISE = lazy_compile(
     # `runuser` where the account has no home, `ls` of a pattern that fits no file: neither is why anything failed.
     r"|warning: cannot change directory to|^ls: cannot access '?[^' ]*\*"
 )
-_TIMESTAMP = lazy_compile(r"^\d{4}-\d\d-\d\d [\d:,]+ \w+: (?:Failed: )?")
 # All lines of a Python traceback but the last, and what fence agents print after each error.
 _FENCE_AGENT_NOISE = lazy_compile(r"^\s|^Traceback|Please use '-h' for usage|^[\s^~]*$|DeprecationWarning")
 _FENCE_DEVICE_KINDS = ("fence-agent-output", "unexplained")
@@ -282,11 +281,6 @@ def is_noise(event: Event) -> bool:
     if event.kind == "fence-agent-output":
         return not join_escaped_lines(event.reason_text) or _FENCE_AGENT_NOISE.search(event.reason_text) is not None
     return _NOISE.search(event.value_text) is not None or not agent_message(event)
-
-
-def agent_message(event: Event) -> str:
-    """Return the message in an agent's line, without what the log and fence agents add."""
-    return without_harmless_errors(_TIMESTAMP.sub("", join_escaped_lines(event.reason or event.value or event.text)))
 
 
 def result_lines(data: ClusterData, failure: Failure) -> tuple[Evidence, ...]:

@@ -15,7 +15,7 @@ from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import CLUSTER_REACTION
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
-from ha_report.history.nodes.conflicting_memberships import separated_nodes
+from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.nodes.daemon_deaths import daemon_deaths
 from ha_report.history.nodes.partitions import partitions
 

@@ -4,10 +4,10 @@ from operator import itemgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type
-from ha_report.cluster.config.service_names import VENDOR_AGENTS
 from ha_report.cluster.event_lookups import TimeIndex, events_about
 from ha_report.cluster.model.configuration import ConfiguredOperation
 from ha_report.cluster.model.core import TIMED_OUT, FailedOperation, OcfRc
+from ha_report.cluster.service_names import VENDOR_AGENTS
 from ha_report.cluster.time_tolerances import LOG_LAG, LONGEST_OPERATION, MONITOR_RUN, SLOW_COMMAND
 from ha_report.common.times import MILLISECOND, microseconds
 from ha_report.history.changes.earlier_settings import resource_at

@@ -11,16 +11,16 @@ from ha_report.cluster.config.constraint_graph import (
     is_for_promoted_role,
     name_and_parent_names,
 )
-from ha_report.cluster.config.lookups import TRUE, known_nodes, properties_of, property_source
+from ha_report.cluster.config.lookups import known_nodes, properties_of, property_source
 from ha_report.cluster.event_lookups import START_OF_TIME, distinct_events, events_of
 from ha_report.cluster.model.configuration import Constraint
-from ha_report.cluster.model.core import Evidence, FailCount, NodeState, Source, base_name
+from ha_report.cluster.model.core import TRUE, Evidence, FailCount, NodeState, Source, base_name
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.history.hidden_resources import hidden_resources
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.cib.elements import ImplicitElement
 from ha_report.placement.cib.rules import RuleInput, is_met
 from ha_report.placement.cib.values import INFINITY, score_of

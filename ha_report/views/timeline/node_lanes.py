@@ -5,10 +5,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import TRUE
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_of, timed_between, written_by
 from ha_report.cluster.model.configuration import Configuration
-from ha_report.cluster.model.core import Event, Evidence, Source
+from ha_report.cluster.model.core import TRUE, Event, Evidence, Source
 from ha_report.cluster.time_tolerances import LOSS_REPORTED
 from ha_report.common.times import instant
 from ha_report.facts.all_facts import facts_of_node

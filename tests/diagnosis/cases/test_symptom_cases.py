@@ -5,7 +5,7 @@ import re
 import pytest
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.causes.symptom_match import symptom_in_messages
+from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from tests.support.all_cases import each_case
 from tests.support.cluster_data import SYMPTOMS, copied, diagnosed, diagnosed_copy, without_one_line

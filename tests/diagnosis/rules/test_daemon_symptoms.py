@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.diagnosis.causes.daemon_problems import explains, symptom_of
+from ha_report.diagnosis.messages.daemon_problems import explains, symptom_of
 from ha_report.knowledge.base import daemon_symptoms
 from parsers.logs.line_headers import LineReader
 from tests.support.cluster_data import diagnosed

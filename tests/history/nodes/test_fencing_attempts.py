@@ -3,8 +3,9 @@
 import pytest
 
 from ha_report.cluster.nodes.fence_devices import device_has_worked
-from ha_report.history.nodes.fence_agent_messages import fence_agent_messages, fence_agent_messages_of, fence_agent_text
+from ha_report.history.nodes.fence_agent_messages import fence_agent_messages, fence_agent_text
 from ha_report.history.nodes.fencing import fencings
+from ha_report.history.operations.failed_fence_devices import fence_agent_messages_of
 from ha_report.history.operations.folded_failures import failures
 from tests.support.excerpts import controller, fenced, line, result, seconds, status
 

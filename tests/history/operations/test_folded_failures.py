@@ -6,15 +6,9 @@ from ha_report.cluster.model.core import Source
 from ha_report.common.message_clarity import clarity, clearest_message, without_traceback
 from ha_report.history.operations.agent_log import begin_of_run
 from ha_report.history.operations.failure_wording import names_cause, reported_reason, return_code_text
-from ha_report.history.operations.folded_failures import (
-    agent_message,
-    failures,
-    failures_at,
-    lines_of_agent,
-    result_lines,
-    sources_of,
-)
+from ha_report.history.operations.folded_failures import failures, failures_at, lines_of_agent, result_lines, sources_of
 from ha_report.history.operations.model import Failure
+from ha_report.logs.lines.agent_lines import agent_message
 from tests.reports.sample_data import FAILED_START, cluster_data
 from tests.support.excerpts import agent, at, controller, line, output, result, row, start, status
 

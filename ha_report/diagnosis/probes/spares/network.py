@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from itertools import islice
 
 from ha_report.cluster.config.constraint_graph import is_linked
-from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS, address_resources
 from ha_report.cluster.config.lookups import agent_type, configurations, known_nodes
+from ha_report.cluster.ip_addresses import ADDRESS_AGENTS, address_resources
 from ha_report.cluster.model.configuration import Interface, ListeningPort
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.model.node_system import Need

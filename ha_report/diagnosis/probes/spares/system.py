@@ -5,9 +5,8 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import linked_resources
-from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.config.lookups import agent_of, agent_type
-from ha_report.cluster.config.service_names import matches_program_name, service_names
+from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.model.node_system import Account, Setting
 from ha_report.cluster.nodes.access_results import Ownership, are_needs_tested, need_tests_on
@@ -15,6 +14,7 @@ from ha_report.cluster.nodes.node_lookups import account_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_on
+from ha_report.cluster.service_names import matches_program_name, service_names
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system

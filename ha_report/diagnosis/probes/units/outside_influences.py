@@ -11,7 +11,6 @@ from ha_report.cluster.time_tolerances import CLUSTER_REACTION, PROCESS_REACTION
 from ha_report.common.phrases import abbreviated_list, format_time
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.symptom_match import classify_message
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, Fault, best_faults
 from ha_report.diagnosis.probes.path_faults import path_faults
 from ha_report.diagnosis.probes.units.unit_inquiry import (
@@ -21,6 +20,7 @@ from ha_report.diagnosis.probes.units.unit_inquiry import (
     is_restrictive,
     journal_of,
 )
+from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.message_form import clause_of, is_complaint
 from ha_report.results.finding import Part

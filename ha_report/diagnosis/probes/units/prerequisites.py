@@ -15,7 +15,6 @@ from ha_report.cluster.nodes.unit_setup import MANAGED_DIRECTORIES, paths_in
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs, system, units
-from ha_report.diagnosis.causes.symptom_match import classify_message
 from ha_report.diagnosis.probes.access import probe_access
 from ha_report.diagnosis.probes.file_systems import noexec_mount_fault
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, Fault
@@ -36,6 +35,7 @@ from ha_report.diagnosis.probes.units.unit_inquiry import (
     JournalLine,
     UnitInquiry,
 )
+from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.named_things import Error

@@ -8,8 +8,8 @@ import re
 from ha_report.cluster.time_tolerances import SERVICE_STARTUP
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import set_timeout, system, units
-from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
-from ha_report.diagnosis.causes.deciding_line import has_given_up
+from ha_report.diagnosis.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
+from ha_report.diagnosis.messages.deciding_line import has_given_up
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, Fault
 from ha_report.diagnosis.probes.units.unit_inquiry import (
     UnitInquiry,

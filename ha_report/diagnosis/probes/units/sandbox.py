@@ -13,9 +13,9 @@ from ha_report.cluster.nodes.node_paths import is_below, path_ancestors, status_
 from ha_report.cluster.nodes.unit_setup import paths_in
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import units
-from ha_report.diagnosis.causes.symptom_match import error_class_regex
 from ha_report.diagnosis.probes.inquiry import Fault
 from ha_report.diagnosis.probes.units.unit_inquiry import UnitInquiry, is_restrictive
+from ha_report.diagnosis.symptom_match import error_class_regex
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Aspect, Part

@@ -18,10 +18,10 @@ from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
-from ha_report.diagnosis.causes.cause import MessageOrigin
-from ha_report.diagnosis.causes.deciding_line import leads_of
-from ha_report.diagnosis.causes.symptom_match import classify_message
+from ha_report.diagnosis.cause import MessageOrigin
+from ha_report.diagnosis.messages.deciding_line import leads_of
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, UNIT_SETTING_FAULT, Fault, Inquiry
+from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.run_intervals import run_intervals_of

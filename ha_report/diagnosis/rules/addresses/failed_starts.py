@@ -8,13 +8,14 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import address_resources, interfaces_in_segment, needs_route, segment_of
 from ha_report.cluster.config.lookups import known_nodes, resource_of
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.ip_addresses import address_resources, interfaces_in_segment, needs_route, segment_of
 from ha_report.cluster.model.core import OcfRc, Source
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import agent_log, journal, networking, set_parameter, show_configuration
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.address_attempts import (
     FINDIF_FAILED,
     NO_ROUTE,
@@ -25,7 +26,6 @@ from ha_report.diagnosis.causes.address_attempts import (
     may_be_findif,
     start_without_nic,
 )
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures

@@ -7,10 +7,10 @@ Sources: `run_send_arp()` and `run_send_ua()` of heartbeat/IPaddr2, resource-age
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import address_resources
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.configuration import Address, ConfiguredResource, Interface
 from ha_report.cluster.model.core import Event, Snapshot, Source, base_name
 from ha_report.cluster.nodes.node_network import (
@@ -34,7 +34,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.history.run_intervals import next_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import Finding
 
 _NOT_ANNOUNCED = lazy_compile(

@@ -6,9 +6,9 @@ Sources: heartbeat/IPaddr2 of resource-agents (`run_arping`, `ip_stop`).
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import address_resources, duplicate_addresses
 from ha_report.cluster.config.lookups import configurations, multi_node_resources, parameters_of
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.ip_addresses import address_resources, duplicate_addresses
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.nodes.node_network import NodeNetwork, are_gathered_together, base_interface_name, last_networks
@@ -17,18 +17,19 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
 from ha_report.diagnosis.advice.nodes import remove_stray_address
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
-from ha_report.history.nodes.conflicting_memberships import separated_nodes
+from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.nodes.partitions import partitions
 from ha_report.history.operations.address_failures import is_address, monitor_found_stopped, preceding_address_stop
-from ha_report.history.operations.folded_failures import agent_message, lines_of_agent
+from ha_report.history.operations.folded_failures import lines_of_agent
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.results.finding import Basis, Claim, Finding, Scope
 
 _COLLISION = lazy_compile(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")

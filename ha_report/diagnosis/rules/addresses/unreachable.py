@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import address_resources
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.configuration import Address, NetworkFacts, Ping
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, last_networks, network_of

@@ -14,12 +14,8 @@ from ha_report.cluster.time_tolerances import ONE_BURST, ONE_COLLECTION
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND, utc
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
-from ha_report.diagnosis.causes.deciding_line import concurrent_error
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
-from ha_report.diagnosis.causes.pasted_lines import named_resources
-from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.findings.fact_sentences import end_parts
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
@@ -30,8 +26,12 @@ from ha_report.diagnosis.findings.trouble_context import (
     fault_of_node,
     lasting_outages,
 )
+from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems
+from ha_report.diagnosis.messages.deciding_line import concurrent_error
+from ha_report.diagnosis.messages.pasted_lines import named_resources
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended_outages
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.diagnosis.symptom_match import FoundSymptom
 from ha_report.evidence.adjacent import dumped_watchdog_timeout
 from ha_report.evidence.troubles.from_failures import trouble_of_reports
 from ha_report.evidence.troubles.model import Trouble, TroubleKind

@@ -19,8 +19,9 @@ from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.episodes import failure_of_fencing
 from ha_report.facts.model import Fact, ids_of
-from ha_report.history.nodes.fence_agent_messages import agent_or_device_of, fence_agent_messages_of
+from ha_report.history.nodes.fence_agent_messages import agent_or_device_of
 from ha_report.history.nodes.fencing import Fencing
+from ha_report.history.operations.failed_fence_devices import fence_agent_messages_of
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
 

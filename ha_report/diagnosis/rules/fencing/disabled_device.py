@@ -3,7 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.rules.fencing.device_attempts import DeviceAttempt
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.periods import history_of

@@ -18,13 +18,13 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
 from ha_report.diagnosis.advice import fence_devices as of_devices
 from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.symptom_search import symptom_for
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, open_fencing
+from ha_report.diagnosis.messages.symptom_search import symptom_for
 from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, cman_relay_steps
 from ha_report.evidence.adjacent import fence_agent_of_output
 from ha_report.evidence.troubles import from_failures

@@ -20,7 +20,7 @@ from ha_report.diagnosis.advice import (
     fencing_history,
 )
 from ha_report.diagnosis.advice.fencing import is_online
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, state_headline
 from ha_report.diagnosis.findings.from_cause import decided_finding, decision_on, worded
 from ha_report.diagnosis.findings.from_failures import merge_evidence

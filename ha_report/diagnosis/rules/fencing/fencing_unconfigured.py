@@ -39,7 +39,7 @@ from ha_report.diagnosis.advice import (
     show_resource,
     turn_on_fencing,
 )
-from ha_report.diagnosis.causes.cause import Cause
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline, with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import merge_evidence
@@ -63,7 +63,7 @@ from ha_report.history.nodes.fencing import Fencing, fencings
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.periods import history_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.logs.lines.status_lines import (
+from ha_report.logs.reader.status_lines import (
     pcs_no_device_warning,
     status_line_of,
     status_lines_with_marks,

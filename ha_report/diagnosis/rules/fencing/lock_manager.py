@@ -26,13 +26,13 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
     watch,
 )
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.daemon_problems import daemon_problems
-from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.messages.daemon_problems import daemon_problems
+from ha_report.diagnosis.messages.symptom_search import symptom_of_failure
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.facts.model import ids_of
 from ha_report.facts.of_failures import failed_facts

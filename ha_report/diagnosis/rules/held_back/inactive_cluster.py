@@ -47,7 +47,7 @@ from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum, is_quo
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.results.finding import Claim, Finding, Scope
 

@@ -12,7 +12,7 @@ from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, watch
-from ha_report.diagnosis.causes.cause import Cause
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
@@ -24,7 +24,7 @@ from ha_report.history.disabled_periods import resources_lost_by_rollback
 from ha_report.history.hidden_resources import hidden_resources
 from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.reasons.without_cib import bans_on
 from ha_report.results.finding import Basis, Finding
 

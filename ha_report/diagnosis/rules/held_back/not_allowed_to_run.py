@@ -58,15 +58,15 @@ from ha_report.diagnosis.rules.held_back.tickets_and_promotion import ticket_and
 from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_node_findings, unpromotable_replica_findings
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
+from ha_report.history.conflicting_memberships import lacks_quorum_by_split
 from ha_report.history.last_state import is_down_now, is_node_up, stopped_everywhere
-from ha_report.history.nodes.conflicting_memberships import lacks_quorum_by_split
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.waiting_resources import blocking_roots
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
-from ha_report.logs.lines.status_lines import pcs_no_device_warning, status_line_of, unclean_nodes
+from ha_report.logs.reader.status_lines import pcs_no_device_warning, status_line_of, unclean_nodes
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.for_all_nodes import root_clauses

@@ -6,10 +6,10 @@ Sources: Pacemaker Explained, on standby, maintenance-mode and is-managed-defaul
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import FALSE, TRUE, properties_of, property_source
+from ha_report.cluster.config.lookups import properties_of, property_source
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import Configuration
-from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.model.core import FALSE, TRUE, Evidence
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
@@ -29,7 +29,7 @@ from ha_report.facts.model import FactKind, ids_of
 from ha_report.history.nodes.unmonitored_services import DeadService, dead_services
 from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import Claim, Finding
 from ha_report.wording.statements import describe_state
 

@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import TRUE, multi_node_resources, properties_of, property_source
+from ha_report.cluster.config.lookups import multi_node_resources, properties_of, property_source
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.model.core import TRUE, Evidence
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.diagnosis.advice import watch
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
@@ -17,7 +17,7 @@ from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.history.last_state import is_down_now
 from ha_report.incidents.resource_downtime import outage_periods
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import WHAT_LED_TO_IT, Basis, Claim, Finding, Scope
 
 

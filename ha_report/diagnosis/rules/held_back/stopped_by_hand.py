@@ -10,10 +10,10 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import FALSE, parents_of, resource_of, states_of
+from ha_report.cluster.config.lookups import parents_of, resource_of, states_of
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import ConfiguredResource
-from ha_report.cluster.model.core import RUNNING, Evidence, ResourceState, base_name
+from ha_report.cluster.model.core import FALSE, RUNNING, Evidence, ResourceState, base_name
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -25,8 +25,8 @@ from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.evidence.adjacent import setting_of_resource
 from ha_report.knowledge.confidence import LIKELY
-from ha_report.logs.lines.pasted_text import pasted_text
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.pasted_text import pasted_text
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import Finding
 
 _DISABLED = lazy_compile(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")

@@ -44,7 +44,7 @@ from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.operations.folded_failures import failures, failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import LIKELY
-from ha_report.logs.lines.status_lines import unclean_nodes
+from ha_report.logs.reader.status_lines import unclean_nodes
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.without_cib import hidden_banned_resources, is_banned_everywhere

@@ -9,16 +9,16 @@ from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.replicated import replicated_resources
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.probed_causes import probed_causes
-from ha_report.diagnosis.causes.program_messages import statements_of
 from ha_report.diagnosis.causes.row_causes import row_cause
-from ha_report.diagnosis.causes.symptom_match import error_class_symptom
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.lasting_complaints import changes_before, jobs_under_way, still_paused_sentence
 from ha_report.diagnosis.findings.state_clauses import running_clause
+from ha_report.diagnosis.messages.program_messages import statements_of
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.diagnosis.symptom_match import error_class_symptom
 from ha_report.evidence.clues import clue_of
 from ha_report.evidence.lasting_pauses import lasting_pause
 from ha_report.evidence.repeated_errors import repeated_error
@@ -73,7 +73,7 @@ def _is_fault(data: ClusterData, run: RunInterval, message: LogMessage) -> bool:
 def _stated_cause(data: ClusterData, run: RunInterval, message: LogMessage) -> Cause | None:
     if run.resource not in replicated_resources(data):
         return None
-    from ha_report.diagnosis.causes.replica_symptoms import stated_symptom  # noqa: PLC0415 - only with replication
+    from ha_report.diagnosis.messages.replica_symptoms import stated_symptom  # noqa: PLC0415 - only with replication
 
     trouble = Trouble(TroubleKind.REPLICATION, run.resource, run.node, agent=agent_of(data, run.resource))
     if (found := stated_symptom(data, trouble, [message])) is None:

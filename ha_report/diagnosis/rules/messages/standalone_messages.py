@@ -15,13 +15,13 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import clear_bans
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.pasted_lines import is_at_the_end
-from ha_report.diagnosis.causes.symptom_match import FoundSymptom
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, open_fencing, outage_of_drbd
+from ha_report.diagnosis.messages.pasted_lines import is_at_the_end
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.diagnosis.symptom_match import FoundSymptom
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.later_recovery import (
@@ -39,7 +39,7 @@ from ha_report.incidents.claim_subjects import has_only_notices
 from ha_report.knowledge.base import event_symptoms
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.knowledge.model import Symptom
-from ha_report.logs.lines.pasted_text import pasted_text
+from ha_report.logs.reader.pasted_text import pasted_text
 from ha_report.results.finding import Basis, Finding
 
 _MAX_QUOTED = 4

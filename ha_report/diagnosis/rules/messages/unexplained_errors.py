@@ -12,18 +12,18 @@ from ha_report.common.message_clarity import clarity, crashed_script, without_tr
 from ha_report.common.phrases import join_escaped_lines, listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.daemon_problems import explains, symptom_of
-from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
-from ha_report.diagnosis.causes.symptom_match import FoundSymptom
-from ha_report.diagnosis.causes.symptom_search import symptom_without_context
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import also_relevant, decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.findings.trouble_context import facts_made_from
+from ha_report.diagnosis.messages.daemon_problems import explains, symptom_of
+from ha_report.diagnosis.messages.pasted_lines import PastedLine, unresolved_lines
+from ha_report.diagnosis.messages.symptom_search import symptom_without_context
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
+from ha_report.diagnosis.symptom_match import FoundSymptom
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.facts.all_facts import facts_during
@@ -38,14 +38,15 @@ from ha_report.history.later_recovery import (
 )
 from ha_report.history.nodes.daemon_deaths import COROSYNC
 from ha_report.history.nodes.links_after_leave import follows_clean_leave
-from ha_report.history.operations.folded_failures import agent_message, failures, lines_of_agent
+from ha_report.history.operations.folded_failures import failures, lines_of_agent
 from ha_report.history.operations.reported_failures import controller_operation_events
 from ha_report.incidents.claim_subjects import has_only_notices
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.message_form import bare_message, is_complaint
-from ha_report.logs.lines.pasted_text import pasted_text
+from ha_report.logs.reader.pasted_text import pasted_text
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
 
 # Prefixes of the event kinds that other rules handle.

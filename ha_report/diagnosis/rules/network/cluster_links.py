@@ -28,14 +28,14 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps
-from ha_report.diagnosis.causes.cause import Cause
-from ha_report.diagnosis.causes.daemon_problems import daemon_problems
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.node_causes import token_timeout_parts
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, fault_of_network
+from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.facts.all_facts import facts_of

@@ -22,7 +22,7 @@ from ha_report.diagnosis.findings.trouble_context import fault_of_network
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
-from ha_report.history.nodes.conflicting_memberships import separated_nodes
+from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.results.finding import Aspect, Finding, Part

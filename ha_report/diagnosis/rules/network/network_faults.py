@@ -16,7 +16,7 @@ from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, networking, watch_attributes
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.node_causes import WHY_FROZEN, suspect_of_loss, token_timeout_parts
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, state_headline
@@ -42,13 +42,13 @@ from ha_report.facts.network_episodes import (
 from ha_report.facts.of_cluster import split_facts
 from ha_report.facts.of_stalls import stall_seconds, stalls_of_split
 from ha_report.facts.specifics import PingLoss
+from ha_report.history.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
 from ha_report.history.last_state import stopped_everywhere
 from ha_report.history.nodes.absences import Onset
-from ha_report.history.nodes.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
 from ha_report.history.nodes.partitions import Partition, links_lost, partitions
 from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Scope, StateAtEnd, Topic
 from ha_report.wording.statements import describe_start
 

@@ -6,7 +6,6 @@ Sources: exec/totemsrp.c and totemknet.c of corosync, heartbeat.c, `crmd_ha_msg_
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.config.lookups import (
     agent_of,
     agent_type,
@@ -16,6 +15,7 @@ from ha_report.cluster.config.lookups import (
     property_source,
 )
 from ha_report.cluster.event_lookups import distinct_events, quotes
+from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.model.core import Event, Source, base_name
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.nodes.node_paths import status_of
@@ -36,13 +36,13 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
-from ha_report.diagnosis.causes.cause import Cause
-from ha_report.diagnosis.causes.daemon_problems import daemon_problems
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.state_clauses import split_clause
 from ha_report.diagnosis.findings.trouble_context import fault_of_network
+from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_lost_nodes import trouble_of_split
 from ha_report.evidence.troubles.from_states import trouble_of_state
@@ -53,8 +53,7 @@ from ha_report.facts.network_episodes import fact_of_partition, links_of_split
 from ha_report.facts.of_cluster import reunion_us
 from ha_report.facts.of_stalls import stalls_of_split
 from ha_report.history.changes.earlier_settings import was_fencing_off, was_quorum_ignored
-from ha_report.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
-from ha_report.history.nodes.conflicting_memberships import (
+from ha_report.history.conflicting_memberships import (
     SeparatedNodes,
     address_in,
     both_run_resources,
@@ -62,6 +61,7 @@ from ha_report.history.nodes.conflicting_memberships import (
     lacks_quorum_by_split,
     separated_nodes,
 )
+from ha_report.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
 from ha_report.history.nodes.node_views import last_views
 from ha_report.history.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
 from ha_report.history.run_intervals import concurrent_runs_during

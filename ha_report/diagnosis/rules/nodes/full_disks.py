@@ -9,9 +9,9 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import FileSystem
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, watch
-from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.knowledge.confidence import CERTAIN

@@ -15,12 +15,12 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
-from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import fault_of_node
+from ha_report.diagnosis.messages.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.adjacent import kernel_trace
 from ha_report.evidence.troubles.from_failures import trouble_of_failure

@@ -17,7 +17,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.history.nodes.leftover_nodes import LeftoverNode, leftover_nodes
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.logs.lines.status_lines import status_lines_with_marks
+from ha_report.logs.reader.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 
 

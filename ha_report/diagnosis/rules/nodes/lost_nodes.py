@@ -22,7 +22,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import journal, lost_node_steps, watch
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
 from ha_report.diagnosis.advice.logs_and_checks import recorder_steps
-from ha_report.diagnosis.causes.cause import WHO_STOPPED_IT, Cause, CauseKind
+from ha_report.diagnosis.cause import WHO_STOPPED_IT, Cause, CauseKind
 from ha_report.diagnosis.causes.node_causes import Suspect, suspect_of_loss
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
@@ -49,9 +49,9 @@ from ha_report.facts.model import Fact, ids_of
 from ha_report.facts.of_failures import failure_ids
 from ha_report.facts.of_fencing import request_facts
 from ha_report.history.changes.earlier_settings import was_fencing_off
+from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.absences import Onset
-from ha_report.history.nodes.conflicting_memberships import separated_nodes
 from ha_report.history.nodes.departures import leave_message
 from ha_report.history.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.history.nodes.reboot_causes import ShutdownKind

@@ -10,11 +10,11 @@ from ha_report.cluster.nodes.membership_changes import other_names
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
-from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.state_clauses import offline_clause
+from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import lasting_absence
@@ -29,7 +29,7 @@ from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.history.time_bounds import Bounds
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
-from ha_report.logs.lines.status_lines import (
+from ha_report.logs.reader.status_lines import (
     pcs_no_device_warning,
     status_line_of,
     status_lines_with_marks,

@@ -10,13 +10,13 @@ from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin, unexplained_reset_steps
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.daemon_problems import daemon_problems
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import outside_clause
+from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
     abrupt_log_end_part,

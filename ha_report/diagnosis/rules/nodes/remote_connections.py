@@ -11,9 +11,9 @@ from ha_report.cluster.nodes.remote_nodes import failed_machine_of
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.daemon_problems import daemon_problems
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
+from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.history.nodes.departures import departures
 from ha_report.history.operations.model import Failure

@@ -9,10 +9,10 @@ from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, resource_of
-from ha_report.cluster.config.service_names import SERVICE_CLASSES
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.node_network import ip_of
+from ha_report.cluster.service_names import SERVICE_CLASSES
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -30,8 +30,8 @@ from ha_report.diagnosis.advice import (
     validate,
     watch,
 )
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.address_attempts import attempt_of
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.preceding_events import failures_caused_by_disconnection
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
@@ -39,10 +39,11 @@ from ha_report.diagnosis.rules.operations.silent_agents import not_installed_par
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.operations.address_failures import is_address, is_link_down
 from ha_report.history.operations.failure_wording import reported_reason, return_code_text
-from ha_report.history.operations.folded_failures import agent_message, is_harmless_probe_failure, lines_of_agent
+from ha_report.history.operations.folded_failures import is_harmless_probe_failure, lines_of_agent
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, required_programs_text
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.results.finding import Aspect, Basis, Finding, Part
 
 _MISSING_PROGRAM = lazy_compile(

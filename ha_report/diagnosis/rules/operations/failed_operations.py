@@ -12,9 +12,7 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLUSTER_REACTION
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, reprobe_command, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.deciding_line import leads_of
-from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_failures import (
     cleanup_commands,
     cleanup_steps,
@@ -23,6 +21,8 @@ from ha_report.diagnosis.findings.from_failures import (
     related_failures,
     still_running_warning,
 )
+from ha_report.diagnosis.messages.deciding_line import leads_of
+from ha_report.diagnosis.messages.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import (
     silent_result_meaning,

@@ -9,7 +9,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, system
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decision_on, worded
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule

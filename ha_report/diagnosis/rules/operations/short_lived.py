@@ -21,15 +21,15 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.advice.fixed_commands import system
 from ha_report.diagnosis.advice.resources import restart
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.deciding_line import leads_of
-from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.equal_failures import series_ends_by_failure
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import lasting_outages
+from ha_report.diagnosis.messages.deciding_line import leads_of
+from ha_report.diagnosis.messages.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.from_states import trouble_of_state

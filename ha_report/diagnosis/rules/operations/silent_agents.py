@@ -22,9 +22,9 @@ from ha_report.common.phrases import abbreviated_list_of
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import Command, diagnostic_steps, kernel_log, services, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.messages.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.operations.address_failures import is_address

@@ -3,14 +3,14 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import check, reprobe_command, system, watch
-from ha_report.diagnosis.causes.cause import Cause
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.state_clauses import running_clause
@@ -19,7 +19,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.history.operations.found_running import FoundRunning, found_running
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
-from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Finding, Part
 
 

@@ -35,7 +35,7 @@ from ha_report.history.operations.model import Failure
 from ha_report.history.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.logs.lines.status_lines import status_lines_with_marks
+from ha_report.logs.reader.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 
 

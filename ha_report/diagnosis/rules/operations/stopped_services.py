@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.ip_addresses import duplicate_addresses
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.ip_addresses import duplicate_addresses
 from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.core import Event, Evidence, OcfRc
 from ha_report.cluster.nodes.node_network import canonical_form
@@ -19,12 +19,12 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, journal, networking
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
+from ha_report.diagnosis.cause import WHO_STOPPED_IT, WHY_IT_CRASHED, Cause, CauseKind
 from ha_report.diagnosis.causes.address_attempts import attempt_of, start_without_nic
-from ha_report.diagnosis.causes.cause import WHO_STOPPED_IT, WHY_IT_CRASHED, Cause, CauseKind
-from ha_report.diagnosis.causes.service_endings import shutdown_request_line
 from ha_report.diagnosis.causes.trigger import triggering_change_part
 from ha_report.diagnosis.findings.from_cause import quotation_part
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.messages.service_endings import shutdown_request_line
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.gather import evidence_on, evidence_on_failure
 from ha_report.evidence.troubles import from_failures

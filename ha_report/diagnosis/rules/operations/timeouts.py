@@ -15,15 +15,15 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, set_timeout, watch_operations
 from ha_report.diagnosis.advice.logs_and_checks import has_log, recorder_steps
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.deciding_line import (
+from ha_report.diagnosis.cause import Cause, CauseKind
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
+from ha_report.diagnosis.messages.deciding_line import (
     has_given_up,
     is_stuck,
     last_progress,
     leads_of,
     reports_progress,
 )
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
 from ha_report.evidence.adjacent import execution_times_ms

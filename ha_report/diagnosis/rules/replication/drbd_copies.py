@@ -30,7 +30,7 @@ from ha_report.copies.drbd_health import (
 from ha_report.copies.model import CopyState
 from ha_report.diagnosis.advice import storage
 from ha_report.diagnosis.advice.drbd import show_drbd
-from ha_report.diagnosis.causes.cause import Cause
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause

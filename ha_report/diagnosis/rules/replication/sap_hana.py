@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.service_names import has_hana
+from ha_report.cluster.service_names import has_hana
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.results.finding import Finding
 

@@ -12,7 +12,7 @@ from ha_report.common.numerals import whole_number
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.history.operations.folded_failures import agent_message, failures, lines_of_agent, result_lines
+from ha_report.history.operations.folded_failures import failures, lines_of_agent, result_lines
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge import base
 from ha_report.knowledge.affected_versions import (
@@ -25,6 +25,7 @@ from ha_report.knowledge.affected_versions import (
 )
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.knowledge.model import KnownIssue
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 
 BugDetector = Callable[[ClusterData], tuple[Evidence, ...]]

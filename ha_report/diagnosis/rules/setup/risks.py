@@ -6,9 +6,9 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, primitives_in
 from ha_report.cluster.model.core import TIMED_OUT, base_name
 from ha_report.diagnosis.advice import CHECK_CONFIGURATION
-from ha_report.diagnosis.causes.deciding_line import has_given_up
 from ha_report.diagnosis.checks.run import violation_result, violations_of
 from ha_report.diagnosis.checks.verdicts import Violation
+from ha_report.diagnosis.messages.deciding_line import has_given_up
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles import from_failures
 from ha_report.history.nodes.departures import departures

@@ -23,8 +23,8 @@ from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, DAEMONS_RECONNECT
 from ha_report.common.phrases import strip_trailing_punctuation
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
-from ha_report.diagnosis.causes.pasted_lines import unresolved_lines
-from ha_report.diagnosis.causes.symptom_match import has_usable_values
+from ha_report.diagnosis.messages.pasted_lines import unresolved_lines
+from ha_report.diagnosis.symptom_match import has_usable_values
 from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.ended_units import failed_unit_events, is_about_other_unit
 from ha_report.knowledge.base import active_site, cached_by_site, daemon_symptoms

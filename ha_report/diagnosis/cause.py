@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.symptom_match import error_class_symptom
+from ha_report.diagnosis.symptom_match import error_class_symptom
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence, weakest
 from ha_report.knowledge.model import Symptom

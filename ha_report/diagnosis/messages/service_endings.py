@@ -13,7 +13,7 @@ from ha_report.common.message_clarity import Clarity
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.cause import (
+from ha_report.diagnosis.cause import (
     WHO_SENT_THE_SIGNAL,
     WHY_IT_CRASHED,
     Cause,
@@ -21,7 +21,7 @@ from ha_report.diagnosis.causes.cause import (
     MessageOrigin,
     ProgramMessage,
 )
-from ha_report.diagnosis.causes.program_messages import messages_of
+from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import LIKELY

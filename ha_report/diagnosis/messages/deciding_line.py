@@ -12,10 +12,10 @@ from ha_report.cluster.time_tolerances import LASTING_STATE, PROCESS_REACTION, R
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
-from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.program_messages import messages_in, messages_of, related_messages, statements_of
-from ha_report.diagnosis.causes.service_endings import EndedBy, service_end, was_ended_from_outside
-from ha_report.diagnosis.causes.symptom_match import error_class_symptom
+from ha_report.diagnosis.cause import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.messages.program_messages import messages_in, messages_of, related_messages, statements_of
+from ha_report.diagnosis.messages.service_endings import EndedBy, service_end, was_ended_from_outside
+from ha_report.diagnosis.symptom_match import error_class_symptom
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.routine import baseline
 from ha_report.evidence.said import is_usual

@@ -10,7 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
-from ha_report.diagnosis.causes.symptom_match import FoundSymptom, applicable_symptoms, searchable_text, values_in
+from ha_report.diagnosis.symptom_match import FoundSymptom, applicable_symptoms, searchable_text, values_in
 from ha_report.evidence.said import first_of_each_shape, in_own_logs, is_usual
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.confidence import CERTAIN

@@ -6,8 +6,8 @@ from fnmatch import fnmatchcase
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.cluster.config.service_names import SERVICE_CLASSES
 from ha_report.cluster.nodes.node_paths import is_program_path
+from ha_report.cluster.service_names import SERVICE_CLASSES
 from ha_report.common.phrases import join_escaped_lines, strip_trailing_punctuation
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase

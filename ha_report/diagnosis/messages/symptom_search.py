@@ -8,17 +8,17 @@ from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.copies.agent_tables import TABLES
 from ha_report.copies.replicated import replicated_resources
-from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.deciding_line import (
+from ha_report.diagnosis.cause import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.messages.deciding_line import (
     deciding_line,
     irrelevant_messages,
     only_finds_service_down,
     stated_wait,
 )
-from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
-from ha_report.diagnosis.causes.program_messages import messages_of
-from ha_report.diagnosis.causes.service_endings import signal_cause, was_ended_from_outside
-from ha_report.diagnosis.causes.symptom_match import (
+from ha_report.diagnosis.messages.pasted_lines import PastedLine, unresolved_lines
+from ha_report.diagnosis.messages.program_messages import messages_of
+from ha_report.diagnosis.messages.service_endings import signal_cause, was_ended_from_outside
+from ha_report.diagnosis.symptom_match import (
     FoundSymptom,
     classify_message,
     names_other_unit,
@@ -86,7 +86,7 @@ def _stated_by_replicas(data: ClusterData, trouble: Trouble, of_agent: FoundSymp
         return None
     if of_agent and (of_agent.confidence == CERTAIN or of_agent.symptom.is_site_specific):
         return None
-    from ha_report.diagnosis.causes.replica_symptoms import replica_symptom  # noqa: PLC0415 - only with replication
+    from ha_report.diagnosis.messages.replica_symptoms import replica_symptom  # noqa: PLC0415 - only with replication
 
     return replica_symptom(data, trouble)
 

@@ -12,9 +12,9 @@ from itertools import chain, islice
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS
 from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
+from ha_report.cluster.service_names import matches_program_name
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, LOG_LAG
 from ha_report.common.message_clarity import clarity
 from ha_report.common.safe_regex import lazy_compile
@@ -28,9 +28,9 @@ from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER_DAEMONS
 from ha_report.logs.lines.message_form import is_complaint, without_varying_numbers
-from ha_report.logs.lines.pasted_text import pasted_text
 from ha_report.logs.lines.shell_prompt import parse_any_prompt
 from ha_report.logs.lines.timestamps import DAY_S, PartialTimestamp, stamp_of
+from ha_report.logs.reader.pasted_text import pasted_text
 
 _WARNING_OR_AGENT = lazy_compile(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
 _ANY_DAY = (0, 0)

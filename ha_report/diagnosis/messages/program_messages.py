@@ -6,16 +6,16 @@ from itertools import groupby
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
-from ha_report.cluster.config.service_names import matches_program_name, service_names
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.unit_setup import optional_commands
+from ha_report.cluster.service_names import matches_program_name, service_names
 from ha_report.cluster.time_order import TimeRange, is_before
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
-from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.pasted_lines import (
+from ha_report.diagnosis.cause import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.messages.pasted_lines import (
     PastedLine,
     lines_before,
     named_resources,
@@ -29,14 +29,9 @@ from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.troubles.timestamps import stamps_of
 from ha_report.history.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.history.operations.failed_and_healthy_periods import texts_of_good_starts
-from ha_report.history.operations.folded_failures import (
-    agent_message,
-    failures,
-    failures_at,
-    is_noise,
-    is_result_logged,
-)
+from ha_report.history.operations.folded_failures import failures, failures_at, is_noise, is_result_logged
 from ha_report.knowledge.model import CLUSTER_DAEMONS
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.message_form import (
     LogLevel,
     bare_message,

@@ -10,19 +10,20 @@ from ha_report.cluster.time_order import untimed_first
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.diagnosis.causes.cause import Cause, MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.deciding_line import has_given_up, leads_of
-from ha_report.diagnosis.causes.pasted_lines import pasted_lines
-from ha_report.diagnosis.causes.program_messages import messages_of
-from ha_report.diagnosis.causes.service_endings import signal_cause
-from ha_report.diagnosis.causes.symptom_match import classify_message, error_class_symptom, symptom_in_messages
+from ha_report.diagnosis.cause import Cause, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.messages.deciding_line import has_given_up, leads_of
+from ha_report.diagnosis.messages.pasted_lines import pasted_lines
+from ha_report.diagnosis.messages.program_messages import messages_of
+from ha_report.diagnosis.messages.service_endings import signal_cause
+from ha_report.diagnosis.symptom_match import classify_message, error_class_symptom, symptom_in_messages
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.nodes.ended_units import failed_unit_events
 from ha_report.history.operations.address_failures import is_address
 from ha_report.history.operations.failure_wording import reported_reason
-from ha_report.history.operations.folded_failures import agent_message, result_lines
+from ha_report.history.operations.folded_failures import result_lines
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
 from ha_report.knowledge.model import FAULT, Symptom
+from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.message_form import LogLevel, bare_message, clause_of, is_mentioned
 
 _GIVES_UP = lazy_compile(r"\b(?:PANIC|EMERG)\b|\[emerg\]|\bpanic: ")  # FATAL may end no more than one session

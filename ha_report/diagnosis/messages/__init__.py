@@ -1,0 +1,1 @@
+"""Finds what programs logged during a trouble, which line decides, and which symptom it matches."""
