@@ -21,12 +21,14 @@ from ha_report.cluster.time_tolerances import (
     CLOCK_SKEW,
     CLUSTER_REACTION,
     CONSENSUS_WAIT,
+    FENCING_PENDING,
     LONG_TRANSITION,
     LONGEST_LOSS_DETECTION,
     LONGEST_OPERATION,
     LONGEST_SHUTDOWN,
     ONE_FENCING,
     PROPAGATION_DELAY,
+    SIGN_TO_FAILURE,
     USUAL_LOSS_DETECTION,
 )
 from ha_report.common.times import MILLISECOND, SECOND
@@ -66,8 +68,8 @@ def one_fencing_us(data: ClusterData) -> int:
 
 @per_cluster
 def fence_agent_run_us(data: ClusterData) -> int:
-    """Return how long a fence agent can have run before it failed: up to stonith-timeout."""
-    return _lengthened(ONE_FENCING, _duration_us(fencing_option(data, "timeout")[1]) + PROPAGATION_DELAY)
+    """Return how long before a failed fencing its agent can have logged the reason.  It runs for up to stonith-timeout."""
+    return _lengthened(FENCING_PENDING, _duration_us(fencing_option(data, "timeout")[1])) + SIGN_TO_FAILURE
 
 
 @per_cluster

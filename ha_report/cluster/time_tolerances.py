@@ -14,6 +14,7 @@ NOTABLE_CLOCK_SKEW = 5 * SECOND  # from here on, the events of two nodes appear 
 LARGE_CLOCK_SKEW = 2 * MINUTE  # of a clock that is not synchronised, as none is early in a boot
 ZONE_STEP = 15 * MINUTE  # time zones differ by multiples of this
 MAX_ZONE_OFFSET = 15 * HOUR  # no zone is farther from UTC
+OFFSET_HOLDS_FOR = 2 * DAY  # summer time may have begun or ended since an older time was printed
 
 # Logging
 
@@ -69,8 +70,10 @@ LONGEST_SHUTDOWN = 30 * MINUTE  # TimeoutStopSec of pacemaker.service: `longest_
 # Fencing
 
 POWER_CYCLE = 30 * SECOND  # a fence device answers only when the machine is on again
-FENCING_PENDING = MINUTE  # a request stays in force even if its node comes back meanwhile
-ONE_FENCING = 2 * MINUTE  # from a request, or a device's answer, to the result: `one_fencing_us`, `fence_agent_run_us`
+FENCING_PENDING = (
+    MINUTE  # a request stays in force for stonith-timeout, even if its node comes back; this is the default
+)
+ONE_FENCING = 2 * MINUTE  # from a request, or a device's answer, to the result: `one_fencing_us`
 
 # The scheduler
 

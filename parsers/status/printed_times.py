@@ -10,7 +10,7 @@ import re
 from datetime import datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
 
-from ha_report.cluster.time_tolerances import RECENT_PAST
+from ha_report.cluster.time_tolerances import OFFSET_HOLDS_FOR
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import MONTH_NAMES, microseconds
 from parsers.text.dates import latest_date, offset_s
@@ -57,7 +57,7 @@ def offset_in_status(text: str) -> PrintedOffset | None:
     printed, offset = max(times)
     printed_us, status_us = read_time(printed, timezone.utc), latest_date(text)
     age_us = status_us - printed_us if status_us and printed_us else 0
-    return PrintedOffset(offset_s(offset), is_recent=age_us <= RECENT_PAST)
+    return PrintedOffset(offset_s(offset), is_recent=age_us <= OFFSET_HOLDS_FOR)
 
 
 def epoch_us(text: str | None) -> int | None:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import PROPAGATION_DELAY
+from ha_report.cluster.time_tolerances import PROPAGATION_DELAY, SIGN_TO_FAILURE
 from ha_report.evidence.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.facts.episodes import Episode, fact_of_boot, shutdown_of
 from ha_report.facts.model import Fact, ids_of
@@ -44,7 +44,7 @@ def trouble_of_episode(data: ClusterData, episode: Episode) -> NodeTrouble:
         resource=NO_RESOURCE,
         node=episode.node,
         time_us=noticed_us,
-        period=TimeRange(silent_us - loss_detection_us(data), noticed_us + PROPAGATION_DELAY),
+        period=TimeRange(silent_us - SIGN_TO_FAILURE, noticed_us + PROPAGATION_DELAY),
         agent=_SBD,
         speakers=frozenset({_SBD}),
         lasts=episode.fact.lasts,
@@ -58,7 +58,7 @@ def trouble_of_episode(data: ClusterData, episode: Episode) -> NodeTrouble:
 @per_cluster
 def trouble_of_boot(data: ClusterData, end: BootEnd) -> NodeTrouble:
     """Return the trouble of a machine that went down before a boot.  Its period is the machine's last moments."""
-    period = TimeRange(end.time_us - loss_detection_us(data), end.time_us)
+    period = TimeRange(end.time_us - SIGN_TO_FAILURE, end.time_us)
     return NodeTrouble(
         TroubleKind.LOST_NODE,
         NO_RESOURCE,
