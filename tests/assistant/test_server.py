@@ -137,7 +137,7 @@ def test_a_folder_offers_its_bundles(ask):
     assert ask.rows("bundles") == ["damaged.tar", "nic", "rubbish.tar.gz", "seeded", "sos.tar", "shelf/*"]
 
 
-def test_the_report_is_report_md_with_what_the_whole_bundle_teaches_masked(ask, place, tmp_path):
+def test_the_report_is_report_md_with_the_whole_bundle_s_secrets_masked(ask, place, tmp_path):
     printed("analyze", place / "shelf/nic", "-o", tmp_path / "report")
     written = (tmp_path / "report/report.md").read_text()
     answer = "\n".join(ask.rows("report", bundle="nic"))
@@ -222,7 +222,7 @@ def test_a_long_line_is_shown_around_its_match_and_said_to_be_cut(ask):
     assert "lines are cut" in answer
 
 
-def test_a_pattern_that_backtracks_for_ever_elsewhere_is_harmless(ask):
+def test_a_catastrophically_backtracking_pattern_is_harmless(ask):
     assert ask("search", bundle="nic", pattern="(a+)+c$", file="long.txt").startswith("0 matching lines")
 
 
@@ -304,7 +304,7 @@ def test_lines_after_a_masked_key_keep_their_numbers(ask, place):
         ("{}/private/file", "file"),
     ],
 )
-def test_no_path_link_or_member_leads_out(ask, place, bundle, file):
+def test_no_path_link_or_member_escapes_the_bundle(ask, place, bundle, file):
     assert OUTSIDE not in ask.error("read", bundle=bundle.format(place), file=file.format(place))
 
 
@@ -349,7 +349,7 @@ def test_a_damaged_bundle_is_read_as_far_as_it_goes_and_says_so(ask, place):
         ("why", {"at": "02:01:35"}, "leave out `at`"),
     ],
 )
-def test_a_bad_argument_is_told_how_to_be_corrected_and_the_server_goes_on(ask, tool, arguments, advice):
+def test_a_bad_argument_gets_a_hint_and_the_server_keeps_running(ask, tool, arguments, advice):
     assert advice in ask.error(tool, **{"bundle": "nic", **arguments})
     assert ask.rows("bundles")
 
@@ -365,7 +365,7 @@ def test_no_program_is_run_and_no_connection_made(ask, place):
     assert (place / "watched").read_text() == ""
 
 
-def test_the_report_tells_the_incident_chosen_by_number_or_time():
+def test_the_report_is_about_the_incident_chosen_by_number_or_time():
     with served(demo.path("morning")) as morning:
         for choice, cause, other in ((1, "went silent", "SIGSEGV"), ("13:55:35", "SIGSEGV", "went silent")):
             told, listed = morning("report", incident=choice, brief=True).split("The files hold 2 incidents")

@@ -19,6 +19,6 @@ CONTROLS = {
 
 
 @each_case(CONTROLS)
-def test_a_control_gets_no_untrue_alarm(case):
+def test_a_healthy_control_gets_no_false_alarm(case):
     problems = audit_of(case.data).of_level(CheckLevel.WILL_FAIL)
     assert [str(problem.sentence) for problem in problems] == CONTROLS[case.name]

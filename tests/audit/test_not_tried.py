@@ -107,7 +107,7 @@ def test_kdump_fences_only_together_with_a_second_level(tmp_path):
     assert told(rehearsed(tmp_path / "both", cib(devices=kdump + device(pcmk_host_check="none")))) == []
 
 
-def test_the_slots_of_sbd_tell_which_nodes_it_can_fence(tmp_path):
+def test_sbd_slots_show_which_nodes_it_can_fence(tmp_path):
     text = cib(devices=device().replace("fence_ipmilan", "fence_sbd"))
     slots = "==> /dev/sdb\n==Dumping header on disk /dev/sdb\nTimeout (watchdog) : 5\nTimeout (msgwait)  : 10\n0\tnode01\tclear\t\n"
     losses = rehearsed(tmp_path, text, {"node01/sbd.txt": slots}).scenarios[:2]

@@ -113,7 +113,7 @@ HIDDEN = (
 )
 
 
-def test_each_hidden_fault_is_told_once_in_six_lines():
+def test_each_hidden_fault_is_reported_once_in_six_lines():
     done = run("audit", "--check", BUNDLES / "stale.tar.xz")
     paragraphs = done.stdout.split("\n\n")[1:-1]
     texts = [" ".join(paragraph.split()) for paragraph in paragraphs]

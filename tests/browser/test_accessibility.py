@@ -74,7 +74,7 @@ def found_by_axe(browser, *, with_contrast=False):
     return browser.execute_async_script(RUN)
 
 
-def test_axe_finds_nothing_wrong_and_headings_tell_the_outline_of_the_page(browser, address, pages):
+def test_axe_finds_nothing_wrong_and_headings_outline_the_page(browser, address, pages):
     open_all(browser, address)
     assert found_by_axe(browser, with_contrast=address == pages["demo nic"]) == []
     levels = [int(heading.tag_name[1]) for heading in found(browser, "h1, h2, h3, h4")]
@@ -88,7 +88,7 @@ def test_axe_finds_nothing_wrong_on_a_phone_in_the_dark(browser, pages):
     assert found_by_axe(browser) == []
 
 
-def test_axe_would_find_what_is_wrong(browser, pages):
+def test_axe_detects_a_planted_violation(browser, pages):
     open_all(browser, pages["nothing known"])
     browser.execute_script("document.body.append(document.createElement('button'))")
     assert [rule for rule, *_ in found_by_axe(browser)] == ["button-name"]
@@ -115,13 +115,13 @@ def test_the_keyboard_goes_through_the_page_in_order_and_always_shows_where_it_i
     assert len(stops) > 20
 
 
-def test_the_skip_link_leads_behind_the_navigation(browser, pages):
+def test_the_skip_link_jumps_past_the_navigation(browser, pages):
     opened(browser, pages["one failed start"])
     ActionChains(browser).send_keys(Keys.TAB, Keys.ENTER, Keys.TAB).perform()
     assert browser.execute_script("return document.activeElement.closest('main') !== null")
 
 
-def test_what_the_keyboard_opens_it_can_leave(browser, pages):
+def test_there_is_no_keyboard_trap(browser, pages):
     opened(browser, pages["demo nic"])
     summary = found(browser, "#verdict details.around summary")[0]
     summary.send_keys(Keys.ENTER)
@@ -131,7 +131,7 @@ def test_what_the_keyboard_opens_it_can_leave(browser, pages):
     assert not seen(browser, "#verdict .around li")
 
 
-def test_nothing_is_wider_than_the_screen_and_nothing_lies_over_another(browser, address):
+def test_nothing_overflows_the_screen_or_overlaps(browser, address):
     open_all(browser, address)
     ActionChains(browser).send_keys(Keys.ESCAPE).perform()  # a menu is meant to lie over the page
     for width in (1366, 3840, 768, 360):
@@ -149,7 +149,7 @@ def test_nothing_moves_by_itself(browser, pages):
     assert set(browser.execute_script(behaviour)) == {"auto"}
 
 
-def test_what_went_wrong_is_told_by_more_than_its_colour(browser, pages):
+def test_failures_are_marked_by_more_than_colour(browser, pages):
     opened(browser, pages["demo nic"])
     for row in found(browser, ".story li.error"):
         assert "✕" in row.text

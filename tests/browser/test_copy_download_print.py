@@ -109,7 +109,7 @@ def test_the_copy_of_the_postmortem_is_postmortem_md(browser, pages):
     assert browser.execute_script("return window.copied") == [file_next_to(pages["demo nic"], "postmortem.md")]
 
 
-def test_a_button_says_that_it_copied_and_then_its_name_again(browser, pages):
+def test_a_copy_button_confirms_and_then_restores_its_label(browser, pages):
     opened(browser, pages["one failed start"])
     browser.execute_script(CATCH)
     [button, *_] = seen(browser, ".command button")
@@ -165,7 +165,7 @@ WHITE, INK, NODE = 0xFFFFFF, 0x26211B, 0x524136  # blue, green, red; the last is
 
 
 @pytest.mark.parametrize(("scheme", "width"), [("light", 1366), ("dark", 1366), ("light", 390)])
-def test_the_picture_has_the_whole_timeline_on_a_light_ground(browser, timelines, downloads, scheme, width):
+def test_the_picture_has_the_whole_timeline_on_a_light_background(browser, timelines, downloads, scheme, width):
     screen(browser, width, 900)
     media(browser, scheme)
     opened(browser, timelines["32 nodes"])
@@ -190,7 +190,7 @@ def test_the_picture_has_the_whole_timeline_on_a_light_ground(browser, timelines
     assert node > 0.005
 
 
-def test_printed_there_are_no_controls_and_the_headers_stay(browser, pages):
+def test_printing_hides_the_controls_and_keeps_the_headers(browser, pages):
     opened(browser, pages["one failed start"])
     on_paper(browser, "all")
     media(browser, kind="print")
@@ -231,7 +231,7 @@ def test_the_postmortem_is_printed_alone(no_scripts, pages, tmp_path):
     assert "What happened" not in text
 
 
-def test_a_table_has_its_head_on_every_page_of_paper(browser, pages, tmp_path):
+def test_table_headers_repeat_on_every_printed_page(browser, pages, tmp_path):
     opened(browser, pages["5,000 events"])
     browser.find_element(By.ID, "routine-lines").click()
     on_paper(browser, "all")

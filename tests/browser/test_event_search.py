@@ -61,7 +61,7 @@ def test_what_was_searched_is_marked(browser, pages):
     assert {mark.text for mark in seen(browser, "#events-table mark")} == {"r_ip"}
 
 
-def test_the_address_keeps_search_and_lists_for_somebody_else(browser, pages):
+def test_the_url_preserves_the_search_and_filters(browser, pages):
     opened(browser, pages["one failed start"])
     search(browser, "events-table", '"on node02"')
     choose(browser, "events-table", "node", "node02")
@@ -88,7 +88,7 @@ def test_two_keys_go_from_failure_to_failure_and_back(browser, pages):
     assert [row.text for row in seen(browser, ".events tr.target")] == [first]
 
 
-def test_no_key_acts_while_somebody_types(browser, pages):
+def test_shortcuts_are_ignored_while_typing(browser, pages):
     opened(browser, pages["334 repeats"])
     field = browser.find_element(By.CSS_SELECTOR, ".filters[data-for=events-table] [data-filter=text]")
     field.send_keys("jk?")
@@ -96,7 +96,7 @@ def test_no_key_acts_while_somebody_types(browser, pages):
     assert seen(browser, "dialog, .events tr.target") == []
 
 
-def test_a_question_mark_shows_the_help_which_can_turn_the_letters_off(browser, pages):
+def test_a_question_mark_opens_the_help_which_can_disable_shortcuts(browser, pages):
     opened(browser, pages["334 repeats"])
     pressed(browser, "?")
     [dialog] = seen(browser, "dialog")

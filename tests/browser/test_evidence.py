@@ -53,7 +53,7 @@ def test_the_context_opens_without_scripts(no_scripts, pages):
     assert seen(no_scripts, "#verdict .around li code")
 
 
-def test_every_finding_has_an_address_that_opens_it(browser, pages):
+def test_every_finding_has_a_url_that_opens_it(browser, pages):
     opened(browser, pages["demo heartbeat"])
     links = [link.get_attribute("href") for link in found(browser, ".finding .permalink")]
     assert len(links) == len(found(browser, ".finding")) > 1

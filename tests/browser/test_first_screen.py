@@ -44,7 +44,7 @@ def test_without_scripts_the_cards_run_from_left_to_right_over_a_bar_to_scale(no
     assert detection / fencing == pytest.approx(65 / 8.4, rel=0.1)
 
 
-def test_the_downtime_of_the_list_is_told_once(browser, addresses):
+def test_the_downtime_of_the_list_is_stated_once(browser, addresses):
     opened(browser, addresses["morning"])
     [downtime] = texts(browser, "[aria-selected=true] .soft")
     assert [downtime in text for text in texts(browser, ".answer, .first-screen")] == [True, False]

@@ -72,7 +72,7 @@ def test_each_incident_has_its_own_ticket(browser, address):
     assert "SIGSEGV" not in first
 
 
-def test_the_address_keeps_the_tab(browser, address):
+def test_the_url_preserves_the_tab(browser, address):
     opened(browser, address)
     found(browser, ".incidents a")[0].click()
     assert "incident=1" in browser.current_url

@@ -55,7 +55,7 @@ def test_headings_buttons_and_columns_are_japanese(browser, address):
         ] == []
 
 
-def test_no_english_sentence_stands_unmarked(browser, address):
+def test_every_english_sentence_is_marked_as_english(browser, address):
     """Four English words in a row, each of small letters, are a sentence of ours that nobody translated."""
     opened(browser, address)
     sentence = re.compile(r"\b[a-z]{2,} [a-z]{2,} [a-z]{2,} [a-z]{2,}\b")
@@ -68,7 +68,7 @@ def test_lines_of_logs_are_marked_as_english(browser, address):
     assert {element.get_attribute("lang") for element in found(browser, ".proof, #events-table tbody")} == {"en"}
 
 
-def test_the_numbers_that_scripts_fill_in_stand_in_japanese_sentences(browser, address):
+def test_numbers_filled_in_by_scripts_appear_in_japanese_sentences(browser, address):
     opened(browser, address)
     assert re.fullmatch(r"定常的な[\d,]+行", found(browser, ".events .folded")[0].get_attribute("textContent"))
     search = found(browser, ".filters[data-for=events-table] input")[0]

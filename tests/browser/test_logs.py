@@ -170,7 +170,7 @@ def test_hiding_the_clusters_lines_keeps_the_folds_and_the_landmarks(browser, ad
     assert "shop failed to start on node02" in texts(browser, ".landmark .message")
 
 
-def test_keys_walk_and_unfold_and_the_address_follows(browser, address):
+def test_keys_navigate_and_unfold_and_update_the_url(browser, address):
     opened(browser, address + DENIED)
     press(browser, "n")
     until(browser, lambda: browser.current_url.endswith("journal.log:197"))

@@ -71,7 +71,7 @@ def assert_every_text_can_be_read_against_its_ground(browser):
         assert browser.execute_script(CONTRAST) == []
 
 
-def test_the_policy_holds_against_a_script_that_got_in(browser, pages, unasked_server):
+def test_the_content_security_policy_blocks_an_injected_script(browser, pages, unasked_server):
     browser.get(pages["one failed start"])
     browser.execute_script(
         "const script = document.createElement('script'); script.textContent = 'document.title = \"owned\"';"
@@ -117,7 +117,7 @@ def test_the_dark_page_is_dark_and_paper_is_light(browser, pages):
     assert browser.execute_script(ground) == "rgb(255, 255, 255)"
 
 
-def test_the_page_can_be_walked_with_the_keyboard(browser, pages):
+def test_the_page_can_be_navigated_by_keyboard(browser, pages):
     browser.get(pages["one failed start"])
     browser.find_element(By.TAG_NAME, "body").send_keys(Keys.TAB)
     first = browser.switch_to.active_element
@@ -126,7 +126,7 @@ def test_the_page_can_be_walked_with_the_keyboard(browser, pages):
     assert regions == [0]
 
 
-def test_the_page_reads_without_scripts(no_scripts, pages):
+def test_the_page_is_readable_without_scripts(no_scripts, pages):
     no_scripts.get(pages["one failed start"])
     assert "r_ip could not start on node02" in no_scripts.find_element(By.TAG_NAME, "h1").text
     assert seen(no_scripts, "button, .filters, .log-tools") == []

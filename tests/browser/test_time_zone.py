@@ -91,7 +91,7 @@ def test_another_day_is_shown_in_the_header_and_in_the_events(in_new_york, tokyo
     assert not any("2026" in text for text in texts(in_new_york, "#events td"))
 
 
-def test_the_address_keeps_the_zone(in_new_york, tokyo):
+def test_the_url_preserves_the_zone(in_new_york, tokyo):
     opened(in_new_york, tokyo)
     choose(in_new_york, "utc")
     assert in_new_york.current_url.endswith("#zone=utc")
@@ -149,7 +149,7 @@ def test_a_bar_says_in_the_chosen_zone_since_when_a_resource_is_down(in_new_york
         assert shown == {f"down since {hour}:01:20"}
 
 
-def test_the_selected_time_is_told_in_the_zone_that_is_chosen(in_new_york, tokyo):
+def test_the_selected_time_is_shown_in_the_chosen_zone(in_new_york, tokyo):
     opened(in_new_york, tokyo)
     drag(in_new_york, 0.2, 0.8, held=Keys.SHIFT)
     for zone, hour in (("cluster", "11"), ("reader", "21")):

@@ -85,7 +85,7 @@ def test_two_fingers_zoom(browser, timelines):
 
 
 @pytest.mark.parametrize("way", ["shift", "button"])
-def test_a_selected_time_is_told_to_the_tables_and_taken_back(browser, timelines, way):
+def test_a_time_selection_is_applied_to_the_tables_and_can_be_cleared(browser, timelines, way):
     opened(browser, timelines["one failed start"])
     browser.execute_script(
         "window.spans = []; document.addEventListener('ha-report:span', (event) => spans.push(event.detail))"
@@ -152,7 +152,7 @@ def test_rows_that_changed_at_other_times_are_hidden_until_asked_for(browser, ti
     assert browser.execute_script(shown) == every
 
 
-def test_the_address_keeps_the_view_and_leads_back_to_it(browser, timelines):
+def test_the_url_preserves_and_restores_the_view(browser, timelines):
     opened(browser, timelines["one failed start"])
     press(browser, "+", "+")
     WebDriverWait(browser, 5).until(lambda it: "#t=" in it.current_url)

@@ -12,7 +12,7 @@ from tests.reports.sample_data import HOSTILE
 pytestmark = pytest.mark.browser
 
 
-def test_a_click_on_a_mark_shows_its_line_and_where_it_stands(browser, timelines):
+def test_clicking_a_mark_shows_its_line_and_location(browser, timelines):
     opened(browser, timelines["one failed start"])
     [mark] = marks(browser, ".failed")
     ActionChains(browser).move_to_element(mark).click().perform()
@@ -36,14 +36,14 @@ def test_a_line_behind_a_mark_leads_to_its_row(browser, timelines):
     assert "Result of start operation for r_ip on node02: error" in row.text
 
 
-def test_hovering_tells_the_line_below_the_timeline(browser, timelines):
+def test_hovering_shows_the_line_below_the_timeline(browser, timelines):
     opened(browser, timelines["one failed start"])
     [mark] = marks(browser, ".failed")
     ActionChains(browser).move_to_element(mark).perform()
     assert "Result of start operation" in found(browser, ".readout").text
 
 
-def test_marks_are_walked_and_opened_with_the_keyboard(browser, timelines):
+def test_marks_can_be_navigated_and_opened_by_keyboard(browser, timelines):
     opened(browser, timelines["32 nodes"])
     press(browser, "0")
     settled(browser)
@@ -82,7 +82,7 @@ def test_without_scripts_the_timeline_is_drawn_and_its_marks_are_links(browser, 
     assert [button for button in timeline.find_elements(By.TAG_NAME, "button") if button.is_displayed()] == []
 
 
-def test_a_mark_that_another_stood_for_is_drawn_once_it_shows(browser, timelines):
+def test_a_merged_mark_is_drawn_once_there_is_room(browser, timelines):
     opened(browser, timelines["a year"])
     press(browser, "0")
     settled(browser)
@@ -96,7 +96,7 @@ def test_a_mark_that_another_stood_for_is_drawn_once_it_shows(browser, timelines
     assert [(kind, glyph) for kind, glyph in browser.execute_script(glyphs, shown) if glyph != f"#glyph-{kind}"] == []
 
 
-def test_names_and_lines_that_mean_harm_are_text(browser, timelines):
+def test_hostile_names_and_lines_stay_text(browser, timelines):
     opened(browser, timelines["hostile"])
     assert browser.find_elements(By.TAG_NAME, "img") == []
     bar = found(browser, ".resources .bar")

@@ -24,7 +24,7 @@ def waits(browser, part):
     WebDriverWait(browser, 5).until(lambda it: part in it.current_url)
 
 
-def test_a_link_to_a_moment_shows_the_cluster_and_the_story_of_then(browser, pages):
+def test_a_link_to_a_moment_shows_the_cluster_and_story_at_that_time(browser, pages):
     opened(browser, f"{pages['demo nic']}#{AFTER_FAILURE}")
     [node, _] = texts(browser, ".cluster .node")
     assert "nothing runs here" in node
@@ -42,7 +42,7 @@ def test_the_playhead_and_the_cards_of_many_nodes_are_visible_together(browser, 
     assert 0 < playhead < card < 700
 
 
-def test_the_arrow_keys_go_from_change_to_change_and_the_address_follows(browser, pages):
+def test_arrow_keys_step_through_changes_and_update_the_url(browser, pages):
     opened(browser, f"{pages['demo nic']}#{AFTER_FAILURE}")
     found(browser, ".playhead").send_keys(Keys.ARROW_RIGHT)
     assert moment(browser) == "2026-11-23 02:01:35.699"
@@ -64,7 +64,7 @@ def test_escape_leaves_the_moment_also_after_a_click_elsewhere(browser, pages):
     assert not note.is_displayed()
 
 
-def test_paper_says_which_moment_it_shows(browser, pages):
+def test_a_printout_says_which_moment_it_shows(browser, pages):
     opened(browser, f"{pages['demo nic']}#{AFTER_FAILURE}")
     media(browser, kind="print")
     assert "Cluster at 2026-11-23 02:01:35.600" in found(browser, "#cards h2").text

@@ -45,7 +45,7 @@ def test_the_timeline_fits_every_screen(browser, timelines, name):
         assert found(browser, ".stack-of-lanes .track").rect["width"] > width * 0.25
 
 
-def test_no_two_labels_of_the_axis_meet(browser, timelines):
+def test_axis_labels_do_not_overlap(browser, timelines):
     opened(browser, timelines["a month"])
     for width in (360, 1366):
         resized(browser, width)
@@ -88,7 +88,7 @@ def test_the_text_of_bars_can_be_read(browser, timelines, name):
         assert browser.execute_script(CONTRAST) == []
 
 
-def test_a_large_cluster_is_drawn_in_time(browser, timelines):
+def test_a_large_cluster_is_drawn_quickly(browser, timelines):
     opened(browser, timelines["32 nodes"])
     script = (
         "const start = performance.now(); document.querySelector('[data-plot]').dispatchEvent("
@@ -105,7 +105,7 @@ def test_what_happened_in_a_large_cluster_is_seen_and_the_rest_is_folded(browser
     assert found(browser, "label[for=fold-quiet]").text == "171 resources: nothing happened"
 
 
-def test_paper_shows_the_whole_time(browser, timelines):
+def test_a_printout_shows_the_whole_period(browser, timelines):
     opened(browser, timelines["a month"])
     browser.execute_script("dispatchEvent(new Event('beforeprint'))")
     begin, end = view(browser)

@@ -20,7 +20,7 @@ def of_snapshots(*snapshots):
     return build([], Readings(snapshots=list(snapshots)))
 
 
-def test_snapshots_are_in_order_of_time_and_of_one_second_the_most_exact_is_last():
+def test_snapshots_are_sorted_by_time_and_then_by_precision():
     data = of_snapshots(
         Snapshot("a", "cib", at(60)),
         Snapshot("b", "crm_mon-xml", at(0)),
@@ -144,7 +144,7 @@ def test_what_happened_with_the_first_line_of_the_logs_is_neither_older_nor_outd
     assert not is_outdated(data, NO_ROUTE._replace(resource="web", time=None))
 
 
-def test_lines_that_stand_where_they_stood_can_still_be_quoted(read):
+def test_lines_that_kept_their_position_can_still_be_quoted(read):
     data = with_original_lines(read(start(0)))
     assert data.quotes.evidence(Source("messages", 1)).text == start(0).rstrip()
 

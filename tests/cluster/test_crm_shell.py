@@ -140,7 +140,7 @@ def level(number, target, index, devices):
 
 
 @pytest.mark.parametrize(("levels", "expected"), TOPOLOGIES.values(), ids=TOPOLOGIES)
-def test_a_fencing_topology_is_told_as_crmsh_numbers_it(levels, expected):
+def test_fencing_levels_are_numbered_as_in_crmsh(levels, expected):
     inner = "".join(level(number, *child) for number, child in enumerate(levels))
     found = syntax_of(f"{NODES}<fencing-topology>{inner}</fencing-topology>").partition("node 2: n2\n")[2]
     assert found == expected if expected else found.startswith("xml <fencing-topology> \\\n")
@@ -157,13 +157,13 @@ def test_what_crmsh_hides_is_hidden():
 # Where crmsh itself fails, there is a text all the same.
 
 
-def test_a_bundle_of_podman_has_words():
+def test_a_podman_bundle_is_written_in_crm_syntax():
     bundle = '<bundle id="b"><podman image="i"/><network control-port="1"/></bundle>'
     assert syntax_of(f"<resources>{bundle}</resources>") == "bundle b \\\n\tpodman image=i \\\n\tnetwork control-port=1"
 
 
 @pytest.mark.parametrize("value", ["a\\", 'a\\"b'])
-def test_a_value_that_no_quotes_hold_is_written_as_xml(value):
+def test_an_unquotable_value_is_written_as_xml(value):
     element = cib(f"<resources>{primitive(SET)}</resources>")
     element.find(".//nvpair").set("value", value)
     (statement,) = statements(crm_syntax(element))
@@ -174,7 +174,7 @@ def test_a_value_that_no_quotes_hold_is_written_as_xml(value):
 # Nothing is lost, whatever it is.
 
 
-def test_what_is_no_part_of_a_configuration_is_written_as_xml():
+def test_unknown_elements_are_written_as_xml():
     assert syntax_of('<resources><car id="c"/></resources><zoo><cage id="z"/></zoo>').split("\n") == [
         "xml <zoo> \\",
         '  <cage id="z"/> \\',
@@ -285,7 +285,7 @@ def test_no_value_of_a_configuration_is_lost(path):
 
 
 @given(st.data())
-def test_what_is_added_anywhere_is_told(data):
+def test_an_addition_anywhere_is_reported(data):
     """An attribute that no word tells, or an element within an object, makes it XML; ids are crmsh's own."""
     root = tree_of(data.draw(st.sampled_from(RECORDED))[0].read_bytes())
     every = [child for element in objects(root.find("configuration")) for child in element.iter()]
@@ -298,7 +298,7 @@ def test_what_is_added_anywhere_is_told(data):
         assert "ADDED" in crm_syntax(root)
 
 
-def test_deep_nesting_is_written_down():
+def test_deep_nesting_is_rendered():
     root = cib("<resources/>")
     element = root.find(".//resources")
     for number in range(5_000):

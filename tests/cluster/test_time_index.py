@@ -3,7 +3,7 @@ import random
 from ha_report.cluster.event_lookups import TimeIndex
 
 
-def test_the_index_finds_what_a_look_at_every_row_finds():
+def test_the_index_agrees_with_a_linear_search():
     chance = random.Random(1)  # noqa: S311 - the same rows each time
     for size in range(40):
         rows = [(begin := chance.randrange(50), begin + chance.choice((0, 1, 5, 60))) for _ in range(size)]

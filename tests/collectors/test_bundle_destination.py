@@ -28,7 +28,7 @@ def bundle(tmp_path):
 
 
 @pytest.mark.parametrize("name", [".", "..", "/", "bundles/..", "new\nline"])
-def test_what_no_new_folder_can_be_called_is_no_name_for_a_bundle(name):
+def test_an_invalid_directory_name_is_refused_as_a_bundle_name(name):
     with pytest.raises(DestinationExists, match="cannot be the name of a bundle"):
         destination.check_name(Path(name))
 
@@ -40,7 +40,7 @@ def test_a_new_or_empty_folder_takes_a_bundle(tmp_path, name, force):
     destination.check(tmp_path / name, tmp_path / f"{name}.tar.xz", force=force)
 
 
-def test_a_folder_of_other_things_is_not_replaced_even_by_force(tmp_path):
+def test_an_unrelated_directory_is_not_replaced_even_with_force(tmp_path):
     (tmp_path / "notes").touch()
     with pytest.raises(DestinationExists, match=r"contains files that ha-report did not create \(notes\)"):
         destination.check(tmp_path, None, force=True)
@@ -85,6 +85,6 @@ def test_a_folder_is_packed_by_name_with_the_compression_that_is_asked_for(tmp_p
         assert tar.getnames() == list("abcdef")
 
 
-def test_a_bundle_is_copied_without_what_is_to_be_left(bundle, tmp_path):
+def test_a_bundle_is_copied_without_excluded_files(bundle, tmp_path):
     destination.copy_bundle(bundle, tmp_path / "copy", leave=("index.html", "manifest.json"))
     assert files_below(tmp_path / "copy") == ["description.txt", "node01/hosts"]

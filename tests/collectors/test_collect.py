@@ -12,7 +12,7 @@ from tests.collectors.collecting import manifest_of, nodes_of
 pytestmark = pytest.mark.bulk
 
 
-def test_bundle_report_and_archive_come_from_all_nodes(collect, log):
+def test_collecting_from_all_nodes_writes_bundle_report_and_archive(collect, log):
     done = collect("-n", "node01 node02", "-n", "node03", "-E", log, "incident")
     assert done.returncode == 0, done.stderr
     dest = collect.here / "incident"
@@ -60,7 +60,7 @@ def test_the_users_ssh_is_asked_and_its_checks_stay(collect, collect_in_process)
     assert "StrictHostKeyChecking" not in line
 
 
-def test_what_is_in_the_way_is_refused_before_anybody_is_asked(collect, collect_in_process):
+def test_an_occupied_destination_is_refused_before_any_node_is_contacted(collect, collect_in_process):
     (collect.here / "mine").mkdir()
     (collect.here / "mine/notes").touch()
     (collect.here / "x.tar.xz").write_text("mine")
@@ -72,7 +72,7 @@ def test_what_is_in_the_way_is_refused_before_anybody_is_asked(collect, collect_
 
 @pytest.mark.parametrize("ending", ["xz", "gz", "zst"])
 @pytest.mark.long
-def test_a_bundle_is_replaced_only_when_told(collect, collect_in_process, ending):
+def test_a_bundle_is_replaced_only_on_request(collect, collect_in_process, ending):
     arguments = ["-n", "node01", "--archive", ending, "x"]
     assert collect_in_process(*arguments).exit_code == 0
     assert "-Z" in collect_in_process(*arguments).stderr
@@ -106,7 +106,7 @@ def test_the_items_are_listed(collect_in_process):
 
 
 @pytest.mark.parametrize(("begin", "end"), [("1H", "2H"), ("foo", "now"), ("05/09/2007", "now")])
-def test_a_window_that_cannot_be_is_a_wrong_command_line(collect_in_process, begin, end):
+def test_an_impossible_window_is_a_usage_error(collect_in_process, begin, end):
     assert collect_in_process("-n", "node01", "-f", begin, "-t", end, "x").exit_code == 2
 
 

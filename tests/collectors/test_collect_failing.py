@@ -21,7 +21,7 @@ FAILURES = {
 }
 
 
-def test_what_fails_is_named_with_what_to_do_and_the_rest_is_whole(collect):
+def test_a_failed_item_is_named_with_advice_and_the_rest_is_complete(collect):
     done = collect("--ssh-timeout", "1", "-n", f"node01 {' '.join(FAILURES)}", "-d", "x")
     assert done.returncode == 3
     for node, words in FAILURES.items():
@@ -44,7 +44,7 @@ def test_a_node_that_sends_nonsense_does_not_hold_up_the_others(collect):
     assert nodes_of(collect.here / "x")["garbage"]["state"] == "unreachable"
 
 
-def test_of_a_node_that_dies_in_the_middle_what_came_is_kept_and_retry_brings_the_rest(collect):
+def test_partial_data_from_a_dying_node_is_kept_and_retry_completes_it(collect):
     done = collect("-n", "node01 dies", "x")
     assert done.returncode == 3, done.stderr
     dies = nodes_of(collect.here / "x")["dies"]
@@ -82,7 +82,7 @@ def test_when_no_node_gives_anything_there_is_no_bundle(collect):
     assert list(collect.here.iterdir()) == []
 
 
-def test_ctrl_c_keeps_what_came(collect):
+def test_ctrl_c_keeps_the_data_received(collect):
     env = os.environ | {
         "PYTHONPATH": str(ROOT),
         "FAKE": str(collect.fake),
@@ -135,7 +135,7 @@ def test_a_hostile_node_is_contained_and_named(collect, name):
     assert "\x1b" not in (collect.here / "x/description.txt").read_text()
 
 
-def test_a_disk_that_is_full_here_is_told(collect, tmp_path):
+def test_a_full_local_disk_is_reported(collect, tmp_path):
     """A file size limit stands for it: the system refuses to write on."""
     command = [*COLLECT, "-Q", "-n", "node01", "x"]
     env = os.environ | {

@@ -52,7 +52,7 @@ def test_progress_is_a_line_at_the_begin_and_end_and_verbose_one_for_each_item(c
     assert capsys.readouterr().err.splitlines() == lines
 
 
-def test_a_long_wait_is_told_now_and_then(capsys):
+def test_a_long_wait_is_reported_periodically(capsys):
     board = ProgressDisplay(["node01"], terminal=False, quiet=False, verbose=0)
     for seconds in range(3, 30):
         board.update(NodeProgress("node01", "", 0, seconds, waits_for="the login"))

@@ -56,13 +56,13 @@ def flow(text):
         (("--service-config", "none"), "none", "of services: none\n"),
     ],
 )
-def test_the_nodes_and_the_description_are_told_which_configurations_to_gather(arguments, choice, words):
+def test_the_choice_of_configurations_reaches_the_nodes_and_the_description(arguments, choice, words):
     planned = job(*arguments)
     assert f"\nservice_config={choice} " in program(planned.scope)
     assert words in description(planned.manifest)
 
 
-def test_a_program_sends_the_most_valuable_first():
+def test_the_most_valuable_items_are_sent_first():
     steps = flow(program(CollectionScope(0, 0, 0)))
     assert steps[:3] == ["phase status", "journal", "logs"]
     assert steps[3:7] == ["phase cluster", "phase node", "phase needs", "phase files"]
@@ -124,7 +124,7 @@ def test_pseudonyms_need_masked_secrets():
         job("--anonymize", "--no-redact")
 
 
-def test_a_map_of_pseudonyms_is_in_the_way_only_of_another(tmp_path):
+def test_an_existing_pseudonym_map_blocks_only_a_new_map(tmp_path):
     (tmp_path / "incident.map.json").touch()
     assert list(job().items_by_node) == ["web1"]
     with pytest.raises(DestinationExists, match=r"incident\.map\.json already exists"):

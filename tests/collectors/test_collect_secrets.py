@@ -89,7 +89,7 @@ def test_a_password_of_the_cib_is_masked_wherever_it_stands(collect, secretive):
 
 
 @pytest.mark.usefixtures("secretive")
-def test_what_comes_later_is_masked_by_what_the_cib_tells_now(collect):
+def test_later_files_are_masked_with_the_secrets_of_the_current_cib(collect):
     """--retry asks for what was missing only; the CIB is asked again for its passwords, and stays as it was."""
     assert collect("-n", "node01", "x").returncode == 0
     before = (collect.here / "x/node01/cib.xml").stat()
@@ -130,13 +130,13 @@ def test_no_file_on_the_disk_ever_holds_a_secret(collect, secretive):
     assert leaked == []
 
 
-def test_not_to_mask_is_warned_of(collect, secretive):
+def test_disabling_masking_gives_a_warning(collect, secretive):
     done = collect(*secretive, "--no-redact", "-d", "x")
     assert "secrets are not masked" in done.stderr
     assert "fence.log" in holds(collect.here / "x", PASSWORD)
 
 
-def test_pseudonyms_are_told_in_a_file_beside_the_bundle_only(collect, secretive):
+def test_pseudonyms_are_listed_only_in_a_file_beside_the_bundle(collect, secretive):
     assert collect(*secretive, "--anonymize", "x").returncode == 0
     mapping = json.loads((collect.here / "x.map.json").read_text())
     assert stat.S_IMODE((collect.here / "x.map.json").stat().st_mode) == 0o600

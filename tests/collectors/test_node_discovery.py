@@ -39,7 +39,7 @@ def test_the_nodes_are_read(reader, text):
 
 
 @pytest.mark.parametrize("reader", cluster_members.READERS.values())
-def test_nothing_tells_of_no_node(reader):
+def test_empty_input_gives_no_node(reader):
     assert reader("") == []
 
 
@@ -66,7 +66,7 @@ def test_names_and_addresses_are_taken(name):
         ("", "exit status 255"),
     ],
 )
-def test_what_ssh_says_is_put_into_words_that_help(said, words):
+def test_ssh_errors_are_explained(said, words):
     assert words in ssh.explain_failure(said, 255, "a")
 
 

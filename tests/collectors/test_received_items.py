@@ -46,7 +46,7 @@ def statuses(record):
 
 
 @pytest.mark.parametrize(("node", "over"), [("node01", "local"), ("node02", "ssh")])
-def test_the_record_tells_the_way_to_the_node(receive, node, over):
+def test_the_record_shows_how_the_node_was_reached(receive, node, over):
     assert receive(node=node).over == over
 
 
@@ -63,7 +63,7 @@ def test_the_record_tells_the_way_to_the_node(receive, node, over):
         ("skipped", "", "skipped", None),
     ],
 )
-def test_an_item_has_a_word_for_how_it_went(receive, sent, text, word, exit_status):
+def test_each_item_has_a_status(receive, sent, text, word, exit_status):
     [item] = receive(("out", "dmesg.txt", text), status(f"dmesg.txt {sent}")).items
     assert (item.status, item.exit_status, item.bytes, item.seconds) == (word, exit_status, len(text), 0.5)
     assert (item.command, item.problem) == ("dmesg", None)
@@ -92,12 +92,12 @@ def test_a_file_whose_name_is_taken_by_a_file_or_folder_is_ignored(receive, tmp_
 
 
 @pytest.mark.parametrize("lines", [("0", "127"), ("127", "0")])
-def test_a_folder_that_is_at_one_of_its_places_is_there(receive, lines):
+def test_a_directory_found_at_any_of_its_paths_counts_as_present(receive, lines):
     [item] = receive(("out", "pengine/pe-input-1", "x"), status(*(f"pengine/ {line}" for line in lines))).items
     assert (item.name, item.status, item.exit_status) == ("pengine/", "ok", 0)
 
 
-def test_a_status_line_that_is_cut_off_is_none(receive):
+def test_a_truncated_status_line_is_ignored(receive):
     assert receive(("status", "node", "dmesg.txt 0 10.0")).items == []
 
 
@@ -120,7 +120,7 @@ def test_a_node_that_sent_all_is_complete_and_its_items_are_in_order(receive):
     assert statuses(record) == [("dmesg.txt", "empty"), ("time.txt", "empty")]
 
 
-def test_a_node_that_left_something_out_came_in_part(receive):
+def test_a_node_with_missing_items_is_partial(receive):
     record = receive(status("time.txt 0"), only={"dmesg.txt", "time.txt"})
     assert (record.state, record.problem) == ("partial", "the connection closed before the transfer was complete")
     assert [(item.name, item.problem) for item in record.items] == [("dmesg.txt", CONNECTION_LOST), ("time.txt", None)]
@@ -139,7 +139,7 @@ def test_slow_items_are_not_missed_where_they_were_not_asked_for(receive, quick,
 
 
 @pytest.mark.parametrize(("only", "files"), [(None, ["cib.xml"]), ({"cib.xml"}, ["cib.xml"]), ({"dmesg.txt"}, [])])
-def test_a_cib_that_came_only_to_tell_the_secrets_is_not_written(receive, tmp_path, only, files):
+def test_a_cib_collected_only_to_learn_its_secrets_is_not_written(receive, tmp_path, only, files):
     receive(("out", "cib.xml", "<cib/>"), status("cib.xml 0"), only=only)
     assert files_below(tmp_path / "node02") == files
 

@@ -42,11 +42,11 @@ def test_a_plain_name_is_taken(wire, name):
 @pytest.mark.parametrize(
     "name", ["..", ".", "../x", "a/../../x", "a/./b", "/x", "a//b", "a b", "a\n", "a\x1b[2J", "a;b", "a/b/c/d/e/f/g"]
 )
-def test_a_file_of_any_other_name_is_passed_over(wire, name):
+def test_a_file_with_any_other_name_is_skipped(wire, name):
     assert list(files_on(wire(FIRST_LINE + tar_of(member(f"out/{name}", b"x"), HOSTS)))) == ["hosts"]
 
 
-def test_links_and_unknown_kinds_are_passed_over(wire):
+def test_links_and_unknown_types_are_skipped(wire):
     sent = tar_of(link("out/link", "hosts"), member("other/x", b"x"), HOSTS)
     assert list(files_on(wire(FIRST_LINE + sent))) == ["hosts"]
 
@@ -72,7 +72,7 @@ def test_a_header_may_reach_its_limit_and_not_pass_it(wire):
         frames.read(1)
 
 
-def test_a_read_of_no_bytes_takes_none(wire):
+def test_a_zero_length_read_consumes_nothing(wire):
     frames = stream.Frames(wire(b"rest"), "none", b"begun", 60)
     assert [frames.read(0), frames.read(), frames.read(), frames.read()] == [b"", b"begun", b"rest", b""]
 
@@ -89,7 +89,7 @@ def test_a_stream_that_ends_inside_a_file_is_garbled(wire):
         files_on(wire(FIRST_LINE + tar_of(member("out/hosts", b"x" * 9000))[:5000]))
 
 
-def test_a_node_is_waited_for_as_long_as_it_gets_on():
+def test_a_node_is_awaited_while_it_makes_progress():
     news = [True] * 20
     read_end, write_end = os.pipe()
     with os.fdopen(read_end), os.fdopen(write_end, "w"), pytest.raises(stream.Stalled):
@@ -98,7 +98,7 @@ def test_a_node_is_waited_for_as_long_as_it_gets_on():
 
 
 @pytest.mark.parametrize(("sent", "seconds"), [("1795399295.25", 1795399295.25), ("1795399295.N", 1795399295)])
-def test_the_first_line_tells_the_clock_of_the_node_with_or_without_a_fraction(wire, sent, seconds):
+def test_the_first_line_gives_the_node_s_clock_with_or_without_a_fraction(wire, sent, seconds):
     before = time.time()
     greeting, rest = stream.read_greeting(
         wire(f"Welcome!\nha-report-stream 1 xz {sent} node01 1000\nrest".encode()), 60
@@ -122,5 +122,5 @@ def test_a_node_that_still_trickles_after_its_time_is_given_up(wire):
         wire(FIRST_LINE, StreamLimits(grace_s=-1)).read(60)
 
 
-def test_without_a_lowest_speed_no_node_is_too_slow(wire):
+def test_without_a_minimum_speed_no_node_is_too_slow(wire):
     assert wire(FIRST_LINE, StreamLimits(grace_s=-1, slowest_bytes_s=0)).read(60) == FIRST_LINE

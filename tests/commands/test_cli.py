@@ -99,7 +99,7 @@ def test_a_compressed_log_is_read(here):
     assert len(report(here / "out")["failed_operations"]) == 1
 
 
-def test_show_tells_it_in_80_columns_without_colour(here):
+def test_show_prints_it_in_80_columns_without_colour(here):
     done = run("show", bundle(here / "bundle").name)
     assert done.exit_code == 0, done.output
     assert "r_ip" in done.output
@@ -114,7 +114,7 @@ def test_a_command_with_a_long_path_stays_on_one_line_to_be_copied(here):
     assert wide.startswith(f"$ ha-report lines {folder} --unusual --around ")
 
 
-def test_the_zone_of_the_user_counts_where_files_tell_none(here):
+def test_the_user_s_zone_applies_if_the_files_give_none(here):
     (here / "pacemaker.log").write_text(FAILED_START)
     assert run("analyze", "pacemaker.log", "-o", "out", "--timezone", "Asia/Tokyo").exit_code == 0
     [failure] = report(here / "out")["failed_operations"]
@@ -195,7 +195,7 @@ def test_an_unreadable_file_is_named(ordinary_user):
     "make", [lambda path: path.write_text("mine"), lambda path: (path.mkdir(), (path / "x").touch())]
 )
 @pytest.mark.parametrize("force", [[], ["--force"]])
-def test_what_is_in_the_way_stays_as_it_is(here, make, force):
+def test_an_existing_destination_is_left_unchanged(here, make, force):
     make(here / "out")
     done = run("analyze", bundle(here / "bundle"), "-o", "out", *force)
     assert done.exit_code == 1
@@ -240,7 +240,7 @@ def test_a_window_that_makes_no_sense_is_a_wrong_command_line(here, window):
     assert "--from" in done.stderr
 
 
-def test_check_tells_monitoring_by_the_exit_status_that_something_failed(here):
+def test_check_reports_a_failure_through_the_exit_status(here):
     bundle(here / "bundle")
     assert run("show", "--check", "bundle").exit_code == 4
     (here / "quiet.log").write_text(FAILED_START.replace("error ([findif] failed)", "ok").replace("rc=1", "rc=0"))
@@ -249,7 +249,7 @@ def test_check_tells_monitoring_by_the_exit_status_that_something_failed(here):
 
 @pytest.mark.parametrize("encoding", ["iso8859-1", "euc_jp", "shift_jis"])
 @pytest.mark.long
-def test_a_terminal_without_utf_8_shows_what_it_can(encoding):
+def test_output_degrades_gracefully_without_utf_8(encoding):
     command = [sys.executable, "-m", "ha_report", "show", "--all", demo.path("nic")]
     done = subprocess.run(command, check=True, capture_output=True, env=os.environ | {"PYTHONIOENCODING": encoding})
     assert " - 02:01" in done.stdout.decode(encoding)

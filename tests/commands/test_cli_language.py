@@ -41,7 +41,7 @@ def test_page_and_markdown_are_in_the_language_and_the_json_in_english(run, tmp_
     assert title.startswith("r_ip could not start on node02: node02 has no interface in 192.168.200.0/24")
 
 
-def test_the_terminal_speaks_it_too(run, tmp_path):
+def test_the_terminal_uses_the_chosen_language(run, tmp_path):
     (tmp_path / "ha-log").write_text(
         "Nov 23 03:14:13 node01 crmd: [124]: info: process_lrm_event: LRM operation r_ip_monitor_5000 (call=5, rc=7,"
         " cib-update=16, confirmed=false) not running\n"
@@ -50,7 +50,7 @@ def test_the_terminal_speaks_it_too(run, tmp_path):
     assert "根拠" not in run("show", "--all", "ha-log").output
 
 
-def test_a_language_that_there_is_not_is_refused_with_those_that_there_are(tmp_path, monkeypatch):
+def test_an_unknown_language_is_refused_with_the_available_ones(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     done = CliRunner().invoke(main, ["demo", "--lang", "tlh"])
     assert done.exit_code == 2

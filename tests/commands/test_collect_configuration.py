@@ -27,7 +27,7 @@ def written(folder):
     return {str(path.relative_to(folder)): path.read_text() for path in folder.rglob("crm_configure.txt")}
 
 
-def test_the_dc_s_cib_is_told_in_its_folder(tmp_path):
+def test_writes_crm_config_from_dc_cib(tmp_path):
     manifest = bundle_of(
         tmp_path, node01={"cib.xml": CIB.format(ip="10.0.0.1")}, node02={"cib.xml": CIB.format(ip="10.0.0.2"), "DC": ""}
     )
@@ -40,13 +40,13 @@ def test_the_dc_s_cib_is_told_in_its_folder(tmp_path):
     assert (tmp_path / "node02/crm_configure.txt").stat().st_mode & 0o777 == 0o600
 
 
-def test_without_a_dc_any_cib_does(tmp_path):
+def test_without_a_dc_any_cib_is_used(tmp_path):
     write_configuration(tmp_path, bundle_of(tmp_path, node01={}, node02={"cib.xml": CIB.format(ip="10.0.0.2")}))
     assert list(written(tmp_path)) == ["node02/crm_configure.txt"]
 
 
 @pytest.mark.parametrize("name", ["crm_configure.txt", "pcs_config.txt"])
-def test_what_a_node_told_itself_stays_alone(tmp_path, name):
+def test_a_node_s_own_description_is_kept(tmp_path, name):
     manifest = bundle_of(tmp_path, node01={"cib.xml": CIB, name: "as it is"}, node02={"cib.xml": CIB, "DC": ""})
     write_configuration(tmp_path, manifest)
     assert set(written(tmp_path).values()) <= {"as it is"}
@@ -56,7 +56,7 @@ def test_what_a_node_told_itself_stays_alone(tmp_path, name):
 @pytest.mark.parametrize(
     "cib", ["", "<cib>", CIB[:200], "no xml", '<!DOCTYPE a [<!ENTITY b "c">]><cib/>', "<crm_mon/>"]
 )
-def test_a_damaged_cib_is_not_told_as_if_it_were_whole(tmp_path, cib):
+def test_a_damaged_cib_is_not_presented_as_complete(tmp_path, cib):
     manifest = bundle_of(tmp_path, node01={"cib.xml": cib})
     write_configuration(tmp_path, manifest)
     assert written(tmp_path) == {}

@@ -38,6 +38,6 @@ def test_a_setting_that_differs_is_shown_and_what_changes_all_the_time_is_not(tm
     assert entry.format is None
 
 
-def test_one_node_differs_from_none(tmp_path):
+def test_a_single_node_has_no_differences(tmp_path):
     write_differences(tmp_path, bundle_of(tmp_path, node01={"corosync.conf": COROSYNC.format(token=1000)}))
     assert not (tmp_path / "differences.txt").exists()

@@ -27,7 +27,7 @@ def test_the_samples_are_small_enough_to_ship():
     assert sum(file.stat().st_size for file in files) < 2_000_000
 
 
-def test_the_samples_tell_nothing_of_the_machine_that_made_them():
+def test_the_samples_reveal_nothing_about_the_machine_that_made_them():
     machine = re.compile(rb"/work/|/home/|\d+\.\d+\.\d+-fc-|BEGIN [A-Z ]*PRIVATE KEY|password")
     for name in demo.SAMPLES:
         for file in demo.path(name).rglob("*"):

@@ -51,14 +51,14 @@ def test_a_bundle_and_itself_do_not_differ():
     assert diff(DEMO, DEMO).stdout.startswith("Nothing differs.\n")
 
 
-def test_what_failed_since_is_new(before):
+def test_a_later_failure_is_listed_as_new(before):
     changed = changes(before, DEMO)
     [(kind, severity, rule, old, new), *_] = changed["Findings"]
     assert (kind, severity, rule, old) == ("new", "error", "ipaddr2-no-route", None)
     assert new.startswith("r_ip could not start on node02")
 
 
-def test_what_was_mended_is_gone(before):
+def test_a_repaired_failure_is_listed_as_gone(before):
     findings = changes(DEMO, before)["Findings"]
     assert ("gone", "error", "ipaddr2-no-route") in {change[:3] for change in findings}
     shown = diff(DEMO, before).stdout
@@ -79,7 +79,7 @@ def test_a_version_on_one_node_alone_names_the_nodes(tmp_path):
     assert new == "2.1.5-1+deb12u1 (node01), 2.1.6-1 (node02)"
 
 
-def test_a_setting_that_changed_is_told_with_both_values(tmp_path):
+def test_a_changed_setting_is_shown_with_both_values(tmp_path):
     shutil.copytree(DEMO, tmp_path / "after")
     edited(tmp_path / "after", "cib.xml", 'name="stonith-enabled" value="false"', 'name="stonith-enabled" value="true"')
     edited(tmp_path / "after", "crm_configure.txt", "stonith-enabled=false", "stonith-enabled=true")
@@ -107,7 +107,7 @@ def test_passwords_of_a_configuration_are_masked(tmp_path):
     assert "swordfish" not in shown
 
 
-def test_two_clusters_are_no_before_and_after(tmp_path):
+def test_different_clusters_are_not_treated_as_before_and_after(tmp_path):
     shutil.copytree(DEMO, tmp_path / "other")
     for name in ("cib.xml", "corosync.conf", "crm_configure.txt"):
         for file in (tmp_path / "other").rglob(name):
@@ -141,7 +141,7 @@ def test_the_page_is_one_file_that_runs_nothing(before, tmp_path):
     assert [path.name for path in (tmp_path / "out").iterdir()] == ["changes.html"]
 
 
-def test_a_page_that_is_there_is_replaced_only_when_told(tmp_path):
+def test_an_existing_page_is_replaced_only_on_request(tmp_path):
     page = tmp_path / "changes.html"
     page.write_text("mine")
     assert diff(DEMO, DEMO, "-o", page).exit_code == 1
@@ -173,7 +173,7 @@ def test_hostile_values_are_text_everywhere(tmp_path):
     assert "\u202e" not in diff(DEMO, tmp_path / "after").stdout
 
 
-def test_what_cannot_be_read_is_said(tmp_path):
+def test_unreadable_input_is_reported(tmp_path):
     (tmp_path / "letter").write_text("Dear all")
     done = diff(tmp_path / "letter", DEMO)
     assert done.exit_code == 1
@@ -208,7 +208,7 @@ def test_a_name_without_an_ending_is_written_with_and_without_and_a_folder_gets_
 
 
 @pytest.mark.parametrize("known", ["changes", "changes.html"])
-def test_a_script_that_moves_away_the_name_that_it_knows_can_run_again(known, tmp_path):
+def test_a_script_that_moves_the_output_away_can_be_rerun(known, tmp_path):
     for number in range(2):
         done = diff(DEMO, DEMO, "-o", tmp_path / "changes")
         assert done.exit_code == 0

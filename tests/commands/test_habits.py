@@ -34,7 +34,7 @@ def test_the_shell_completes_commands():
     assert completions("sta") == [("plain", "status")]
 
 
-def test_since_and_until_stand_wherever_from_and_to_do():
+def test_since_and_until_are_aliases_of_from_and_to():
     commands = [main.get_command(None, name) for name in COMMANDS]
     for command in [*commands, *main.get_command(None, "fleet").commands.values()]:
         for option in command.params:

@@ -45,7 +45,7 @@ def incidents(tmp_path):
     return read
 
 
-def test_a_morning_after_has_its_incidents_planned_work_and_totals():
+def test_an_overnight_bundle_lists_incidents_planned_work_and_totals():
     listing = json.loads(run("list", MORNING, "--format", "json").stdout)
     lost, crash = listing["incidents"]
     assert lost["response"] == "fenced node01, moved it to node02"
@@ -132,7 +132,7 @@ DELAY = "Delaying 'reboot' action targeting blue using st for 15s | timeout=60s 
         (100, [fenced(107, "blue", "red")], "blue and red fenced each other"),
     ],
 )
-def test_a_fence_race_is_told_with_what_decided_it(incidents, second, more, said):
+def test_a_fence_race_is_reported_with_what_decided_it(incidents, second, more, said):
     [race] = incidents(request(100, "red", "blue"), request(second, "blue", "red"), fenced(106, "red", "blue"), *more)
     assert race["fence_race"][-1]["text"] == said
 

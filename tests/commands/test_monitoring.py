@@ -157,7 +157,7 @@ def test_promtool_accepts_the_metrics(show):
 
 
 @pytest.mark.parametrize(("columns", "least", "most"), [("50", 40, 50), ("200", 81, 200), ("", 60, 80), ("x", 60, 80)])
-def test_columns_counts_in_a_pipe(show, columns, least, most):
+def test_the_columns_variable_applies_in_a_pipe(show, columns, least, most):
     lines = show(DOWN, env={"COLUMNS": columns}).stdout.splitlines()
     assert least <= max(len(line) for line in lines if "$ " not in line) <= most
 

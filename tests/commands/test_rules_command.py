@@ -56,7 +56,7 @@ def test_each_rule_has_its_texts_and_each_text_its_rule():
     assert filled == {rule.id: {"looks_at", "example"} for rule in every()}
 
 
-def test_a_rule_that_is_none_is_refused():
+def test_an_unknown_rule_is_refused():
     result = ran("nosuch")
     assert result.exit_code == 2
     assert "No rule or symptom matches 'nosuch'" in result.output

@@ -52,7 +52,7 @@ def test_the_list_of_commands_says_what_each_command_says_of_itself(name):
         (">&-", 0, ""),
     ],
 )
-def test_an_output_that_takes_nothing_is_told_in_one_line(command, output, status, said, tmp_path):
+def test_an_unwritable_output_gets_a_one_line_error(command, output, status, said, tmp_path):
     log = tmp_path / "ha-log"
     log.write_text(
         "Nov 23 02:59:03 node02 crmd: [129]: info: do_state_transition: State transition S_IDLE -> S_ELECTION\n"
@@ -200,7 +200,7 @@ def test_a_report_loads_nothing_heavy(tmp_path):
     assert not loaded_for("show", log) & (HEAVY | {"jinja2", "rich"})
 
 
-def test_the_version_is_told():
+def test_the_version_is_printed():
     assert __version__ in ha_report("--version").stdout
 
 

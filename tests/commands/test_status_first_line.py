@@ -87,7 +87,7 @@ def test_a_failure_that_is_one_check_old_leaves_its_service_in_doubt(status, age
     assert status(red=[cib(restarted)])[0].startswith(begin)
 
 
-def test_a_change_of_the_state_meanwhile_is_told_last(status):
+def test_a_state_change_during_the_audit_is_reported_last(status):
     rest = status(red=[FAILED, cib(STARTED)])[1]
     assert rest.endswith(
         "The state has changed while the logs were read. Nothing is reported down; 2 of 2 nodes online\n"

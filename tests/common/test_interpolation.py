@@ -10,7 +10,7 @@ from ha_report.common.interpolation import counts_before, interpolate
 
 @pytest.mark.parametrize("known", [1, 2, 5, 300])
 @pytest.mark.parametrize("ends", [None, (-7, 10**9)])
-def test_it_is_what_numpy_tells(known, ends):
+def test_the_result_matches_numpy(known, ends):
     chance = random.Random(known)  # noqa: S311 - no secret
     for _ in range(50):
         marks = sorted(chance.choices(range(10**15, 10**15 + 10**6), k=known))
@@ -20,7 +20,7 @@ def test_it_is_what_numpy_tells(known, ends):
 
 
 @pytest.mark.parametrize("known", [0, 1, 5, 300])
-def test_how_many_are_before_each_place_is_what_numpy_tells(known):
+def test_counts_before_each_position_match_numpy(known):
     chance = random.Random(known)  # noqa: S311 - no secret
     marks = sorted(chance.choices(range(1000), k=known))
     places = sorted(chance.choices(range(-100, 1100), k=200))

@@ -17,13 +17,13 @@ def both(make, words, text):
 
 
 @given(WORDS, st.text("ab.", max_size=40))
-def test_of_two_that_overlap_the_first_is_found_and_then_the_longest(words, text):
+def test_the_earliest_and_then_longest_overlapping_literal_wins(words, text):
     plain, fast = both(literal_search.literal_finder, [word.encode() for word in words], text.encode())
     assert plain == fast
 
 
 @given(WORDS, st.text("ab.", max_size=40))
-def test_in_a_text_those_that_overlap_are_found_too(words, text):
+def test_overlapping_literals_are_found_in_a_text(words, text):
     plain, fast = both(literal_search.text_finder, words, text)
     assert plain == fast
 

@@ -36,7 +36,7 @@ def killed_elsewhere(task):
     return task
 
 
-def test_what_a_killed_process_leaves_undone_is_done_here():
+def test_the_parent_finishes_the_tasks_of_a_killed_worker():
     assert done(killed_elsewhere, range(10)) == list(range(10))
 
 
@@ -44,12 +44,12 @@ def inverse(task):
     return 1 // task
 
 
-def test_an_error_is_raised_here():
+def test_a_worker_s_error_is_raised_in_the_parent():
     with pytest.raises(ZeroDivisionError):
         done(inverse, [1, 0, 1])
 
 
-def test_who_stops_early_leaves_no_process_behind():
+def test_stopping_early_leaves_no_process_behind():
     results = map_in_processes(sleeps_behind_the_first, [0, 1], 1, range(2))
     process = next(results)
     results.close()
@@ -86,7 +86,7 @@ def ends(process):
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGKILL])
-def test_processes_end_with_the_first_one_however_that_ends(number):
+def test_workers_exit_with_their_parent_however_it_ends(number):
     command = [sys.executable, "-c", READS]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as first:
         worker = int(first.stdout.readline())
@@ -108,6 +108,6 @@ def test_nothing_is_forked_on_another_system(monkeypatch):
     assert not may_fork()
 
 
-def test_all_cores_count_where_the_system_does_not_tell_which_may_be_used(monkeypatch):
+def test_all_cores_count_if_the_system_reports_no_affinity(monkeypatch):
     monkeypatch.delattr(os, "sched_getaffinity")
     assert cores() == os.cpu_count()

@@ -38,7 +38,7 @@ MEANINGS = {
 
 
 @pytest.mark.parametrize(("text", "meant"), MEANINGS.items(), ids=MEANINGS)
-def test_a_time_means(text, meant):
+def test_time_arguments_are_parsed(text, meant):
     assert parse_time(text, NOW, TOKYO).isoformat() == meant
 
 
@@ -55,7 +55,7 @@ def test_a_time_means(text, meant):
         ("999999999999H", "too long ago"),
     ],
 )
-def test_what_is_no_time_is_told_in_words(text, words):
+def test_an_invalid_time_gets_a_readable_error(text, words):
     with pytest.raises(ValueError, match=words):
         parse_time(text, NOW, TOKYO)
 
@@ -77,7 +77,7 @@ def test_a_zone_is_given_by_its_name_or_its_offset(name, hours):
 
 
 @pytest.mark.parametrize("name", ["+24:00", "+9", "", ":UTC", "/etc/localtime", "Mars/Base"])
-def test_what_is_neither_is_no_zone(name):
+def test_an_invalid_zone_is_refused(name):
     assert named_zone(name) is None
 
 

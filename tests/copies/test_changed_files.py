@@ -5,7 +5,7 @@ from ha_report.common.times import SECOND
 from ha_report.incidents.story.changes import _batches, _summary_sentence
 
 
-def test_files_that_changed_one_after_another_are_told_with_the_last_time():
+def test_files_changed_in_succession_are_listed_with_the_last_time():
     first = Change(1_798_560_000 * SECOND, FILE, "modified", "/etc/a.conf", node="elm")
     last = first._replace(time_us=first.time_us + 7 * SECOND, subject="/etc/b.conf")
     (batch,) = _batches([first, last])

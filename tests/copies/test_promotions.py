@@ -60,7 +60,7 @@ NEWER = [line(at, "pgsql(db)[5]: ERROR: My data is newer than new master's one."
         ([FOLLOWING, *NEWER], "whether it was in sync is not known"),
     ],
 )
-def test_a_takeover_is_told_with_the_state_of_the_copy(tmp_path, log, words):
+def test_a_takeover_is_reported_with_the_state_of_the_copy(tmp_path, log, words):
     assert words in report(tmp_path, cluster("pgsql", "Stopped Promoted", log=[*TAKEOVER, *log]))
 
 

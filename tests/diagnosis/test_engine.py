@@ -44,7 +44,7 @@ def diagnosed_with(monkeypatch, data, *findings):
     return [finding._replace(claim=Claim(failures=finding.claim.failures), parts=()) for finding in findings_of(data)]
 
 
-def test_of_two_causes_of_one_failure_the_surer_stays(monkeypatch, failed):
+def test_the_more_certain_of_two_causes_wins(monkeypatch, failed):
     data, claim = failed
     likely = PLAIN._replace(claim=claim)
     certain = likely._replace(rule="promote-failed", confidence="certain")
@@ -65,7 +65,7 @@ def test_an_open_cause_does_not_move_a_finding_down(monkeypatch, failed):
     assert diagnosed_with(monkeypatch, data, later, first) == [first._replace(confidence="likely"), later]
 
 
-def test_unexplained_gives_way_even_to_what_is_only_possible(monkeypatch, failed):
+def test_even_a_possible_cause_replaces_unexplained(monkeypatch, failed):
     data, claim = failed
     unexplained = PLAIN._replace(rule="unexplained", confidence="certain", claim=claim)
     possible = PLAIN._replace(confidence="possible", claim=claim)
@@ -79,13 +79,13 @@ def test_a_warning_explains_no_failure(monkeypatch, failed):
     assert diagnosed_with(monkeypatch, data, warning, error) == [error, warning]
 
 
-def test_causes_of_different_things_stay_two_stories_the_earlier_first(monkeypatch, failed):
+def test_unrelated_causes_stay_separate_in_time_order(monkeypatch, failed):
     data, _ = failed
     later = PLAIN._replace(rule="node-lost", time=NOON + timedelta(minutes=5))
     assert diagnosed_with(monkeypatch, data, later, PLAIN) == [PLAIN, later]
 
 
-def test_what_happened_stands_before_what_may_happen(monkeypatch, failed):
+def test_failures_rank_above_risks(monkeypatch, failed):
     data, _ = failed
     risk = PLAIN._replace(rule="risky-configuration", severity="warning", confidence="certain")
     shutdown = PLAIN._replace(rule="node-shutdown", severity="notice")
@@ -207,19 +207,19 @@ def test_a_failure_that_repeats_is_one_finding_with_its_count():
     assert "failed on node01 334 times" in finding.cause
 
 
-def test_the_same_question_has_the_same_answer(failed):
+def test_the_diagnosis_is_deterministic(failed):
     data, _ = failed
     assert findings_of(data) == findings_of(data)
 
 
 @each_case(name for name in FOLDERS if name.startswith("rules/"))
 @pytest.mark.long
-def test_a_rule_speaks_in_its_own_name(case):
+def test_findings_carry_the_name_of_their_rule(case):
     [rule] = [rule for rule in rules() if rule.id == case.name.split("/")[1]]
     assert {finding.rule for finding in rule(case.data)} <= {rule.id}
 
 
-def test_rules_have_names_of_their_own():
+def test_rule_names_are_unique():
     names = [rule.id for rule in rules()]
     assert len(names) == len(set(names))
 
@@ -250,7 +250,7 @@ def test_the_time_of_a_diagnosis_grows_with_the_events_and_no_faster(case):
         assert grows_evenly(lambda times: findings_of(repeated(data, times)), 4_000 // len(data.event_rows))
 
 
-def test_of_a_snapshot_alone_what_still_fails_comes_first(tmp_path):
+def test_with_only_a_snapshot_current_failures_come_first(tmp_path):
     (tmp_path / "crm_mon.txt").write_text(
         "Online: [ node01 ]\n\nFull List of Resources:\n  * r_old\t(ocf:heartbeat:Dummy):\t Started node01\n"
         "  * r_now\t(ocf:heartbeat:Dummy):\t FAILED node01\n\nFailed Resource Actions:\n"

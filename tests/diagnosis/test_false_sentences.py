@@ -30,7 +30,7 @@ pytestmark = [pytest.mark.long, pytest.mark.field]
         ("recorded/21/in", "Link 0 between", "went down twice"),
     ],
 )
-def test_the_findings_tell_what_happened(field, case, true, false):
+def test_the_findings_say_what_happened(field, case, true, false):
     findings = diagnosed(field / case)
     text = " ".join(f"{finding.title}. {finding.cause}" for finding in findings)
     assert true in text

@@ -105,7 +105,7 @@ def test_an_update_that_does_not_fix_everything_says_so():
     assert finding.remedy[0].endswith("no fix for CVE-2026-10649, K-15, K-28 in that release.")
 
 
-def test_a_known_issue_stands_behind_what_is_broken():
+def test_known_issues_rank_below_failures():
     findings = diagnosed_copy(CASE)
     assert findings[0].severity == "error"
     known = [finding for finding in findings if finding.rule == "known-issue"]
@@ -136,7 +136,7 @@ def test_one_bug_is_named_with_the_release_that_fixes_it():
     assert finding.references == ("K-31 CVE-2026-10649: https://github.com/ClusterLabs/pacemaker/commit/f890c95fa3",)
 
 
-def test_a_package_of_a_distribution_is_said_to_contain_fixes_that_its_version_does_not_tell():
+def test_a_distribution_s_package_may_have_fixes_that_its_version_does_not_show():
     [plain], [package] = known_in("pacemaker", "3.0.2"), known_in("pacemaker", "3.0.2-4.el10")
     assert "3.0.2-4.el10 is a distribution package" in package.cause
     assert "If it is a distribution package" in plain.cause

@@ -24,6 +24,6 @@ CASES = ROOT / "tests/data/rules"
         ("shown-failed/positive", "list of failed actions", Aspect.OPEN),
     ],
 )
-def test_only_what_says_why_is_labelled_as_the_cause(case, words, aspect):
+def test_only_an_explanation_is_labelled_as_the_cause(case, words, aspect):
     finding = next(finding for finding in diagnosed(CASES / case) if finding.rule == Path(case).parent.name)
     assert [part.aspect for part in finding.parts if words in part.sentence] == [aspect]

@@ -44,7 +44,7 @@ def test_a_node_that_is_pending_or_unclean_is_not_up(tmp_path):
 @pytest.mark.parametrize(
     ("title", "names"), [("{node} evicts {peer}", {"node", "peer", "nodeid"}), ("{node} hangs", {"node"})]
 )
-def test_messages_on_a_peer_are_told_apart_by_its_number(title, names):
+def test_messages_about_peers_are_distinguished_by_peer_number(title, names):
     assert daemon_row(title=title).title_names == names
 
 

@@ -219,7 +219,7 @@ def test_nothing_starts_before_an_unclean_node_is_fenced(tmp_path):
     assert found.title == "web is not started: blue must be fenced first"
 
 
-def test_the_script_in_an_error_of_the_shell_tells_the_agent(tmp_path):
+def test_the_script_in_a_shell_error_identifies_the_agent(tmp_path):
     output = "pacemaker-controld[2039]:  notice: r_dlm_start_0@red output [ /usr/lib/ocf/resource.d/pacemaker/controld: line 184: {} ]"
     [found] = findings(tmp_path, output.format("dlm_tool: command not found"))
     assert found.symptom == "agent-no-program"

@@ -130,7 +130,7 @@ def test_a_promoted_instance_alone_has_no_replica(report):
     assert "No replica to take over: db" in [part.full_text for part in summary.answer.risk_lines]
 
 
-def test_bad_health_of_a_spare_is_told_although_nothing_is_down(report):
+def test_an_unhealthy_spare_is_reported_although_nothing_is_down(report):
     states = [state("node01", ONLINE, started("app")), state("node02", ONLINE, **RED)]
     summary, _ = report(cib(states=states, node_health_strategy="migrate-on-red"))
     assert summary.headline.sentence.startswith("Bad health keeps resources off node02")

@@ -36,7 +36,7 @@ def sudo(second, command, account="root"):
     return line(second, f"sudo[50]:      ann : PWD=/ ; USER={account} ; COMMAND={command}")
 
 
-def test_said_is_the_passage_without_what_a_good_start_logs(tmp_path):
+def test_the_said_part_omits_lines_that_a_good_start_also_logs(tmp_path):
     passage = ["error: no plugin 18", "reading the catalogue", "catalogue is of version 9", "error: giving up"]
     rows = [line(3001 + number / 10, f"shop[702]: {text}") for number, text in enumerate(passage)]
     said = evidence(tmp_path, [*GOOD_RUN, *FAILED_START, *rows, line(3001, "other[5]: error: mine")]).said
@@ -77,7 +77,7 @@ def test_a_talkative_program_does_not_push_out_another(tmp_path):
     assert "backup" not in {clue.program for clue in found.unusual}
 
 
-def test_done_has_commands_and_jobs_up_to_the_end_of_the_service(tmp_path):
+def test_the_done_part_has_commands_and_jobs_until_the_service_ended(tmp_path):
     rows = [
         line(2985, "CRON[9]: (root) CMD (/opt/tidy)"),
         line(2986, "systemd[1]: Reloading proxy.service - Proxy..."),

@@ -31,12 +31,12 @@ def run(folder, text, *arguments, log=TIMEOUT):
 
 
 @pytest.mark.parametrize("log", [TIMEOUT, LOSS])
-def test_an_unusual_mean_is_told_with_its_interval(tmp_path, log):
+def test_an_unusual_mean_is_shown_with_its_interval(tmp_path, log):
     printed = run(tmp_path, sar(), log=log)
     assert "red's disk latency (vdb) averaged 900 ms from 10:50:00 to 11:00:00 (usually 4 ms)" in printed
 
 
-def test_a_single_reading_is_told_with_its_time(tmp_path):
+def test_a_single_reading_is_shown_with_its_time(tmp_path):
     assert "red's load was 900 at 11:00:00 (usually 4)" in run(tmp_path, sar(header="ldavg-1", device=""))
 
 
@@ -48,7 +48,7 @@ def test_a_usual_or_harmless_or_earlier_value_is_no_clue_and_rules_nothing_out(t
 
 
 @pytest.mark.parametrize("text", [sar(host="blue"), sar().replace("05-04", "05-03")])
-def test_another_node_or_day_says_nothing(tmp_path, text):
+def test_samples_of_another_node_or_day_are_ignored(tmp_path, text):
     assert "average" not in run(tmp_path, text)
 
 

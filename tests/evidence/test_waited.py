@@ -95,7 +95,7 @@ def test_each_wait_is_named_and_no_longer_timeout_is_advised(show, words):
         ("behind=keys.service", "semaphore", "keys.service, which waited for a semaphore"),
     ],
 )
-def test_work_a_slow_exit_and_another_job_are_told(show, heading, wait, words):
+def test_work_a_slow_exit_and_another_job_are_reported(show, heading, wait, words):
     assert words in show(record(*looks(f"wait={wait}", heading=f"resource=till action=monitor {heading}")))
 
 
@@ -115,7 +115,7 @@ UNRELATED = {
 
 
 @pytest.mark.parametrize("name", UNRELATED)
-def test_what_does_not_show_this_wait_names_none(show, name):
+def test_unrelated_records_name_no_wait(show, name):
     assert "the monitor timed out" in (text := show(UNRELATED[name])) or "sleeping" in text
     assert "/srv/lo" not in text
 
@@ -161,7 +161,7 @@ UNTOLD_LOSSES = {
 
 
 @pytest.mark.parametrize("words", LOSSES)
-def test_the_kinds_of_loss_are_told_apart(show, words):
+def test_the_kinds_of_loss_are_distinguished(show, words):
     text = show(record(*WELL, *TOPS, *LOSSES[words]), [STARTED], **LOSS)
     assert words in text
     assert "it crashed, froze" not in text

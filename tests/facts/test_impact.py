@@ -34,7 +34,7 @@ def test_the_result_of_a_fencing_replaces_its_request(read):
     assert "fencing-requested-1" not in facts
 
 
-def test_a_node_that_came_back_before_a_move_is_told_before_it(read):
+def test_a_node_s_return_is_listed_before_the_move_that_follows_it(read):
     lost, back = (
         line(second, "blue", "pacemaker-controld", f"notice: Node red state is now {state}")
         for second, state in ((100, "lost"), (150, "member"))

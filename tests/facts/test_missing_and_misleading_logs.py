@@ -29,7 +29,7 @@ def test_one_log_shows_an_outage_only_if_no_other_node_can_have_run_the_resource
     assert told(data, FactKind.DOWN, FactKind.UNSEEN) == [(kind, 10, restart)]
 
 
-def test_a_run_is_not_told_through_hours_without_a_log(read):
+def test_a_run_does_not_extend_through_hours_without_a_log(read):
     data = read(FOLLOWS, start(1), files={"crm_mon.txt": status(row("web", "Started red"), second=9000)})
     assert told(data, FactKind.RAN) == [("ran", 1, 601), ("ran", 9000, None)]
 

@@ -10,14 +10,14 @@ def exchange(request):
     return request.param
 
 
-def test_files_change_places(tmp_path, exchange):
+def test_files_are_swapped(tmp_path, exchange):
     (tmp_path / "new").write_text("new")
     (tmp_path / "old").write_text("old")
     exchange(tmp_path / "new", tmp_path / "old")
     assert {path.name: path.read_text() for path in tmp_path.iterdir()} == {"old": "new", "new": "old"}
 
 
-def test_folders_change_places_with_all_that_is_in_them(tmp_path, exchange):
+def test_directories_are_swapped_with_their_contents(tmp_path, exchange):
     for name in ("new", "old"):
         (tmp_path / "staged" / name).mkdir(parents=True)
         (tmp_path / "staged" / name / "file").write_text(name)

@@ -54,7 +54,7 @@ def read(packed, kind, *, fast, room=1 << 16):
 
 
 @pytest.mark.parametrize("kind", PACK)
-def test_the_contents_come_whole(kind, tmp_path):
+def test_the_contents_are_read_in_full(kind, tmp_path):
     (tmp_path / "log").write_bytes(PACK[kind](TEXT))
     assert compression_of(PACK[kind](TEXT)) == kind
     with open_decompressed(tmp_path / "log") as stream:
@@ -62,14 +62,14 @@ def test_the_contents_come_whole(kind, tmp_path):
 
 
 @pytest.mark.parametrize("kind", FAST)
-def test_a_fast_decoder_reads_where_there_is_one(kind, monkeypatch):
+def test_a_fast_decoder_is_used_if_available(kind, monkeypatch):
     pytest.importorskip(FAST[kind])
     monkeypatch.delattr(compression, "_standard_decoder")
     assert read(PACK[kind](TEXT), kind, fast=True) == (TEXT, None)
 
 
 @pytest.mark.parametrize("kind", FAST)
-def test_the_standard_one_takes_its_place_where_there_is_none(kind, monkeypatch):
+def test_the_standard_decoder_is_the_fallback(kind, monkeypatch):
     monkeypatch.setitem(sys.modules, FAST[kind], None)  # as if it were not installed
     assert read(PACK[kind](TEXT), kind, fast=True) == (TEXT, None)
 
@@ -91,14 +91,14 @@ def damaged(kind):
 
 @pytest.mark.parametrize("kind", FAST)
 @pytest.mark.long
-def test_of_what_is_damaged_a_fast_decoder_loses_nothing(kind):
+def test_a_fast_decoder_loses_nothing_before_the_damage(kind):
     for packed in damaged(kind):
         assert read(packed, kind, fast=True) == read(packed, kind, fast=False)
 
 
 @pytest.mark.parametrize("fast", [True, False])
 @pytest.mark.parametrize("kind", PACK)
-def test_it_goes_on_at_any_place(kind, fast):
+def test_reading_resumes_at_any_offset(kind, fast):
     with DecompressedStream(io.BytesIO(PACK[kind](TEXT)), kind, fast=fast) as stream:
         for place in (400_000, 5, 200_000, 0):
             assert stream.seek(place) == stream.tell() == place
@@ -107,7 +107,7 @@ def test_it_goes_on_at_any_place(kind, fast):
 
 
 @pytest.mark.parametrize("kind", PACK)
-def test_it_tells_how_far_the_file_was_read(kind, tmp_path):
+def test_it_reports_how_far_the_file_was_read(kind, tmp_path):
     packed = PACK[kind](TEXT)
     (tmp_path / "log").write_bytes(packed)
     with open_decompressed(tmp_path / "log") as stream:
@@ -118,7 +118,7 @@ def test_it_tells_how_far_the_file_was_read(kind, tmp_path):
 
 
 @pytest.mark.parametrize("kind", FAST)
-def test_to_look_at_its_head_begins_no_fast_decoder(kind, tmp_path, monkeypatch):
+def test_peeking_does_not_start_a_fast_decoder(kind, tmp_path, monkeypatch):
     (tmp_path / "log").write_bytes(PACK[kind](TEXT))
     begun = []
     monkeypatch.setattr(compression, "_fast_decoder", lambda kind, _file: begun.append(kind))
@@ -141,7 +141,7 @@ def test_zstd_may_begin_with_a_frame_that_is_skipped():
     [("log", gzip.compress(b"x"), True), ("log.gz", b"x", False)],
     ids=["packed", "plain"],
 )
-def test_its_contents_tell_whether_a_file_is_compressed(tmp_path, name, data, is_packed):
+def test_compression_is_detected_from_the_contents(tmp_path, name, data, is_packed):
     (tmp_path / name).write_bytes(data)
     assert is_compressed(tmp_path / name) == is_packed
 

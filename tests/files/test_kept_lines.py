@@ -12,7 +12,7 @@ def kept_lines():
     return kept
 
 
-def test_a_long_stretch_comes_back_whole_and_no_line_behind_it():
+def test_a_long_range_is_returned_in_full_without_later_lines():
     kept = kept_lines()
     assert (kept.lines(0, 39), kept.lines(0, 40)) == (LINES, None)
 

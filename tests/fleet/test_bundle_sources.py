@@ -48,7 +48,7 @@ def test_a_pattern_names_bundles(tmp_path):
     assert names(f"{tmp_path}/web*", tmp_path) == ["web1", "web2"]
 
 
-def test_a_name_that_looks_like_a_pattern_is_a_name(tmp_path):
+def test_an_existing_name_is_not_treated_as_a_pattern(tmp_path):
     log(tmp_path / "web[1]/node01/ha-log")
     assert names(tmp_path / "web[1]", tmp_path) == ["web[1]"]
 
@@ -60,7 +60,7 @@ def test_a_loop_of_links_ends(tmp_path):
 
 
 @pytest.mark.parametrize("given", ["nothing-here", "nothing-*", "memory://nothing-here"])
-def test_what_is_not_there_is_said(tmp_path, given):
+def test_a_missing_source_is_reported(tmp_path, given):
     with pytest.raises(UserError, match="nothing"):
         list(find_bundles(given if "://" in given else str(tmp_path / given)))
 
@@ -113,7 +113,7 @@ def put(system, path, text="Nov 23 02:01:26 node01 corosync[71]: [MAIN] ready\n"
     system.pipe_file(path, text.encode())
 
 
-def test_bundles_elsewhere_are_told_apart_like_those_here(memory):
+def test_remote_bundles_are_distinguished_like_local_ones(memory):
     put(memory, "/b/one/node01/ha-log")
     put(memory, "/b/one/node02/ha-log")
     put(memory, "/b/deep/two/manifest.json")
@@ -128,7 +128,7 @@ def test_bundles_elsewhere_are_told_apart_like_those_here(memory):
     assert sorted(bundle.name for bundle in find_bundles("memory://b/*.tar.gz")) == ["memory:///b/three.tar.gz"]
 
 
-def test_a_bundle_elsewhere_is_copied_whole_and_gone_afterwards(memory):
+def test_a_remote_bundle_is_copied_in_full_and_cleaned_up(memory):
     put(memory, "/b/one/node01/ha-log", "first")
     put(memory, "/b/one/node02/ha-log", "second")
     [found] = find_bundles("memory://b/one")
@@ -137,7 +137,7 @@ def test_a_bundle_elsewhere_is_copied_whole_and_gone_afterwards(memory):
     assert not path.exists()
 
 
-def test_a_bundle_elsewhere_that_changed_has_another_stamp(memory):
+def test_a_changed_remote_bundle_has_a_new_stamp(memory):
     put(memory, "/b/one/node01/ha-log", "first")
     [before] = find_bundles("memory://b")
     put(memory, "/b/one/node01/ha-log", "other")
@@ -146,7 +146,7 @@ def test_a_bundle_elsewhere_that_changed_has_another_stamp(memory):
     assert before.stamp != after.stamp
 
 
-def test_what_a_web_server_has_is_read(tmp_path, web_server):
+def test_bundles_are_read_from_a_web_server(tmp_path, web_server):
     pytest.importorskip("aiohttp")
     log(tmp_path / "one/node01/ha-log")
     with tarfile.open(tmp_path / "one.tar.gz", "w:gz") as archive:
@@ -167,7 +167,7 @@ def test_a_folder_of_a_web_server_is_a_bundle_like_any(tmp_path, web_server):
         assert digest_of(path) == digest_of(tmp_path / "all/one")
 
 
-def test_what_a_file_system_says_in_its_own_way_is_told_without_the_password():
+def test_a_file_system_s_own_error_is_reported_without_the_password():
     fsspec = pytest.importorskip("fsspec")
 
     class Refused(Exception):
@@ -192,7 +192,7 @@ SHOWN = {
 
 
 @pytest.mark.parametrize(("url", "expected"), SHOWN.items())
-def test_no_password_is_written_down(url, expected):
+def test_no_password_is_stored(url, expected):
     assert without_password(url) == expected
 
 
@@ -223,7 +223,7 @@ def test_a_bundle_of_this_machine_is_not_copied(tmp_path):
         assert path == tmp_path / "shop.tar"
 
 
-def test_an_archive_elsewhere_has_its_size_and_is_copied_under_its_name(memory):
+def test_a_remote_archive_keeps_its_size_and_name(memory):
     put(memory, "/b/shop.tar", "first")
     [found] = find_bundles("memory://b/shop.tar")
     with local_copy(found.url) as path:

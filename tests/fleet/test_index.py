@@ -80,7 +80,7 @@ def test_a_bundle_that_was_moved_is_not_analysed(tmp_path, write_bundle):
     assert sql(tmp_path / "index", "SELECT count(*) FROM bundles") == [(1,)]
 
 
-def test_what_a_changed_bundle_told_before_is_gone(tmp_path, write_bundle):
+def test_the_old_rows_of_a_changed_bundle_are_removed(tmp_path, write_bundle):
     """It moves to another cluster's folder, and of the old one no row is left."""
     bundle = write_bundle("one")
     index(tmp_path / "index", bundle)
@@ -94,7 +94,7 @@ def test_what_a_changed_bundle_told_before_is_gone(tmp_path, write_bundle):
     assert not rows_file(tmp_path / "index", "bundles", "shop", "2026-10").exists()
 
 
-def test_a_copy_elsewhere_counts_once_and_outlives_the_first(tmp_path, write_bundle):
+def test_a_duplicate_counts_once_and_outlives_the_original(tmp_path, write_bundle):
     one, two = write_bundle("one"), write_bundle("two")
     index(tmp_path / "index", one, two)
     assert sql(tmp_path / "index", "SELECT count(*) FROM bundles") == [(1,)]
@@ -119,7 +119,7 @@ def test_an_archive_is_a_bundle_like_its_folder(tmp_path, write_bundle):
     assert [row["verdict_rule"] for row in read(tmp_path / "index", "bundles")] == ["ipaddr2-no-route"]
 
 
-def test_a_bundle_elsewhere_is_read_by_fsspec(tmp_path, write_bundle):
+def test_a_remote_bundle_is_read_through_fsspec(tmp_path, write_bundle):
     fsspec = pytest.importorskip("fsspec")
     system = fsspec.filesystem("memory")
     try:
@@ -142,7 +142,9 @@ def test_a_broken_bundle_is_a_row_with_its_error(tmp_path, write_bundle):
     assert index(tmp_path / "index", tmp_path / "broken.tar.gz") == [], "what did not change is not tried again"
 
 
-def test_a_bundle_that_upsets_the_program_is_a_row_that_tells_where(tmp_path, write_bundle, monkeypatch):
+def test_a_bundle_that_crashes_the_analysis_gets_a_row_with_the_location_of_the_error(
+    tmp_path, write_bundle, monkeypatch
+):
     """A bug in a rule must not end the run of a thousand bundles."""
 
     def upset(_data):
@@ -174,7 +176,7 @@ HOSTILE = {
 
 
 @pytest.mark.parametrize("name", HOSTILE.values(), ids=HOSTILE)
-def test_a_cluster_is_asked_for_by_the_name_that_it_gave_itself(tmp_path, write_bundle, name):
+def test_a_cluster_is_queried_by_its_configured_name(tmp_path, write_bundle, name):
     xml = name.replace("&", "&amp;").replace('"', "&quot;")
     bundle = write_bundle("one")
     for file in bundle.rglob("cib.xml"):
@@ -225,25 +227,25 @@ def test_what_could_not_be_written_changes_nothing(tmp_path, write_bundle):
 
 
 @pytest.mark.parametrize("name", ["sources.parquet", "bundles/cluster=shop/month=2026-10/rows.parquet"])
-def test_a_damaged_index_is_called_so(tmp_path, write_bundle, name):
+def test_a_damaged_index_is_reported(tmp_path, write_bundle, name):
     index(tmp_path / "index", write_bundle("one"))
     (tmp_path / "index" / name).write_bytes(b"PAR1")
     with pytest.raises(UserError, match="is damaged"):
         index(tmp_path / "index", write_bundle("two", day=date(2026, 10, 6)))
 
 
-def test_a_damaged_table_cannot_be_asked(tmp_path, write_bundle):
+def test_a_damaged_table_cannot_be_queried(tmp_path, write_bundle):
     index(tmp_path / "index", write_bundle("one"))
     rows_file(tmp_path / "index", "bundles", "shop", "2026-10").write_bytes(b"PAR1")
     with pytest.raises(UserError, match="is damaged"):
         sql(tmp_path / "index", "SELECT count(*) FROM bundles")
 
 
-def test_two_cannot_write_at_once(tmp_path, write_bundle):
+def test_concurrent_writers_are_refused(tmp_path, write_bundle):
     with opened_for_writing(tmp_path / "index"), pytest.raises(UserError, match="another ha-report"):
         index(tmp_path / "index", write_bundle("one"))
 
 
-def test_only_its_owner_may_look_into_an_index(tmp_path, write_bundle):
+def test_only_its_owner_may_read_an_index(tmp_path, write_bundle):
     index(tmp_path / "index", write_bundle("one"))
     assert (tmp_path / "index").stat().st_mode & 0o777 == 0o700

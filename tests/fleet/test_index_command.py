@@ -21,7 +21,7 @@ def dask(tmp_path):
         yield cluster
 
 
-def test_it_tells_how_many_bundles_were_analysed_unreadable_and_unchanged(tmp_path, monkeypatch, dask):
+def test_it_counts_analysed_unreadable_and_unchanged_bundles(tmp_path, monkeypatch, dask):
     address = dask.scheduler_address
 
     def run(*options):

@@ -52,7 +52,7 @@ def test_top_causes_count_clusters_and_times(made):
     assert f"{first['last']:%Y-%m-%d %H:%M:%S}" == "2026-10-06 02:01:35"
 
 
-def test_by_agent_tells_the_usual_result(made):
+def test_by_agent_gives_the_usual_result(made):
     [row] = ask(made / "index", "by-agent")
     assert (row["agent"], row["operation"], row["failures"]) == ("ocf:heartbeat:IPaddr2", "start", 3)
     assert (row["usual_result"], row["usual_reason"]) == ("rc 1", "[findif] failed")
@@ -88,7 +88,7 @@ def test_the_trend_goes_month_by_month(made):
     ]
 
 
-def test_by_version_tells_failures_a_bundle(made):
+def test_by_version_gives_failures_per_bundle(made):
     rows = {(row["package"], row["version"]): row for row in ask(made / "index", "by-version")}
     packaged, told_by_log = rows["pacemaker", "2.1.5-1+deb12u1"], rows["pacemaker", "2.1.5-a3f44794f94"]
     assert (packaged["clusters"], packaged["bundles"], packaged["failures_a_bundle"]) == (2, 3, 1.0)
@@ -166,7 +166,7 @@ def test_every_question_has_an_answer_in_every_format(made, name, form):
 
 
 @pytest.mark.parametrize("name", sorted(set(ready_queries()) - {"similar"}))
-def test_every_question_may_be_put_to_an_empty_index(tmp_path, name):
+def test_every_query_works_on_an_empty_index(tmp_path, name):
     index(tmp_path / "index")
     assert ask(tmp_path / "index", name) == []
 

@@ -36,7 +36,7 @@ def made(tmp_path_factory):
     return index_in(tmp_path_factory.mktemp("fleet"))
 
 
-def test_the_page_tells_the_worst_clusters_with_their_own_reports(tmp_path, made):
+def test_the_page_lists_the_worst_clusters_with_their_own_reports(tmp_path, made):
     done = report(made, tmp_path / "page")
     assert done.exit_code == 0, done.output
     page = (tmp_path / "page/index.html").read_text()
@@ -49,7 +49,7 @@ def test_the_page_tells_the_worst_clusters_with_their_own_reports(tmp_path, made
     assert "broken.tar.gz" in page
 
 
-def test_trend_causes_agents_and_versions_stand_on_it(tmp_path, made):
+def test_the_page_shows_trend_causes_agents_and_versions(tmp_path, made):
     report(made, tmp_path / "page", "--reports", "0")
     page = Page((tmp_path / "page/index.html").read_text())
     text = words(page)
@@ -93,7 +93,7 @@ def test_a_bundle_that_is_gone_leaves_a_note(tmp_path):
     assert "none: its bundle is not there any more" in (tmp_path / "page/index.html").read_text()
 
 
-def test_only_its_own_page_is_replaced_and_only_when_told(tmp_path, made):
+def test_only_its_own_page_is_replaced_and_only_on_request(tmp_path, made):
     (tmp_path / "mine").mkdir()
     (tmp_path / "mine/letter").write_text("x")
     refused = report(made, tmp_path / "mine", "--force")
@@ -110,7 +110,7 @@ def test_an_index_without_failures_says_so(tmp_path):
     assert "Nothing failed in 0 clusters." in (tmp_path / "page/index.html").read_text()
 
 
-def test_a_time_is_kept_to(tmp_path, made):
+def test_the_time_window_is_respected(tmp_path, made):
     report(made, tmp_path / "page", "--from", "2026-10-01", "--reports", "0", "-q")
     document = json.loads((tmp_path / "page/fleet.json").read_text())
     assert [entry["month"] for entry in document["trend"]] == ["2026-10"]

@@ -80,7 +80,7 @@ def answers(folder):
     return {name: query(folder, name, *example.get(name, []), "--format", "json") for name in ready_queries()}
 
 
-def test_two_workers_of_which_one_is_killed_half_way_give_what_one_process_gives(tmp_path, bundles, scheduler):
+def test_killing_one_of_two_workers_does_not_change_the_result(tmp_path, bundles, scheduler):
     address, (victim, _) = scheduler
     command = ["-m", "ha_report", "fleet", "index", bundles, "--into", tmp_path / "by-dask", "--scheduler", address]
     running = subprocess.Popen(
@@ -102,7 +102,7 @@ def test_two_workers_of_which_one_is_killed_half_way_give_what_one_process_gives
     assert answers(tmp_path / "by-dask") == answers(tmp_path / "here")
 
 
-def test_without_a_scheduler_the_cores_of_this_machine_do_it(tmp_path, bundles):
+def test_without_a_scheduler_local_cores_are_used(tmp_path, bundles):
     done = ha_report("fleet", "index", bundles, "--into", tmp_path / "index", "--processes", "2")
     assert (done.returncode, done.stdout.splitlines()[-1]) == (
         3, f"{tmp_path / 'index'}: {BUNDLES} analysed, 1 of them could not be read.",
@@ -123,7 +123,7 @@ def test_after_an_update_all_can_be_analysed_again(tmp_path, write_bundle):
     assert files_of(tmp_path / "index") == before
 
 
-def test_a_scheduler_that_is_not_there_is_said(monkeypatch):
+def test_an_unreachable_scheduler_is_reported(monkeypatch):
     monkeypatch.setattr(workers, "CONNECT_TIMEOUT_S", 1)
     with socket.socket() as closed:  # a port of this test, on which nothing listens
         closed.bind(("127.0.0.1", 0))

@@ -286,7 +286,7 @@ EMPTY = line(100, "red", "pacemaker-based", "warning: Continuing with an empty c
         pytest.param([start(200)], ["error"], id="a start in a cluster that was set up long ago"),
     ],
 )
-def test_an_error_of_a_daemon_is_none_if_it_went_on_or_belongs_to_the_set_up(read, after, severities):
+def test_a_daemon_error_is_ignored_if_it_continued_or_was_being_set_up(read, after, severities):
     assert [
         found.severity for found in findings_of(read(CANNOT_BIND, *after)) if found.rule == "daemon-error"
     ] == severities
@@ -354,7 +354,7 @@ def test_a_fencing_erases_the_failures_of_its_node(read, later, is_gone):
 
 
 @pytest.mark.parametrize(("second", "shown"), [(101, "red"), (1000, "blue")])
-def test_of_two_sides_at_one_time_the_lists_follow_that_with_quorum(read, second, shown):
+def test_of_two_partitions_the_lists_follow_the_quorate_one(read, second, shown):
     quorate = status(row("web", "Started red"), second=100, nodes="Online: [ red ]\nOFFLINE: [ blue ]")
     alone = status(row("web", "Stopped"), second=second, nodes="Online: [ blue ]\nOFFLINE: [ red ]", dc="blue")
     files = {"red/crm_mon.txt": quorate, "blue/crm_mon.txt": alone.replace("with quorum", "WITHOUT quorum")}

@@ -51,7 +51,7 @@ def differences(cib, status):
 
 @pytest.mark.commands
 @pytest.mark.long
-def test_a_cib_of_our_own_gives_what_crm_mon_gives():
+def test_our_cibs_give_the_same_state_as_crm_mon():
     statuses = {cib: crm_mon(cib) for cib in OWN_CIBS}
     assert sum(status is not None for status in statuses.values()) >= 5
     assert [line for cib, status in statuses.items() for line in differences(cib, status)] == []

@@ -43,7 +43,7 @@ def test_what_ran_on_a_node_that_is_lost_and_not_fenced_is_not_known_to_run():
     assert last == dict.fromkeys(["r_ip", "r_app"], (FactKind.UNSEEN, None))
 
 
-def test_what_both_parts_of_a_cluster_ran_is_told_with_its_time():
+def test_resources_run_by_both_partitions_are_reported_with_their_time():
     pairs = answer_of("split-brain/positive", concurrent_runs)
     assert {first.resource for first, _ in pairs} == {"r_ip", "r_app"}
     for first, second in pairs:
@@ -51,7 +51,7 @@ def test_what_both_parts_of_a_cluster_ran_is_told_with_its_time():
         assert 4 < both < 6
 
 
-def test_a_fence_device_is_missed_by_nobody():
+def test_a_stopped_fence_device_is_not_an_outage():
     assert "st_node01" not in {gap.resource for gap in answer_of("fencing-failed/positive-heartbeat", downtime_rows)}
 
 
@@ -93,7 +93,7 @@ def test_a_clone_that_a_snapshot_names_runs_where_logs_have_its_members():
     assert not names & {"cl_r_ping1", "cl_r_ping2"}
 
 
-def test_without_logs_snapshots_tell_where_it_was_seen():
+def test_without_logs_snapshots_show_where_it_ran():
     stays, moved = seen(snapshot(1, "node01"), snapshot(2, "node01"), snapshot(3, "node02"))
     assert [(stay.node, stay.begin_us, stay.end_us) for stay in stays] == [
         ("node01", HOUR, 2 * HOUR),
@@ -113,7 +113,7 @@ KINDS = {
 
 
 @pytest.mark.parametrize(("case", "kind"), KINDS.items())
-def test_how_a_node_went_is_told_apart(case, kind):
+def test_the_ways_a_node_can_leave_are_distinguished(case, kind):
     assert {gone.kind for gone in answer_of(case, departures)} == {kind}
 
 
@@ -123,6 +123,6 @@ def test_the_smaller_part_without_quorum_is_the_one_that_was_cut_off():
     assert partition.cut_off == ("node03",)
 
 
-def test_of_two_equal_parts_none_was_cut_off_from_the_other():
+def test_neither_of_two_equal_partitions_is_called_cut_off():
     [partition] = answer_of("split-brain/positive", partitions)
     assert partition.cut_off == ()

@@ -56,7 +56,7 @@ def troubles(log):
         ([{"role": "Started"}], "OFFLINE", True),
     ],
 )
-def test_an_outage_is_what_is_stopped_failed_blocked_promoted_nowhere_or_offline(instances, node, outage):
+def test_outages_cover_stopped_failed_blocked_unpromoted_and_offline(instances, node, outage):
     resources = [ResourceState("db", **instance) for instance in instances]
     shown = Snapshot("crm_mon.txt", "crm_mon-text", nodes=[NodeState("red", node)], resources=resources)
     assert has_outage(build([], Readings(snapshots=[shown]))) is outage
@@ -78,12 +78,12 @@ def test_the_gaps_of_all_resources_are_in_order_of_time(read):
     assert [(gap.resource, seconds(gap.begin_us)) for gap in downtime_rows(log)] == [("db", 10), ("web", 30)]
 
 
-def test_a_start_in_the_instant_of_the_stop_makes_neither_a_gap_nor_a_double(read):
+def test_a_start_at_the_instant_of_the_stop_makes_no_gap_or_overlap(read):
     log = read(start(0), stop(10), start(10, node="blue"))
     assert (downtime_rows(log), concurrent_runs(log)) == ([], ())
 
 
-def test_a_short_stay_on_a_second_node_is_a_double_and_leaves_no_gap(read):
+def test_a_short_run_on_a_second_node_is_an_overlap_without_a_gap(read):
     log = read(start(0), start(10, node="blue"), stop(20, node="blue"))
     assert [(first.node, second.node) for first, second in concurrent_runs(log)] == [("red", "blue")]
     assert downtime_rows(log) == []

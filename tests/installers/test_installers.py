@@ -140,7 +140,7 @@ apt-get purge --quiet --yes ha-report
 
 
 @pytest.mark.debian
-def test_the_package_for_debian_installs_runs_and_goes(products, tmp_path):
+def test_the_debian_package_installs_runs_and_uninstalls(products, tmp_path):
     [package] = products.glob("*.deb")
     arguments = (tmp_path, package, ROOT / "ha_report/demo/nic", INSTALL_USE_REMOVE)
     run("unshare", "--mount", "--propagation", "private", "sh", "-c", IN_A_SYSTEM_OF_ITS_OWN, "sh", *arguments)

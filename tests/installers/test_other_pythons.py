@@ -59,7 +59,7 @@ def test_an_old_python_gets_one_line_with_the_way_out(old_python):
     assert "portable tarball" in line
 
 
-def test_make_says_so_before_it_sets_anything_up(old_python, tmp_path):
+def test_make_reports_an_old_python_before_any_setup(old_python, tmp_path):
     done = run("make", "demo", f"VENV={tmp_path}/venv", cwd=ROOT, env=old_python)
     assert done.stderr.startswith("ha-report needs Python 3.10 or later")
     assert not (tmp_path / "venv").exists()

@@ -33,7 +33,7 @@ def test_two_builds_give_the_same_bytes(sources, first_builds, tmp_path, kind):
 
 @pytest.mark.installers
 @pytest.mark.long
-def test_whoever_has_the_source_alone_has_what_tells_how_safe_it_is(first_builds):
+def test_the_source_distribution_has_the_security_policy(first_builds):
     with tarfile.open(first_builds["sdist"]) as tar:
         names = {name.partition("/")[2] for name in tar.getnames()}
     assert {"SECURITY.md", "requirements-dev.txt", "LICENSE", "Makefile", "pyproject.toml"} <= names

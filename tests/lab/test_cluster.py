@@ -68,12 +68,12 @@ def failures_of(report):
 THE_FAILED_START = [("r_ip", "start", 0, "node02", 1, "[findif] failed")]
 
 
-def test_the_report_tells_exactly_the_start_that_failed(report):
+def test_the_report_names_exactly_the_start_that_failed(report):
     assert failures_of(report) == THE_FAILED_START
 
 
 @pytest.mark.usefixtures("report")
-def test_the_page_names_it(capture):
+def test_the_page_names_the_failure(capture):
     page = (capture.with_name("report") / "index.html").read_text()
     assert "r_ip" in page
     assert "[findif] failed" in page
@@ -86,14 +86,14 @@ def test_the_evidence_is_the_line_that_the_cluster_wrote(report, capture):
     assert any("Result of start operation for r_ip on node02: error" in line for line in lines)
 
 
-def test_the_report_tells_where_the_resource_runs_now(report):
+def test_the_report_says_where_the_resource_runs_now(report):
     assert [(resource["id"], resource["role"], resource["node"]) for resource in report["resources"]] == [
         ("r_ip", "Started", "node01")
     ]
     assert {node["name"]: node["state"] for node in report["nodes"]} == {"node01": "online", "node02": "online"}
 
 
-def test_what_crm_report_gathers_tells_the_same(lab, tmp_path):
+def test_a_crm_report_bundle_gives_the_same_result(lab, tmp_path):
     begin = datetime.now(timezone.utc) - timedelta(hours=1)
     lab("exec", "node01", "crm", "report", "-f", f"{begin:%Y-%m-%d %H:%M}", "/root/got")
     (tmp_path / "got.tar.bz2").write_bytes(lab("exec", "node01", "cat", "/root/got.tar.bz2"))

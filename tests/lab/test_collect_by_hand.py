@@ -31,13 +31,13 @@ def advised(done):
 
 
 @pytest.mark.parametrize("arguments", [["."], ["-Z", "/"], [".."]])
-def test_a_folder_that_is_there_is_no_name_for_a_bundle(pair, arguments):
+def test_an_existing_directory_is_refused_as_a_bundle_name(pair, arguments):
     done = pair.collect("-n", "node01", *arguments)
     assert done.returncode == 1
     assert "cannot be the name of a bundle" in done.stderr
 
 
-def test_an_ordinary_user_hears_what_only_root_may_read_and_gets_it_by_the_advised_command(gatherer, tmp_path):
+def test_an_ordinary_user_is_warned_of_root_only_files_and_the_advised_command_gets_them(gatherer, tmp_path):
     done = gatherer.collect("-n", "node01", "-u", "gatherer", "-Q", "-d", tmp_path / "got")
     assert done.returncode == 3
     assert "node01: only root may read cib.xml, crm_mon.txt, logs" in done.stderr

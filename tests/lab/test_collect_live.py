@@ -56,12 +56,12 @@ def first_finding(folder):
 
 
 @pytest.mark.parametrize("scenario", [name for name in FAILURES if name not in WITH_THREE])
-def test_with_two_nodes_the_page_tells_what_failed(two, scenario, tmp_path):
+def test_with_two_nodes_the_page_says_what_failed(two, scenario, tmp_path):
     check_scenario(two, scenario, tmp_path / "got")
 
 
 @pytest.mark.parametrize("scenario", WITH_THREE)
-def test_with_three_nodes_the_page_tells_what_failed(three, scenario, tmp_path):
+def test_with_three_nodes_the_page_says_what_failed(three, scenario, tmp_path):
     check_scenario(three, scenario, tmp_path / "got")
 
 

@@ -77,7 +77,7 @@ def test_a_link_that_is_a_black_hole_costs_only_its_own_node(three, tmp_path):
     }  # fmt: skip
 
 
-def test_of_a_node_that_loses_power_in_the_middle_what_came_is_kept(pair, tmp_path):
+def test_partial_data_is_kept_if_a_node_loses_power(pair, tmp_path):
     """Its CIB manager hangs, so that the cluster's tools wait; what came is whole, and a retry brings the rest."""
     patience = ("--ssh-timeout", "2")  # it takes 15 times as long to give up a node that has answered
     pid = pair("exec", "node02", "pidof", "pacemaker-based").strip()
@@ -152,7 +152,7 @@ def test_nothing_is_left_on_a_node(pair, tmp_path):
 
 
 @pytest.mark.parametrize("how", ["Ctrl-C", "the ssh is killed"])
-def test_nothing_is_left_when_it_is_broken_off(pair, how, tmp_path):
+def test_nothing_is_left_after_an_interruption(pair, how, tmp_path):
     # A wait that cannot end keeps the node busy.
     command = pair.collect_command("-n", "node02", "--wait", "60", "-v", tmp_path / "got")
     pair(

@@ -122,7 +122,7 @@ def test_a_healthy_cluster_has_no_finding_above_a_notice(healthy_report):
     assert (state["nodes_online"], state["resources_running"], state["outages"]) == (2, 3, [])
 
 
-def test_the_bundle_tells_the_same_when_it_is_read_again(healthy, healthy_report, tmp_path):
+def test_the_bundle_gives_the_same_result_when_read_again(healthy, healthy_report, tmp_path):
     ha_report("analyze", healthy, "-o", tmp_path / "again")
     again = report_in(tmp_path / "again")
     assert findings_of(again) == findings_of(healthy_report)

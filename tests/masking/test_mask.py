@@ -56,7 +56,7 @@ def test_a_command_gets_a_word_to_fill_in_and_keeps_its_effect():
         "check_passwd_use_empty=1",
     ],
 )
-def test_what_only_speaks_of_secrets_stays(text):
+def test_text_that_only_mentions_secrets_stays(text):
     assert mask_of()(text) is text
 
 
@@ -88,14 +88,14 @@ def test_a_password_that_is_a_keyword_leaves_the_keyword():
     assert mask_of("likely")(finding) == finding._replace(title="It said ******")
 
 
-def test_a_row_that_is_shared_stays_shared_and_one_without_secrets_stays_itself():
+def test_shared_rows_stay_shared_and_clean_rows_are_not_copied():
     plain, secret = Evidence("log", 1, "nothing"), Evidence("log", 9, VALUE)
     first, (second, third), table = mask_of()((secret, [secret, plain], {(secret,): None}))
     assert first is second is next(iter(table))[0]
     assert (first.text, third is plain) == ("******", True)
 
 
-def test_data_that_cannot_be_looked_into_is_not_passed_on():
+def test_opaque_data_is_not_passed_on():
     class Row(NamedTuple):
         inside: object
 
@@ -112,7 +112,7 @@ def test_data_that_cannot_be_looked_into_is_not_passed_on():
         {"../../home/ann/incident/": "incident"},
     ],
 )
-def test_a_source_is_named_by_as_little_of_its_path_as_tells_it_apart(names):
+def test_a_source_is_named_by_its_shortest_distinct_path(names):
     assert short_names(names) == {path: name for path, name in names.items() if name}
 
 

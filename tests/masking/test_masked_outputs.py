@@ -78,7 +78,7 @@ def test_data_that_the_page_compresses_is_masked(tmp_path):
         "diff {empty} {cib} --format markdown",
     ],
 )
-def test_a_command_prints_secrets_only_if_it_is_told_to(bundle, tmp_path, command):
+def test_a_command_prints_secrets_only_on_request(bundle, tmp_path, command):
     (tmp_path / "empty.xml").write_text(CIB.replace(PARAMETERS, "").replace(NAMED, "it"))
     (tmp_path / "log").write_text(FAILURE.replace(f"{NAMED}, {ODD} and ", ""))
     paths = {"cib": bundle / "cib.xml", "log": bundle / "syslog", "empty": tmp_path / "empty.xml"}

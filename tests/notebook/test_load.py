@@ -51,7 +51,7 @@ def test_whole_numbers_stay_whole_where_one_is_missing(loaded):
     assert str(loaded.failed_operations["interval_ms"].dtype) == "Int64"
 
 
-def test_placement_tells_who_ran_what(loaded):
+def test_placement_shows_which_node_ran_what(loaded):
     [stay] = loaded.placement.to_dict("records")
     assert (stay["resource"], stay["node"], stay["role"]) == ("r_ip", "node01", "Started")
 
@@ -62,7 +62,7 @@ def test_a_bundle_without_failures_has_the_same_columns(loaded):
         assert list(getattr(quiet, name).columns) == list(getattr(loaded, name).columns)
 
 
-def test_a_time_is_kept_to(loaded):
+def test_the_time_window_is_respected(loaded):
     late = ha_report.load(DEMO, begin="2026-11-23T02:01:35Z")
     assert late.events["time"].min() >= loaded.failed_operations["time"].iloc[0].floor("s")
     assert 0 < late.events["time"].notna().sum() < loaded.events["time"].notna().sum()
@@ -77,7 +77,7 @@ WRONG = {
 
 
 @pytest.mark.parametrize(("sources", "options"), WRONG.values(), ids=WRONG)
-def test_what_cannot_be_done_is_a_user_error(sources, options):
+def test_invalid_arguments_raise_a_user_error(sources, options):
     with pytest.raises(UserError):
         ha_report.load(*sources, **options)
 
@@ -88,7 +88,7 @@ def test_a_notebook_shows_it_without_running_what_a_log_says(loaded):
     assert "<script" not in shown
 
 
-def test_a_name_that_is_none_is_refused_as_by_any_module():
+def test_an_unknown_attribute_raises_the_usual_error():
     with pytest.raises(AttributeError, match="no attribute 'lod'"):
         ha_report.lod  # noqa: B018 - asking for it is the point
 

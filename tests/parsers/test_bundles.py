@@ -13,7 +13,7 @@ def test_a_layout_is_known_by_its_example_and_no_earlier_row_claims_it(row):
     assert layout_of(["README", *row.example.split("/")]) == row
 
 
-def test_a_file_met_again_by_a_link_is_read_once(tmp_path):
+def test_a_file_also_reached_by_a_link_is_read_once(tmp_path):
     (tmp_path / "a").write_text("x")
     os.link(tmp_path / "a", tmp_path / "b")
     (tmp_path / "c").symlink_to("a")

@@ -71,7 +71,7 @@ def times(data, form="%H:%M:%S"):
         pytest.param([("02:30:00", last_failure("2026-10-25 01:30:00"))], ["01:30:00"], id="seconds since 1970"),
     ],
 )
-def test_the_hour_that_autumn_repeats_is_told_apart_by_the_order_of_the_lines(tmp_path, rows, expected):
+def test_the_repeated_hour_in_autumn_is_resolved_by_line_order(tmp_path, rows, expected):
     text = log(*((f"Oct 25 {time}", message) for time, message in rows))
     assert times(read(tmp_path, {"messages": text}, BERLIN)) == expected
 

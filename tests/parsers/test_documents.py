@@ -36,14 +36,14 @@ def test_each_section_is_a_document_whose_lines_are_those_of_the_file():
     assert document.damage is None
 
 
-def test_of_too_many_sections_it_is_said_where_the_rest_begins(monkeypatch):
+def test_too_many_sections_give_a_note_on_where_reading_stopped(monkeypatch):
     monkeypatch.setattr(documents, "_MAX_PADDING_LINES", 30)
     document = document_of(SECTION * 10)
     assert len(document.snapshots) == 2
     assert document.damage == "it has too many sections; the unread part begins on line 29"
 
 
-def test_of_a_file_of_nothing_but_sections_no_more_is_read_than_can_be_afforded():
+def test_reading_a_file_of_only_sections_is_bounded():
     assert document_of("#==[ x ]=#\n" * 200_000).damage
 
 
@@ -52,7 +52,7 @@ def test_of_a_file_of_nothing_but_sections_no_more_is_read_than_can_be_afforded(
     ["Stack: corosync (Pacemaker", "Stack: corosync (Pacemaker (", "Online: [", "\t* Online: [ [", "  * r_ip 'x"],
 )
 @pytest.mark.parametrize("filler", ["a", " ", "[", "a-", "(a", "1:", "='", "Current DC: "])
-def test_a_line_without_end_holds_nobody_up(line, filler):
+def test_an_endless_line_is_read_quickly(line, filler):
     def read(size):
         assert len(document_of(f"{SNAPSHOT}\n\n{line}{filler * (size // len(filler))}").snapshots) == 1
 
@@ -64,7 +64,7 @@ def test_empty_lines_cost_next_to_nothing():
     assert grows_evenly(lambda size: document_of(SNAPSHOT + "\n" * size), 10_000)
 
 
-def test_of_a_setting_no_part_is_taken_for_the_whole():
+def test_a_truncated_setting_is_not_taken_for_complete():
     name = "x" * MAX_STATUS_LINE
     [configuration] = document_of(f"primitive r_ip IPaddr2 params ip={name}24 nic=eth0\n").facts
     assert configuration.resources[0].parameters == {"ip": f"{name}24", "nic": "eth0"}

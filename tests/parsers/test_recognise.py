@@ -40,7 +40,7 @@ def test_a_document_is_known_by_its_example(row):
 
 
 @pytest.mark.parametrize("name", [name for name, reader in (READERS | SYSTEM_READERS).items() if reader])
-def test_each_reader_exists_and_takes_what_it_is_given(name):
+def test_each_reader_exists_and_accepts_its_arguments(name):
     wanted = ["lines", "file", "time"] if name in FORMATS_WITH_TIMES else ["lines", "file"]
     assert [*inspect.signature(reader_of(name)).parameters] == wanted
 
@@ -74,12 +74,12 @@ def test_a_program_is_binary():
         "Could not connect to the CIB: Permission denied\n",
     ],
 )
-def test_who_was_refused_does_not_know_whether_the_cluster_runs(refusal):
+def test_a_permission_error_does_not_show_whether_the_cluster_runs(refusal):
     assert is_cluster_stopped(refusal.replace("Permission denied", "Connection refused"))
     assert not is_cluster_stopped(refusal)
 
 
-def test_what_an_output_has_decides_whether_it_only_says_that_no_cluster_runs_and_not_its_length():
+def test_content_and_not_length_identifies_a_no_cluster_message():
     answer = "Connection to cluster failed: Connection refused\n"
     assert is_cluster_stopped(answer * 100)
     assert not is_cluster_stopped(f"May  4 10:00:00 red crm_mon[7]: {answer}")

@@ -57,7 +57,7 @@ def test_resources_that_need_each_other_end_the_chain():
     assert answers(circle, "db")["node02"].verdict == NodeVerdict.MAY_NOT_RUN
 
 
-def test_what_runs_stays_for_its_stickiness():
+def test_stickiness_keeps_a_running_resource_in_place():
     text = cib(primitive("app", resource_stickiness="100"), states=[state("node02", ONLINE, started("app"))])  # fmt: skip
     found = answers(text)
     assert (found["node02"].verdict, found["node02"].stays) == (NodeVerdict.RUNS, True)
@@ -74,7 +74,7 @@ LEFT_ALONE = {
 
 
 @pytest.mark.parametrize("kind", LEFT_ALONE)
-def test_what_the_cluster_leaves_alone_runs_on_and_says_why(kind):
+def test_an_unmanaged_resource_keeps_running_with_a_reason(kind):
     answer = answers(LEFT_ALONE[kind])["node02"]
     assert (answer.verdict, answer.stays, answer.reasons[-1].kind) == (NodeVerdict.RUNS, True, kind)
 

@@ -30,7 +30,7 @@ def outline(output):
     return [line for line in output.splitlines()[2:] if line and (not line.startswith(" ") or "$" in line)]
 
 
-def test_what_holds_on_all_nodes_stands_once_above_them(why):
+def test_a_reason_common_to_all_nodes_is_printed_once(why):
     output = why(cib(DISABLED, BAN), "app")
     assert outline(output) == [
         "On all nodes:",
@@ -62,6 +62,6 @@ def test_while_it_still_runs_each_node_has_its_reason_and_the_remedy_stands_once
 
 
 @pytest.mark.parametrize(("count", "ending"), [(20, "r19."), (21, "r19 and 1 more.")])
-def test_a_wrong_name_is_answered_with_twenty_right_ones(why, count, ending):
+def test_an_unknown_name_lists_twenty_valid_ones(why, count, ending):
     resources = "".join(primitive(f"r{number}") for number in range(count))
     assert why(cib(resources), "app").endswith(f"{ending}\n")

@@ -74,7 +74,7 @@ def found(*logs):
 @SLOW
 @given(st.data())
 @pytest.mark.long
-def test_a_line_put_in_changes_no_failure(log, whole, data):
+def test_an_inserted_line_changes_no_failure(log, whole, data):
     place = data.draw(st.integers(0, len(log)))
     line = data.draw(
         st.sampled_from([b"\n", b"\xff\xfe\n", b"Nov 23 02:01:35 node02 cron[1]: x\n", b"\0" * 300 + b"\n"])
@@ -85,7 +85,7 @@ def test_a_line_put_in_changes_no_failure(log, whole, data):
 @SLOW
 @given(st.data())
 @pytest.mark.long
-def test_a_line_damaged_or_lost_touches_only_what_it_tells_of(log, whole, data):
+def test_a_damaged_or_lost_line_affects_only_its_own_event(log, whole, data):
     place = data.draw(st.integers(0, len(log) - 1))
     instead = data.draw(st.sampled_from([[], [log[place][: len(log[place]) // 2] + b"\n"], [b"#" + log[place]]]))
     quoted = {(source.file, source.line) for failure in whole.failed_operations for source in failure.sources}
@@ -129,6 +129,6 @@ def test_files_in_any_order_give_the_same_report(in_order, random):
     assert summary(read(*shuffled)) == first
 
 
-def test_two_logs_in_one_file_give_what_they_give_apart():
+def test_concatenated_logs_give_the_same_result_as_separate_ones():
     one, two = lines_of("nic", "node01"), lines_of("nic", "node02")
     assert failures(found(one + two)) == failures(found(one, two))

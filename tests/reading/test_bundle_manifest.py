@@ -53,7 +53,7 @@ def test_a_tool_that_cannot_connect_needs_root_only_where_the_cluster_runs(size,
 
 
 @pytest.mark.parametrize(("more", "ending"), [([], ""), (["sbd.txt"], " and 1 more")])
-def test_of_what_needs_root_six_are_named_and_the_most_important_first(more, ending):
+def test_the_six_most_important_root_only_items_are_named(more, ending):
     names = ["booth.txt", "cib.xml", "cores.txt", "crm_mon.txt", "dmesg.txt", "logs", *more]
     assert manifest(node(*map(failed, names))).missing() == [
         f"node01: only root may read cib.xml, crm_mon.txt, logs, booth.txt, cores.txt, dmesg.txt{ending}"
@@ -74,7 +74,7 @@ def test_a_log_that_was_named_is_missed_only_if_no_node_has_it(option, statuses,
     assert manifest(*nodes, **{option: ["/srv/app.log"]}).missing() == missing
 
 
-def test_fields_of_a_later_version_are_passed_over(tmp_path):
+def test_fields_of_a_later_version_are_ignored(tmp_path):
     written = manifest(node(failed("cib.xml")))
     content = written.as_json()
     content["nodes"][0]["colour"] = content["nodes"][0]["items"][0]["colour"] = "blue"

@@ -77,7 +77,7 @@ def test_a_file_that_people_remove_for_privacy_is_named_and_no_problem(tmp_path)
         (RESULT.replace("error ([findif] failed)", "ok").replace("rc=1", "rc=0"), "nothing failed in this period"),
     ],
 )
-def test_that_nothing_failed_is_said_only_with_a_log_of_the_cluster(tmp_path, log, words):
+def test_an_all_clear_needs_a_cluster_log(tmp_path, log, words):
     assert words in shown(write(tmp_path, {"crm_mon.txt": STATUS, "messages": log}))[1].lower()
 
 

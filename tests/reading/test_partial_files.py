@@ -90,7 +90,7 @@ def test_a_whole_status_counts_before_a_later_one_that_is_cut(tmp_path):
     assert "b.txt is truncated" in text
 
 
-def test_a_cut_cib_takes_nothing_down_and_is_not_rehearsed(tmp_path):
+def test_a_truncated_cib_shows_nothing_down_and_is_not_rehearsed(tmp_path):
     for part in beginnings(CIB)[4::2]:
         write(tmp_path, {"cib.xml": part})
         with data_of(tmp_path) as data:
@@ -111,7 +111,7 @@ def test_a_cut_cib_does_not_overrule_the_status_beside_it(tmp_path):
         assert (status, "Down now: web" in text, "deleted" in text) == (3, True, False), part
 
 
-def test_a_cib_that_masking_has_damaged_is_called_so(tmp_path):
+def test_a_cib_damaged_by_masking_is_reported(tmp_path):
     damaged = CIB.replace(" epoch=", " update-******=")
     write(tmp_path, {"alpha/messages": FAILED.replace("19:", "10:")})
     write(tmp_path, {"beta/crm_mon.txt": STATUS} | {f"beta/pe-input-{number}": damaged for number in range(5)})

@@ -34,7 +34,7 @@ def test_an_archive_may_come_through_a_pipe(tmp_path, name):
     assert b"  ha-log:1: " in done.stdout
 
 
-def test_what_a_shell_puts_in_the_place_of_a_command_is_a_source():
+def test_process_substitution_works_as_a_source():
     hear, tell = os.pipe()
     os.write(tell, RESULT.encode())
     os.close(tell)
@@ -43,7 +43,7 @@ def test_what_a_shell_puts_in_the_place_of_a_command_is_a_source():
     assert f"/dev/fd/{hear}:1: " in done.stdout
 
 
-def test_standard_input_that_is_closed_is_told_so():
+def test_closed_standard_input_is_reported():
     done = subprocess.run(["sh", "-c", '"$@" <&-', "sh", *PROGRAM, "-"], capture_output=True, text=True, check=False)
     assert (done.returncode, done.stderr.splitlines()[0]) == (1, "Error: stdin: it is closed")
 

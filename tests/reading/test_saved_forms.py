@@ -97,12 +97,12 @@ EXPECTED = ("ipaddr2-no-route", "node02", "r_ip", "11-23 02:01:36")
 
 @pytest.mark.parametrize("text", [LOG, STATUS], ids=["log", "status"])
 @pytest.mark.parametrize("form", OF_BOTH)
-def test_a_saved_text_gives_what_the_clean_one_gives(tmp_path, form, text):
+def test_a_saved_text_gives_the_same_result_as_the_clean_one(tmp_path, form, text):
     assert first_finding(tmp_path, OF_BOTH[form](text)) == first_finding(tmp_path, text) == EXPECTED
 
 
 @pytest.mark.parametrize("form", OF_LOGS)
-def test_a_saved_log_gives_what_the_clean_one_gives(tmp_path, form):
+def test_a_saved_log_gives_the_same_result_as_the_clean_one(tmp_path, form):
     assert first_finding(tmp_path, OF_LOGS[form](LOG)) == EXPECTED
 
 
@@ -111,5 +111,5 @@ def test_a_log_is_dated_in_the_language_of_the_system(tmp_path, month):
     assert first_finding(tmp_path, LOG.replace("Nov", month)) == EXPECTED
 
 
-def test_a_status_that_an_office_program_listed_is_read(tmp_path):
+def test_a_status_reformatted_as_an_office_list_is_read(tmp_path):
     assert first_finding(tmp_path, re.sub(r"(?m)^( *)\*", r"\1o", STATUS)) == EXPECTED

@@ -58,7 +58,7 @@ def test_an_option_chooses_the_cluster_by_a_node_and_the_trouble_of_the_other_is
     assert "shop1 and shop2 also had problems" in " ".join(run("show", "--cluster", "mail2", central).output.split())
 
 
-def test_a_cluster_that_the_files_lack_is_refused_with_those_that_they_have(central, tmp_path):
+def test_an_unknown_cluster_is_refused_with_the_available_ones(central, tmp_path):
     result = run("analyze", "--cluster", "web1", central, "-o", tmp_path / "report")
     assert (result.exit_code, "one of these: mail1, shop1" in result.output) == (1, True)
 

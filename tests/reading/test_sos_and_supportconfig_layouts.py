@@ -39,7 +39,7 @@ PACKED = {
 
 
 @pytest.mark.parametrize("form", ["folder", *PACKED])
-def test_of_a_sosreport_the_files_about_the_cluster_are_read_and_the_others_counted(tmp_path, form):
+def test_a_sosreport_s_cluster_files_are_read_and_the_others_counted(tmp_path, form):
     data, problems = read(write(tmp_path / "case", SOS)) if form == "folder" else read_packed(tmp_path, PACKED[form])
     assert (failed(data), problems) == (["r_ip"], [])
     assert {path: entry.format for path, entry in inputs(data).items()} == {

@@ -44,7 +44,7 @@ def test_an_archive_inside_an_archive_is_read(tmp_path, crm_report):
     assert "gathered by sos report on node02" in data.notes[0]
 
 
-def test_lines_without_a_host_are_of_the_node_that_the_layout_tells(tmp_path):
+def test_lines_without_a_host_get_their_node_from_the_layout(tmp_path):
     (tmp_path / "sos_commands" / "host").mkdir(parents=True)
     (tmp_path / "sos_commands" / "host" / "hostname").write_text("node07\n")
     (tmp_path / "ha-log").write_text(AGENT)
@@ -60,14 +60,14 @@ def test_lines_without_a_host_are_of_the_node_whose_folder_they_lie_in(tmp_path)
     assert [event.node for event in data.event_rows if event.kind == "agent-error"] == ["node01", "node02"]
 
 
-def test_a_date_beside_a_log_tells_its_year_and_zone(tmp_path):
+def test_a_date_output_beside_a_log_gives_its_year_and_zone(tmp_path):
     (tmp_path / "ha-log").write_text(RESULT)
     (tmp_path / "date.txt").write_text("Mon Nov 23 02:05:00 JST 2015\n")
     data, _ = read(tmp_path)
     assert data.failed_operations[0].time.isoformat() == "2015-11-22T17:01:35.575000+00:00"
 
 
-def test_a_line_that_tells_its_second_since_1970_tells_the_zone_and_the_year(tmp_path):
+def test_a_unix_timestamp_in_a_line_gives_the_zone_and_the_year(tmp_path):
     (tmp_path / "ha-log").write_text(
         "Nov 23 11:59:04 node02 crmd: [129]: WARN: update_failcount: Updating failcount for r_ip on node02 after failed start:"
         " rc=1 (update=INFINITY, time=1321927144)\n".replace("Nov 23 11", "Nov 22 11")
@@ -78,7 +78,7 @@ def test_a_line_that_tells_its_second_since_1970_tells_the_zone_and_the_year(tmp
     assert data.failed_operations[0].time.isoformat() == "2011-11-22T01:59:03+00:00"
 
 
-def test_logs_alone_tell_the_nodes_and_the_dc(tmp_path):
+def test_logs_alone_give_the_nodes_and_the_dc(tmp_path):
     (tmp_path / "ha-log").write_text(
         "Nov 23 02:01:30 node01 crmd: [122]: info: update_dc: Set DC to node01 (3.0.1)\n"
         "Nov 23 02:01:35 node01 heartbeat: [99]: WARN: node node02: is dead\n"
@@ -153,7 +153,7 @@ def test_the_sections_of_a_supportconfig_file_are_read_one_by_one(tmp_path):
     assert "gathered by supportconfig on node01" in data.notes[0]
 
 
-def test_an_earlier_report_in_a_bundle_is_passed_over(tmp_path):
+def test_an_earlier_report_in_a_bundle_is_skipped(tmp_path):
     """It quotes the failures, and would make each of them two."""
     (tmp_path / "pacemaker.log").write_text(RESULT)
     (tmp_path / "report.json").write_text(
@@ -196,7 +196,7 @@ def test_hosts_that_share_a_first_label_stay_apart(tmp_path):
     assert {event.writer for event in read(tmp_path)[0].event_rows} == {"db"}
 
 
-def test_logs_alone_tell_where_resources_run(tmp_path):
+def test_logs_alone_show_where_resources_run(tmp_path):
     (tmp_path / "ha-log").write_text(
         "".join(
             f"Nov 23 02:01:{second} n1 crmd[9]:   notice: Result of {operation} operation for {resource} on {node}: 0 (ok) \n"
@@ -231,7 +231,7 @@ def test_a_cib_alone_has_the_times_of_its_failures(tmp_path):
     assert data.window_us == (1795399295_000_000,) * 2
 
 
-def test_a_node_whose_name_is_not_known_yet_is_none(tmp_path):
+def test_an_unresolved_node_name_is_not_a_node(tmp_path):
     """Pacemaker starts before corosync has told it the names."""
     said = "Apr 03 11:01:18 node01 pacemaker-fenced    [1944] (crm_update_peer_state_iter) \tnotice: Node {} state is now member | nodeid=1 previous=unknown source=x"
     (tmp_path / "pacemaker.log").write_text("".join(f"{said.format(name)}\n" for name in ("(null)", "node02")))
@@ -247,7 +247,7 @@ def test_a_node_whose_name_is_not_known_yet_is_none(tmp_path):
         ("notify operation for r_ip on node02: ok | rc=0 call=7 key=r_ip_notify_0", None),
     ],
 )
-def test_one_result_tells_of_a_role_or_does_not(tmp_path, said, role):
+def test_only_some_results_imply_a_role(tmp_path, said, role):
     line = f"Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of {said}\n"
     (tmp_path / "pacemaker.log").write_text(line)
     data, _ = read(tmp_path)
@@ -266,7 +266,7 @@ def test_a_file_that_ends_before_it_begins_covers_the_time_between(tmp_path):
 WITHOUT_A_DISK = "import tempfile; tempfile.tempdir = '/proc/none'; from ha_report.__main__ import main; main()"
 
 
-def test_a_folder_is_shown_where_no_disk_can_be_written_to(tmp_path):
+def test_a_directory_can_be_shown_without_a_writable_disk(tmp_path):
     """As an administrator does on a node whose disks went read-only; an archive needs room to be unpacked."""
     with tarfile.open(tmp_path / "nic.tar", "w") as archive:
         archive.add(demo.path("nic"), "nic")

@@ -49,7 +49,7 @@ def test_the_status_of_drbd_counts_below_a_log(tmp_path):
         ("(no binary) | graph action confirmed; call=4 key=web_start_0 rc=5", "complete"),
     ],
 )
-def test_a_missing_agent_is_told_from_one_that_misses_something(tmp_path, ending, expected):
+def test_a_missing_agent_is_distinguished_from_a_missing_dependency(tmp_path, ending, expected):
     (failed,) = pasted(tmp_path, f"{RESULT}Not installed {ending}\n").failed_operations
     assert (failed.status, failed.rc) == (expected, 5)
 
@@ -82,7 +82,7 @@ def test_the_answer_is_as_of_the_status_unless_the_state_changed_later(tmp_path,
     )
 
 
-def test_unknown_lines_of_a_cluster_are_not_denied(tmp_path):
+def test_unknown_cluster_lines_are_not_reported_as_absent(tmp_path):
     assert "no message that ha-report knows" in shown(
         tmp_path, {"log": "May  4 10:00:00 red crmd[9]: info: A new word\n"}
     )

@@ -65,7 +65,7 @@ def written(name):
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_people_see_what_was_recorded(name):
+def test_the_views_match_the_recording(name):
     texts = re.split(r"^(?=== )", RECORDED.read_text(encoding="utf-8"), flags=re.MULTILINE)
     [recorded] = [text for text in texts if text.startswith(f"== {name}\n")]
     assert written(name).rstrip() == recorded.rstrip(), "if the change is right, run: make findings"

@@ -129,7 +129,7 @@ def test_a_parent_that_may_not_be_written_to_is_an_error_that_says_so(ordinary_u
         written(ordinary_user / "mine" / "a" / "report")
 
 
-def test_a_parent_where_nothing_can_be_made_is_an_error_that_says_so():
+def test_a_parent_that_allows_no_new_entries_gives_a_clear_error():
     if not os.path.isdir("/proc/self"):  # noqa: PTH112 -- asked before pathlib is of use
         pytest.skip("no /proc here")
     with pytest.raises(UserError, match="could not be written"):

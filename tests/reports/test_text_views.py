@@ -33,7 +33,7 @@ def section(title, made, *findings):
     return lines[begin : lines.index("", begin)]
 
 
-def test_the_terminal_has_no_headings_above_nothing():
+def test_the_terminal_has_no_empty_sections():
     assert [
         line for line in printed(cluster_data()) if line.startswith(("Log lines", "Failed", "Also", "Advice"))
     ] == []

@@ -16,7 +16,7 @@ import faults
 pytestmark = pytest.mark.long
 
 
-def test_calls_that_fail_break_nothing(tmp_path):
+def test_failing_system_calls_corrupt_nothing(tmp_path):
     if faults.library(tmp_path) is None:
         pytest.skip("making calls fail needs a C compiler: cc, gcc or clang")
     command = [sys.executable, faults.__file__, "--sample"]

@@ -32,7 +32,7 @@ def test_a_mangled_file_crashes_nothing(target):
 
 
 @pytest.mark.long
-def test_a_run_goes_on_where_it_ended(tmp_path):
+def test_a_run_resumes_where_it_stopped(tmp_path):
     path, whole = tmp_path / "state.json", fuzz.State(seed=5)
     fuzz.run(whole, 60, None, float("inf"))
     fuzz.run(fuzz.State(seed=5), 25, path, float("inf"))

@@ -116,7 +116,7 @@ def opened(tmp_path):
 
 
 @pytest.mark.parametrize(("data", "said"), TAKEN.values(), ids=TAKEN)
-def test_what_is_hostile_is_left_out_and_what_is_good_is_taken(opened, data, said):
+def test_hostile_members_are_skipped_and_good_ones_kept(opened, data, said):
     done, good = opened(data)
     assert good.read_bytes() == b"good\n"
     assert done.damage is None
@@ -124,11 +124,11 @@ def test_what_is_hostile_is_left_out_and_what_is_good_is_taken(opened, data, sai
 
 
 @pytest.mark.parametrize(("data", "said"), ENDED.values(), ids=ENDED)
-def test_an_archive_that_cannot_be_read_on_is_never_taken_for_whole(opened, data, said):
+def test_a_partly_readable_archive_is_never_reported_as_complete(opened, data, said):
     assert said in opened(data)[0].damage
 
 
-def test_what_is_outside_is_not_even_looked_at(tmp_path):
+def test_files_outside_the_destination_are_never_touched(tmp_path):
     """A link to where an automounter or a dead NFS server is would hold up whoever looks."""
     os.mkfifo(tmp_path / "outside")
     outside = tmp_path / "outside"

@@ -129,7 +129,7 @@ def analyzed(tmp_path, monkeypatch):
     return run
 
 
-def test_there_are_forty_of_them():
+def test_there_are_forty_hostile_bundles():
     assert len(HOSTILE) >= 40
 
 

@@ -127,7 +127,7 @@ def test_a_kill_at_any_moment_leaves_nothing_half_written_under_its_name(here, n
     assert run(name, here)[0] == 0
 
 
-def test_a_kill_while_a_bundle_is_replaced_loses_neither_both_nor_its_archive(here):
+def test_a_kill_during_replacement_keeps_one_bundle_and_its_archive(here):
     times = moments("collect", here)
     before = (here / "disk/out/manifest.json").read_bytes()
     assert before
@@ -149,7 +149,7 @@ def mounted(folder, size):
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_a_disk_that_is_full_at_any_write_is_told_and_leaves_nothing(here, name):
+def test_a_full_disk_at_any_write_is_reported_and_leaves_nothing_behind(here, name):
     status, _ = run(name, here)
     assert status == 0
     needed = sum(path.stat().st_size for path in (here / "disk").rglob("*") if path.is_file())
@@ -172,7 +172,7 @@ def test_a_disk_that_is_full_at_any_write_is_told_and_leaves_nothing(here, name)
     assert run(name, here)[0] == 0
 
 
-def test_a_destination_that_may_not_be_written_is_told(here):
+def test_an_unwritable_destination_is_reported(here):
     if os.geteuid() or not mounted(here / "disk", 1 << 20):
         pytest.skip("mounting a small disk needs root")
     try:
@@ -216,7 +216,7 @@ def test_a_closed_standard_output_does_no_harm_to_what_is_written(here, name):
 @pytest.mark.parametrize(
     ("name", "jumps"), [("collect", "3 -86400"), ("collect", "50 -4000000000"), ("analyze", "7 40000000")]
 )
-def test_a_clock_that_jumps_there_and_back_spoils_nothing(here, name, jumps):
+def test_a_clock_that_jumps_back_and_forth_does_no_harm(here, name, jumps):
     """Of the program, and of all that it starts: date(1) on the node tells another day each time, too."""
     library = faults.library(here)
     if library is None:

@@ -92,7 +92,7 @@ def groups(regex, text):
     [row for row in PATTERNS if row.regex != anchor_leading_runs(row.regex)],
     ids=lambda row: f"{row.kind} {row.era}",
 )
-def test_a_run_tried_from_its_start_gives_what_it_gave(row):
+def test_anchoring_a_regex_at_the_start_of_a_run_keeps_its_matches(row):
     around = ("{}", "x{}", " {} ", "a:b {}", "node01: {}; {}", "({})", "[r_ip_{}", "{}{}", "Node {}", "\t* {}")
     started = anchor_leading_runs(row.regex)
     for other in PATTERNS:
@@ -101,7 +101,7 @@ def test_a_run_tried_from_its_start_gives_what_it_gave(row):
                 assert groups(started, text) == groups(row.regex, text)
 
 
-def test_what_an_agent_printed_is_cleaned_in_time_that_grows_with_it_and_no_faster():
+def test_agent_output_is_cleaned_in_linear_time():
     def printed(size):
         return "a" + " " * size + "b#012" + " " * size + r"c\n \n"
 
@@ -118,7 +118,7 @@ def test_no_symptom_takes_long_for_what_a_crafted_agent_says(filler):
     "row", [row for row in symptoms() if row.regex != anchor_leading_runs(row.regex)], ids=lambda row: row.id
 )
 @pytest.mark.long
-def test_a_symptom_tried_from_the_start_of_a_run_gives_what_it_gave(row):
+def test_anchoring_a_symptom_at_the_start_of_a_run_keeps_its_matches(row):
     frames = ("{}", "x{}", " {} ", "a:b {}", "node01: {}; {}", "({})", "[r_ip_{}", "{}{}", "x y{}z {}")
     literals = required_literals(row.regex)
     for other in symptoms():

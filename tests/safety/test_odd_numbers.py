@@ -30,7 +30,7 @@ MANY = "9" * 5000
         "Sat Jan  1 00:00:00 0000",
     ],
 )
-def test_odd_times_and_durations_are_passed_over(tmp_path, exec_, when):
+def test_odd_times_and_durations_are_skipped(tmp_path, exec_, when):
     lines = [
         RESULT.format(call=12, rc=1),
         EXECUTED.format(call=12, rc=1, exec=exec_),
@@ -40,7 +40,7 @@ def test_odd_times_and_durations_are_passed_over(tmp_path, exec_, when):
 
 
 @pytest.mark.parametrize("digits", [10, 20, 400, 5000])
-def test_a_number_of_many_digits_ends_no_reading(tmp_path, digits):
+def test_a_huge_number_does_not_stop_reading(tmp_path, digits):
     odd = "9" * digits
     good = RESULT.format(call=12, rc=1).replace("r_ip", "r_good")
     lines = [
@@ -61,7 +61,7 @@ def failures(folder, lines):
 @pytest.mark.parametrize(
     "when", ["9999-12-31T23:59:60Z", "0001-01-01T00:00:00+14:00", "9999/12/31_23:59:60", "2026-11-23T02:01:35+75:15"]
 )
-def test_a_time_that_no_clock_shows_ends_no_reading(tmp_path, when):
+def test_an_invalid_time_does_not_stop_reading(tmp_path, when):
     good = RESULT.format(call=12, rc=1)
     odd = good.replace("Nov 23 02:01:35", when).replace("r_ip", "r_odd")
     assert ("r_ip", "start") in failures(tmp_path, [good, odd, odd])
@@ -79,7 +79,7 @@ def test_a_time_that_no_clock_shows_ends_no_reading(tmp_path, when):
     ],
 )
 @pytest.mark.parametrize("odd", [MANY, "²", "1.2"])
-def test_a_report_is_made_of_odd_numbers(tmp_path, line, odd):
+def test_odd_numbers_still_give_a_report(tmp_path, line, odd):
     text = "\n".join([RESULT.format(call=12, rc=1), line.format(odd=odd)])
     (tmp_path / "ha-log").write_text(f"{text}\n")
     with read_cluster_data([str(tmp_path / "ha-log")], timezone.utc, lambda _: None) as (data, _):

@@ -103,7 +103,7 @@ def test_an_archive_and_a_map_are_not_written_through_a_link_either(here):
     assert not (here / "mine").exists()
 
 
-def test_what_is_made_for_the_time_being_has_a_name_that_nobody_can_guess(here):
+def test_temporary_files_have_unpredictable_names(here):
     names = set()
     for _ in range(3):
         with destination.staging(here / "out") as folder:
@@ -113,7 +113,7 @@ def test_what_is_made_for_the_time_being_has_a_name_that_nobody_can_guess(here):
     assert not any(path.name.startswith(".out") for path in here.iterdir())
 
 
-def test_an_archive_is_not_written_into_a_file_that_stood_ready(here):
+def test_an_archive_is_not_written_into_a_pre_created_file(here):
     """Its former temporary name was the archive's with .part behind it: in /tmp anybody could own that file."""
     trap = here / ".out.tar.xz.part"
     trap.write_text("")
@@ -121,7 +121,7 @@ def test_an_archive_is_not_written_into_a_file_that_stood_ready(here):
     assert trap.read_text() == ""
 
 
-def test_an_archive_does_not_tell_who_made_it(here):
+def test_an_archive_does_not_reveal_who_made_it(here):
     assert CliRunner().invoke(main, ["redact", "bundle", "out.tar.gz"]).exit_code == 0
     with tarfile.open(here / "out.tar.gz") as tar:
         assert {(member.uid, member.gid, member.uname, member.gname) for member in tar} == {(0, 0, "", "")}
@@ -136,7 +136,7 @@ def test_a_comparison_is_not_written_through_a_link(here, target):
     assert (here / "file").read_text() == "mine"
 
 
-def test_what_is_no_bundle_is_not_called_clean(here):
+def test_other_input_is_not_called_clean(here):
     (here / "empty").mkdir()
     assert CliRunner().invoke(main, ["analyze", "bundle", "-o", "report"]).exit_code == 0
     for source, said in (("empty", "empty contains no files."), ("report", "report is a report, not a bundle.")):
@@ -169,7 +169,7 @@ def nobody(here):
         shutil.rmtree(Path(folder, "bundle"))
 
 
-def test_a_source_that_may_not_be_read_is_called_so(nobody):
+def test_an_unreadable_source_is_reported(nobody):
     for source in (nobody.folder / "bundle", nobody.folder / "bundle/node02/pacemaker.log"):
         source.chmod(0)
         done = nobody(source)
@@ -194,7 +194,7 @@ def test_what_may_not_be_read_in_a_source_is_left_out_and_named(nobody):
     assert "secrets that only these files identify may remain in the other files" in warned
 
 
-def test_of_what_nothing_could_be_taken_nothing_is_called_clean(here):
+def test_a_wholly_unreadable_source_is_not_called_clean(here):
     (here / "bad.tar").write_bytes(tar_of(*(member(f"../x{n}") for n in range(150))))
     done = CliRunner().invoke(main, ["redact", "bad.tar", "out"])
     assert done.exit_code == 1

@@ -83,7 +83,7 @@ def test_redact_leaves_not_one_secret_in_a_folder_or_an_archive_or_a_page(each, 
     assert leaks(tmp_path, each.secrets) == []
 
 
-def test_what_was_masked_is_told_and_never_the_value(bundle, tmp_path):
+def test_masking_is_reported_without_the_value(bundle, tmp_path):
     run("redact", bundle.folder, tmp_path / "clean")
     manifest = json.loads((tmp_path / "clean/redaction.json").read_text())
     assert {"file": "node01/drbd.conf", "name": "shared-secret", "count": 2} in manifest["redacted"]
@@ -125,7 +125,7 @@ CAPTURES = ["nic-missing", "fence-fail", "quorum-loss", "stop-block", "split-bra
 @pytest.mark.lab
 @pytest.mark.parametrize("name", CAPTURES)
 @pytest.mark.long
-def test_of_a_clean_bundle_nothing_is_masked_that_the_diagnosis_needs(lab_captures, tmp_path, name):
+def test_masking_a_clean_bundle_keeps_what_the_diagnosis_needs(lab_captures, tmp_path, name):
     run("redact", lab_captures / name, tmp_path / "clean")
     assert whole_report(lab_captures / name, tmp_path / "a") == whole_report(tmp_path / "clean", tmp_path / "b")
 
@@ -139,7 +139,7 @@ def without_places(rows):
 
 @pytest.mark.corpus
 @pytest.mark.long
-def test_of_strangers_bundles_nothing_is_masked_that_the_diagnosis_needs(tmp_path):
+def test_masking_third_party_bundles_keeps_what_the_diagnosis_needs(tmp_path):
     for case in outside_cases("corpus/dev"):
         done = CliRunner().invoke(
             main, ["analyze", str(case), "-o", str(tmp_path / "a" / case.name), "-q", "--logs=none"]

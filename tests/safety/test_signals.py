@@ -15,7 +15,7 @@ pytestmark = pytest.mark.bulk
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT])
-def test_what_was_unpacked_goes_with_the_program(tmp_path, number):
+def test_unpacked_files_are_removed_on_exit(tmp_path, number):
     command = [sys.executable, "-m", "ha_report", "show", "-"]
     with subprocess.Popen(
         command,

@@ -85,7 +85,7 @@ def test_the_lists_of_resources_and_failures_are_walked_as_often_for_twenty_fail
 
 
 @pytest.mark.parametrize("kind", ["clone", "group"])
-def test_a_resource_that_holds_itself_in_a_crafted_configuration_has_an_end(tmp_path, kind):
+def test_a_resource_that_contains_itself_causes_no_endless_loop(tmp_path, kind):
     (tmp_path / "cib.xml").write_text(cib_of(1))
     with data_of(tmp_path) as data:
         [configuration] = [entry.facts for entry in data.facts if isinstance(entry.facts, Configuration)]
@@ -95,7 +95,7 @@ def test_a_resource_that_holds_itself_in_a_crafted_configuration_has_an_end(tmp_
         assert multi_node_resources(crafted) == ({"r_a"} if kind == "clone" else set())
 
 
-def test_the_first_page_of_all_may_have_no_timeline(tmp_path):
+def test_the_first_page_rendered_may_lack_a_timeline(tmp_path):
     (tmp_path / "cib.xml").write_text(CIB.format("", "", ""))
     with data_of(tmp_path) as data:
         report = build_report(data, [], version="0")

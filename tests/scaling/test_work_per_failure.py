@@ -81,7 +81,7 @@ def test_equal_failures_in_one_second_are_merged_without_comparing_each_with_all
     assert faster_than_linear(work(50), work(200)) == {}
 
 
-def test_a_failure_with_many_runs_is_hashed_by_one(tmp_path):
+def test_a_failure_with_many_runs_is_hashed_by_only_one(tmp_path):
     growing.make("failures", 3, tmp_path)
     with data_of(tmp_path) as data:
         [failure] = failures(data)

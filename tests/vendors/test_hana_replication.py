@@ -86,7 +86,7 @@ def test_a_former_primary_is_backed_up_first_unless_its_secondary_was_in_sync(tm
     assert ("Back up its data before it rejoins" in registering.remedy[0]) is is_saved
 
 
-def test_a_registration_that_is_done_is_told_but_not_advised(tmp_path):
+def test_a_completed_registration_is_reported_but_not_advised(tmp_path):
     log = [
         *TAKEOVER,
         line(629, "SAPHana(hana)[5]: WARNING: LPA: OLD primary needs manual registration (AUTOMATED_REGISTER='false')"),
@@ -170,7 +170,7 @@ def test_the_past_state_of_angi_is_read_from_logged_diffs(tmp_path):
     assert "because it was out of sync (SFAIL since 00:05:00)" in text
 
 
-def test_a_lapse_of_the_replication_is_told_unless_the_secondary_was_stopped(tmp_path):
+def test_a_replication_gap_is_reported_unless_the_secondary_was_stopped(tmp_path):
     log = [LINK_DOWN, LOST, changed(500, "SFAIL", "SOK")]
     text = report(tmp_path, cluster(PRIMARY, SECONDARY, log))
     assert "node02 was out of sync (SFAIL) from 00:05:00 to 00:08:20" in text

@@ -101,7 +101,7 @@ def test_a_timeout_quotes_the_silent_file_server(tmp_path):
         ),
     ],
 )
-def test_the_enqueue_replica_is_told(tmp_path, log, words):
+def test_the_enqueue_replica_is_reported(tmp_path, log, words):
     assert words in report(tmp_path, central_services(log))
 
 
@@ -152,7 +152,7 @@ ON_THE_WAY = ["could not create OCFMON oracle user", "sqlplus output: ORA-01109:
         (failed_start("db2", ["DB2 database db2inst1(0)/S didn't start: SQL1036C An I/O error occurred"]), "SQL1036C"),
     ],
 )
-def test_the_error_that_made_it_give_up_leads(tmp_path, files, words):
+def test_the_fatal_error_leads(tmp_path, files, words):
     assert words in first_title(tmp_path, files)
 
 
@@ -209,7 +209,7 @@ def test_the_log_of_the_start_service_explains_its_failed_start(tmp_path, trace,
     assert words in first_title(tmp_path, files)
 
 
-def test_other_clusters_load_none_of_this(tmp_path):
+def test_other_clusters_load_no_vendor_module(tmp_path):
     write(tmp_path, {"messages": [*started(10), failed(600), *started(610)]})
     command = [sys.executable, "-X", "importtime", "-m", "ha_report", "show", "--all", tmp_path]
     imports = subprocess.run(command, capture_output=True, text=True, check=True).stderr

@@ -94,7 +94,7 @@ def test_a_small_sparse_file_is_unpacked_as_it_was(unpacked, tmp_path):
 
 
 @pytest.mark.parametrize("before", [[], [member("ha-log", LOG)]], ids=["first", "later"])
-def test_headers_without_end_are_stopped(unpacked, before):
+def test_endless_headers_are_stopped(unpacked, before):
     """tarfile reads a long name into memory, however long its header says that it is."""
     long_name = member("././@LongLink", b"n" * (3 << 20), type=tarfile.GNUTYPE_LONGNAME)
     done = unpacked(tar_of(*before, long_name, member("x")))
@@ -109,7 +109,7 @@ def test_headers_that_lead_to_headers_are_stopped(unpacked):
 
 @pytest.mark.parametrize("kind", [b"0", b"Z"], ids=["file", "unknown kind"])
 @pytest.mark.parametrize("size", [b"\xff" * 12, b"\x80" + b"\x7f" * 11], ids=["negative", "huge"])
-def test_a_size_that_cannot_be_ends_the_reading_at_once(unpacked, size, kind):
+def test_an_impossible_size_stops_reading_at_once(unpacked, size, kind):
     data = bytearray(tar_of(member("ha-log", LOG), member("b", LOG)))
     second = 512 + -(-len(LOG) // 512) * 512
     data[second + 124 : second + 136] = size

@@ -15,7 +15,7 @@ from tests.collectors.collecting import files_below
 from tests.support.archives import link, member, tar_of
 
 
-def test_a_member_may_lie_as_deep_as_the_limit_and_no_deeper(unpacked, tmp_path):
+def test_the_depth_limit_is_exact(unpacked, tmp_path):
     done = unpacked(tar_of(member("a/b/log"), member("a/b/c/log")), UnpackLimits(depth=3))
     assert files_below(tmp_path / "into") == ["a/b/log"]
     assert [(refusal.name, refusal.why) for refusal in done.refused] == [
@@ -56,7 +56,7 @@ def test_a_header_may_reach_its_limit_and_not_pass_it():
 
 
 @pytest.mark.parametrize("too_long", [member("x" * 300), link("latest", "x" * 5000)], ids=["name", "target"])
-def test_a_name_that_is_too_long_is_refused_in_the_words_of_the_system(unpacked, tmp_path, too_long):
+def test_an_overlong_name_is_refused_with_the_system_s_message(unpacked, tmp_path, too_long):
     done = unpacked(tar_of(too_long, member("log")))
     assert [refusal.why for refusal in done.refused] == ["File name too long"]
     assert files_below(tmp_path / "into") == ["log"]

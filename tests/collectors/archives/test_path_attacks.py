@@ -57,7 +57,7 @@ def test_a_file_is_not_written_through_a_link(unpacked, tmp_path):
     assert done.members == ["logs/evil", "ha-log"]
 
 
-def test_two_links_that_lead_out_only_together_are_refused(unpacked, tmp_path):
+def test_two_links_that_escape_only_in_combination_are_refused(unpacked, tmp_path):
     """`up` alone ends inside; `out`, taken by its words alone, does too."""
     (tmp_path / "into").mkdir()
     done = unpacked(tar_of(member("a/b/ha-log"), link("a/b/up", "../.."), link("a/out", "b/up/../archive")))
@@ -65,7 +65,7 @@ def test_two_links_that_lead_out_only_together_are_refused(unpacked, tmp_path):
     assert files_below(tmp_path / "into") == ["a/b/ha-log"]
 
 
-def test_a_link_that_stood_in_the_folder_before_is_not_followed(unpacked, tmp_path):
+def test_an_existing_link_in_the_destination_is_not_followed(unpacked, tmp_path):
     (tmp_path / "into").mkdir()
     (tmp_path / "into/node01").symlink_to("..")
     done = unpacked(tar_of(member("node01/evil", b"x")))
@@ -86,7 +86,7 @@ def test_replacing_a_member_does_not_change_the_file_it_was_linked_to(unpacked):
     assert (done.root / "first").read_bytes() == b"kept"
 
 
-def test_a_file_and_a_folder_of_one_name_do_not_meet(unpacked):
+def test_a_file_and_a_directory_with_one_name_do_not_collide(unpacked):
     done = unpacked(tar_of(member("x", b"file"), member("x/y"), member("d/e"), member("d", b"file")))
     assert done.members == ["x", "d/e"]
     assert [refusal.name for refusal in done.refused] == ["x/y", "d"]

@@ -44,13 +44,13 @@ def test_an_archive_is_unpacked_whatever_its_compression(unpacked, compress):
 
 
 @pytest.mark.parametrize("compress", COMPRESSIONS.values(), ids=COMPRESSIONS)
-def test_an_archive_is_told_from_a_log_by_its_contents(compress):
+def test_an_archive_is_distinguished_from_a_log_by_its_contents(compress):
     assert is_archive(compress(tar_of(member("ha-log", LOG)))[:HEAD_BYTES])
     assert not is_archive(compress(LOG)[:HEAD_BYTES])
 
 
 @pytest.mark.parametrize("head", [b"", b"BZh9", b"\x1f\x8b\x08", bytes(10240), b"\xfd7zXZ\x00garbage", LOG[:100]])
-def test_what_is_no_archive_is_none(head):
+def test_other_files_are_not_taken_for_archives(head):
     assert not is_archive(head)
 
 
@@ -65,17 +65,17 @@ def test_the_root_is_the_one_top_folder_or_else_the_folder_given(unpacked, tmp_p
     assert unpacked(tar_of(member("node02/ha-log"))).root == tmp_path / "into"
 
 
-def test_times_are_kept_for_they_date_logs_without_a_year(unpacked):
+def test_modification_times_are_kept_to_date_logs_without_a_year(unpacked):
     done = unpacked(tar_of(member("a", mtime=1_300_000_000), member("b", mtime=0)))
     assert [(done.root / name).stat().st_mtime for name in "ab"] == [1_300_000_000, 0]
 
 
-def test_a_time_that_is_none_becomes_the_archives_own(unpacked):
+def test_an_invalid_time_is_replaced_with_that_of_the_archive(unpacked):
     done = unpacked(tar_of(member("a", pax_headers={"mtime": "nan"}), tar_format=tarfile.PAX_FORMAT))
     assert time.time() - (done.root / "a").stat().st_mtime < 60
 
 
-def test_files_are_the_readers_own_and_no_set_uid_survives(unpacked):
+def test_files_belong_to_the_reader_and_lose_setuid(unpacked):
     done = unpacked(tar_of(member("tool", b"#!/bin/sh\n", mode=0o6777, uid=0, gid=0)))
     assert stat.S_IMODE((done.root / "tool").stat().st_mode) == 0o600
 
@@ -116,7 +116,7 @@ def test_a_refused_name_is_shown_escaped_and_short(unpacked):
 
 @pytest.mark.parametrize("compressed", [False, True], ids=["none", "gzip"])
 @pytest.mark.parametrize("share", [0.2, 0.5, 0.9])
-def test_a_cut_off_archive_gives_every_byte_that_stands_before_the_cut(unpacked, compressed, share):
+def test_a_truncated_archive_yields_every_byte_before_the_cut(unpacked, compressed, share):
     noise = [os.urandom(50_000) for _ in range(8)]
     packed = tar_of(*(member(f"node{n}/ha-log", data) for n, data in enumerate(noise)))
     packed = gzip.compress(packed) if compressed else packed
@@ -161,7 +161,7 @@ def test_an_overwritten_header_in_the_middle_is_noticed(unpacked):
 
 
 @pytest.mark.parametrize("data", [b"", LOG, gzip.compress(LOG), gzip.compress(b"")], ids=["empty", "log", "gz", "0.gz"])
-def test_what_is_no_archive_at_all_is_damage_and_no_crash(unpacked, data):
+def test_garbage_is_reported_as_damage_without_a_crash(unpacked, data):
     done = unpacked(data)
     assert "nothing could be read" in done.damage
     assert files_below(done.root) == []
@@ -191,7 +191,7 @@ def test_the_hb_report_of_a_stranger_is_unpacked_whole(corpus, tmp_path):
 
 
 @pytest.mark.parametrize("name", ["crm1", "crm2", "pcmk2", "pcmk4-deadnode"])
-def test_what_crm_report_and_its_peer_made_is_as_tar_unpacks_it(lab_captures, tmp_path, name):
+def test_real_report_archives_unpack_as_with_tar(lab_captures, tmp_path, name):
     archive = lab_captures / "peers-reports" / f"{name}.tar.bz2"
     assert is_archive(archive.read_bytes()[:HEAD_BYTES])
     done = unpack(archive, tmp_path / "ours")

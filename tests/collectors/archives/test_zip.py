@@ -51,7 +51,7 @@ def test_files_come_with_their_times(unpacked):
         (link("loop", "loop"), "leads nowhere"),
     ],
 )
-def test_a_member_that_leads_elsewhere_is_refused_and_the_rest_is_kept(unpacked, member, why):
+def test_an_escaping_member_is_refused_and_the_rest_is_kept(unpacked, member, why):
     done = unpacked(zip_of(member, ("ha-log", LOG)))
     assert [why in refusal.why for refusal in done.refused] == [True]
     assert files_below(done.root) == ["ha-log"]
@@ -66,7 +66,7 @@ def test_an_encrypted_member_is_named(unpacked):
     assert "password" in done.refused[0].why
 
 
-def test_of_a_damaged_archive_the_rest_is_kept(unpacked):
+def test_the_intact_part_of_a_damaged_archive_is_kept(unpacked):
     data = zip_of(("first", LOG), ("second", LOG), compression=zipfile.ZIP_STORED)
     damaged = unpacked(data.replace(LOG, LOG[:-1] + b"?", 1))
     assert "first is damaged" in damaged.damage

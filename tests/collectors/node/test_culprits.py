@@ -16,7 +16,7 @@ def node(tmp_path):
     return OpenNode(tmp_path)
 
 
-def test_of_a_script_only_known_commands_and_existing_paths_are_kept(node):
+def test_only_a_script_s_known_commands_and_existing_paths_are_kept(node):
     node.write("spool/a", "x")
     script = node.write("tidy", f"#!/bin/sh\n# kill\nlogin hunter2 /S3cr3t/x\nrm {node.root}/spool/t0ken\n")
     assert node.sh(f"what_it_acts_on {script}").split() == ["/spool", "/tidy", "rm"]

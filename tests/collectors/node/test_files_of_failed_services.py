@@ -25,7 +25,7 @@ def test_a_file_that_a_setting_names_is_gathered_unless_it_may_hold_logins(node)
     assert list(node.files()) == ["/app/app.conf", "/etc/app/rules"]
 
 
-def test_of_a_unit_s_package_only_its_own_settings_are_candidates(node):
+def test_only_the_settings_of_a_unit_s_own_package_are_candidates(node):
     node.configure(UNIT, FAILED)
     node.write("work/unit.ledger", "FragmentPath=/usr/lib/systemd/system/ledger.service\n")
     paths = "/etc /etc/default /etc/books /etc/books/main /etc/init.d/ledger /lib/systemd/system/ledger.service"
@@ -65,7 +65,7 @@ def test_another_node_can_ask_only_for_logs(node):
     assert node.sh("logs_of_other_nodes '{}'".format("\n".join(map(str, paths)))) == "==> /var/log/a.log\nx\n"
 
 
-def test_the_kind_of_a_file_is_told_without_its_content(node):
+def test_the_file_type_is_recorded_without_the_content(node):
     contents = {
         "pem": b"-----BEGIN PRIVATE KEY-----\nhidden\n",
         "text": "größe\thidden\r\n".encode(),

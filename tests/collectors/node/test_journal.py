@@ -60,14 +60,14 @@ def entries(lines):
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
 @pytest.mark.long
-def test_a_long_journal_comes_whole_and_takes_no_memory(shell, journal):
+def test_a_long_journal_is_streamed_in_full(shell, journal):
     lines, status = journal(shell, 12_000)  # 12 MB
     assert entries(lines) == list(range(BEGIN, BEGIN + 12_000))
     assert status == "0"
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_of_a_journal_that_is_too_long_its_end_comes(shell, journal):
+def test_an_overlong_journal_keeps_its_end(shell, journal):
     lines, status = journal(shell, 9000, cap_bytes=3 << 20)
     came = entries(lines)
     assert came == list(range(came[0], BEGIN + 9000))
@@ -88,7 +88,7 @@ def test_the_lines_of_an_entry_stay_in_their_order(journal):
     )
 
 
-def test_of_a_journal_that_hangs_the_newest_entries_come(journal):
+def test_a_hanging_journal_still_yields_its_newest_entries(journal):
     lines, status = journal(["dash"], 9000, hangs_after=1000)
     came = entries(lines)
     assert came == list(range(came[0], BEGIN + 9000))

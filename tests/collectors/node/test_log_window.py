@@ -87,7 +87,7 @@ def test_times_without_a_zone_are_in_that_of_the_node(cut, shell, zone, hours):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_what_has_no_time_stays_with_the_line_before(cut, shell):
+def test_undated_lines_stay_with_the_previous_line(cut, shell):
     """A trace of many lines; blanks and backslashes count as they are."""
     chance = random.Random(1)  # noqa: S311 - not for secrets
     lines, wanted = [], []
@@ -111,7 +111,7 @@ def test_a_long_part_without_times_loses_nothing_of_the_window(cut, shell):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_a_log_of_another_time_gives_nothing(cut, shell):
+def test_a_log_outside_the_window_gives_nothing(cut, shell):
     lines = list(map(FORMATS["syslog"], times(3000)))
     day = timedelta(days=1)
     assert cut(shell, lines, END - 3 * day, END - 2 * day)[0] == []
@@ -125,7 +125,7 @@ def test_a_log_without_any_time_is_sent_whole(cut, shell):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_of_too_much_the_end_is_sent_and_that_is_said(cut, shell):
+def test_an_overlong_window_keeps_its_end_with_a_note(cut, shell):
     lines = list(map(FORMATS["syslog"], times(3000)))
     got, was_cut = cut(shell, lines, END - timedelta(days=1), END, cap=10_000)
     assert was_cut

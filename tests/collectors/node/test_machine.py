@@ -84,7 +84,7 @@ def test_the_mode_of_selinux_is_read_without_its_tools(node):
     ],
 )
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_of_a_cron_job_in_the_window_the_programs_and_paths_are_kept(node, command, kept, shell):
+def test_a_cron_job_in_the_window_keeps_its_programs_and_paths(node, command, kept, shell):
     heads = [f"{ago(seconds, '%b %d %H:%M:%S')} node01 CROND[7]: (root) CMD" for seconds in (9000, 60)]
     node.write("var/log/cron", "".join(f"{head} ({command})\n" for head in heads) + f"{heads[1]}OUT (hunter)\n")
     assert node.sh("jobs_that_ran", shell) == f"{heads[1]} ({kept})\n"

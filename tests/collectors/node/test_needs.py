@@ -143,7 +143,7 @@ def test_the_number_of_paths_is_limited_and_the_list_says_so(node):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_of_logs_that_a_failure_names_come_only_those_of_services_below_var_log(shell, node):
+def test_logs_named_by_a_failure_are_collected_only_from_services_in_var_log(shell, node):
     for name in ("var/log/app/boot.log", "var/log/auth.log", "var/log/audit/audit.log", "srv/outside.log", "var/log/old.log"):  # fmt: skip
         node.write(name, f"in {name}\n")
     (node.root / "var/log/out.log").symlink_to(node.root / "srv/outside.log")

@@ -28,7 +28,7 @@ def taking(*rows, window=None):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_output_errors_and_exit_status_come_each_by_its_own(shell, run):
+def test_stdout_stderr_and_exit_status_arrive_separately(shell, run):
     came, _ = run(shell, taking(Item("a.txt", "echo out; echo err >&2; exit 3"), Item("b.txt", "no-such-program")))
     assert came["out", "a.txt"] == b"out\n"
     assert came["err", "a.txt"] == "err\n"
@@ -36,7 +36,7 @@ def test_output_errors_and_exit_status_come_each_by_its_own(shell, run):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_what_hangs_costs_its_limit_and_its_children_end_too(shell, run):
+def test_a_hanging_command_times_out_and_its_children_are_killed(shell, run):
     hanging = Item("hang.txt", "echo begun; (trap '' TERM; sleep 300) & sleep 300 | cat", limit_s=1)
     came, seconds = run(shell, taking(hanging, Item("next.txt", "echo next")))
     assert statuses(came) == {"hang.txt": "timed-out", "next.txt": "0"}
@@ -45,7 +45,7 @@ def test_what_hangs_costs_its_limit_and_its_children_end_too(shell, run):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_when_whoever_asked_is_gone_all_ends(shell, env):
+def test_everything_stops_when_the_caller_disconnects(shell, env):
     """Ctrl-C, kill -9 of ssh, a broken line: on the node standard input ends."""
     with start(shell, taking(Item("hang.txt", "sleep 300 | sleep 300", limit_s=300)), env) as process:
         process.stdout.readline()
@@ -59,7 +59,7 @@ def test_when_whoever_asked_is_gone_all_ends(shell, env):
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGHUP])
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_a_signal_ends_all(shell, number, env):
+def test_a_signal_stops_everything(shell, number, env):
     with start(shell, taking(Item("hang.txt", "sleep 300", limit_s=300)), env) as process:
         process.stdout.readline()
         time.sleep(0.3)
@@ -69,7 +69,7 @@ def test_a_signal_ends_all(shell, number, env):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_the_logs_that_are_asked_for_come_cut_to_the_window(shell, tmp_path, run):
+def test_requested_logs_are_trimmed_to_the_window(shell, tmp_path, run):
     log = tmp_path / "my cluster.log"
     stamps = [NOW - 7200 + 10 * number for number in range(720)]
     log.write_text("".join(f"{time.strftime('%b %d %H:%M:%S', time.localtime(at))} node01 crmd: x\n" for at in stamps))
@@ -80,7 +80,7 @@ def test_the_logs_that_are_asked_for_come_cut_to_the_window(shell, tmp_path, run
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_rotated_logs_come_too_and_packed_ones_as_they_are(shell, tmp_path, run):
+def test_rotated_logs_are_collected_and_compressed_ones_stay_unchanged(shell, tmp_path, run):
     line = time.strftime("%b %d %H:%M:%S", time.localtime(NOW - 600)) + " node01 crmd: x\n"
     for name in ("messages", "messages.1", "messages.2", "messages.3"):
         (tmp_path / name).write_text(line)
@@ -105,7 +105,7 @@ def test_a_pipe_among_the_logs_does_not_hold_it_up(tmp_path, run):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_of_a_folder_come_the_files_of_the_window_newest_first(shell, tmp_path, run):
+def test_a_directory_s_files_in_the_window_are_sent_newest_first(shell, tmp_path, run):
     source = tmp_path / "pengine"
     source.mkdir()
     for number in range(6):
@@ -125,7 +125,7 @@ def test_of_a_folder_come_the_files_of_the_window_newest_first(shell, tmp_path, 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
 @pytest.mark.long
 @pytest.mark.usefixtures("no_pcs")
-def test_all_items_run_on_a_machine_that_is_no_node(shell, run):
+def test_all_items_run_on_a_machine_outside_any_cluster(shell, run):
     """This one: whatever is not there is told as missing, and nothing breaks."""
     came, _ = run(shell, program(window_of(NOW - 600, NOW, quick=True)))
     by_item = statuses(came)
@@ -175,7 +175,7 @@ def test_traces_are_found_where_the_cib_says(shell, tmp_path, run):
 
 @pytest.mark.parametrize("grep", ["", "have() { false; }\n"], ids=["with grep", "without grep"])
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_logs_are_found_where_syslog_is_told_to_write_them(shell, grep, tmp_path):
+def test_logs_are_found_through_the_syslog_configuration(shell, grep, tmp_path):
     settings = tmp_path / "rsyslog.conf"
     settings.write_text(
         "# local7.* /var/log/not-this\n$ModLoad imuxsock\n*.*;auth,authpriv.none\t-/var/log/syslog\n"
@@ -205,7 +205,7 @@ def test_a_big_log_takes_no_memory_on_the_node(tmp_path, run):
     assert len(came["out", "big.log"]) < 1 << 18
 
 
-def test_a_node_without_room_says_so(env):
+def test_a_node_without_disk_space_says_so(env):
     places = "/dev/shm /run /tmp /var/tmp"  # noqa: S108 - what stands in the program
     text = assemble_program(window_of(0, NOW), {}, ["phase none"]).replace(places, "").replace('"$HOME"', "/proc")
     done = subprocess.run(
@@ -219,7 +219,7 @@ CRM_MON = "#!/bin/sh\necho 'Current DC: node02 (version 2.1.5) - partition with 
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_an_item_that_needs_what_is_not_there_is_missing_and_never_runs(shell, run):
+def test_an_item_with_a_missing_prerequisite_never_runs(shell, run):
     came, _ = run(
         shell,
         taking(
@@ -242,7 +242,7 @@ def test_an_item_that_needs_what_is_not_there_is_missing_and_never_runs(shell, r
         (("node01", "node03"), "node01", True),  # the DC is not asked
     ],
 )
-def test_what_all_nodes_know_the_dc_tells_if_it_is_asked(shell, nodes, here, speaks, tmp_path, env):
+def test_cluster_wide_items_are_collected_from_the_dc_if_it_is_asked(shell, nodes, here, speaks, tmp_path, env):
     for name, text in {"crm_mon": CRM_MON, "uname": f"#!/bin/sh\necho {here}\n"}.items():
         (tmp_path / name).write_text(text)
         (tmp_path / name).chmod(0o755)
@@ -268,7 +268,7 @@ kill_family $top
 
 @pytest.mark.skipif(not list(Path("/proc/self/task").glob("*/children")), reason="the kernel does not name children")
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_a_kernel_that_names_children_tells_the_same_family_as_all_parents_do(shell):
+def test_the_kernel_s_list_of_children_gives_the_same_tree_as_the_parent_ids(shell):
     functions = Path(collected_items.__file__).with_name("processes.sh").read_text()
     done = subprocess.run([*shell, "-c", functions + FAMILY], capture_output=True, text=True, check=False)
     by_parents, by_children = (line.split() for line in done.stdout.splitlines())

@@ -152,7 +152,7 @@ USERS = {
 
 @pytest.mark.parametrize("user", USERS)
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_corosync_is_asked_by_users_whom_it_answers(shell, user, node, tmp_path):
+def test_corosync_is_queried_only_as_a_permitted_user(shell, user, node, tmp_path):
     configuration = tmp_path / "uidgid"
     configuration.write_text("uidgid {\n    uid: ann\n    gid: haclient\n}\nuidgid {\n\tuid: 1003\n}\n")
     who, answered = USERS[user]

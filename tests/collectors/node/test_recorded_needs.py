@@ -57,7 +57,7 @@ def test_paths_hosts_and_ports_are_found_through_includes_and_no_secret_is_print
         ("workers", "threads", [False, False, True, False, False]),
     ],
 )
-def test_the_checksums_tell_settings_from_a_nodes_identity_and_from_secrets(node, old, new, equal):
+def test_checksums_distinguish_settings_from_node_identity_and_secrets(node, old, new, equal):
     text = "name = red.example\nserver-id = 1\nworkers = 4\ndb_password = lily\n"
     first, second = (
         next(row[4:] for row in rows(node, each) if row[0] == "digest") for each in (text, text.replace(old, new))

@@ -43,7 +43,7 @@ def install(folder, **programs):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_a_command_that_works_goes_on_past_its_limit_but_not_for_ever(shell, run):
+def test_a_busy_command_gets_a_bounded_extension(shell, run):
     came, _ = run(shell, taking(Item("slow.txt", WORKS, limit_s=1), Item("loop.txt", "while :; do :; done", limit_s=1)))
     assert statuses(came) == {"slow.txt": "0", "loop.txt": "timed-out"}
     assert came["out", "slow.txt"] == b"done\n"
@@ -60,7 +60,7 @@ def test_a_command_that_waits_gets_more_time_on_a_slow_node_and_on_request(setti
     assert statuses(came) == {"a.txt": status}
 
 
-def test_the_pace_is_how_long_a_process_takes_to_start(run):
+def test_node_speed_is_measured_by_process_start_time(run):
     came, _ = run(["dash"], taking(Item("a.txt", "cat() { sleep 0.1; }; measure_pace; echo $pace"), before=":"))
     assert came["out", "a.txt"] == b"6\n"
 
@@ -126,7 +126,7 @@ def test_a_long_log_comes_whole_though_it_is_rotated_meanwhile(shell, run, tmp_p
     assert (came["out", "a.log"], statuses(came)["a.log"]) == (text, "0")
 
 
-def test_of_a_log_that_is_emptied_meanwhile_the_newest_lines_have_come(run, tmp_path):
+def test_a_log_truncated_during_collection_keeps_its_newest_lines(run, tmp_path):
     log = tmp_path / "a.log"
     text = long_log(log)
     came, _ = run(["dash"], of_log(log, f": >{log}"))

@@ -88,7 +88,7 @@ def test_traces_can_be_left_out(node, item):
     assert "4711" in gathered(node, item)
 
 
-def test_of_a_long_trace_the_failure_and_the_end_are_kept(node):
+def test_a_long_trace_keeps_the_failure_and_the_end(node):
     failure = f'<nvpair id="x" name="last-failure-r#monitor_60000" value="{int(time.time()) - 2000}"/>'
     configure(node, "SAPHana", status=failure, SID="HA1")
     lines = (f"{ago(age, HANA_TIME)}age {age} {'x' * 600}\n" for age in range(3000, 0, -1))
@@ -146,7 +146,7 @@ def settings(node):
     return {file.path.rpartition("/")[2]: [row[:2] for row in file.settings] for file in files}
 
 
-def test_of_a_profile_only_the_keys_that_are_checked_leave_the_node(node):
+def test_only_the_checked_keys_of_a_profile_leave_the_node(node):
     configure(node, "SAPInstance", status="", **ASCS)
     node.write("etc/services", "ssh 22/tcp\nsapmsHA1\t3600/tcp # ours\n#sapmsQA1 3601/tcp\n")
     profile = "#Autostart = 0\r\nRestart_Program_01 = local $(_ENQ) -p Zq7\r\nStart_Program_02 = local x\r\nrsdb/key = Zq7\r\nAutostart=1"

@@ -77,7 +77,7 @@ def test_a_hung_mount_is_named_and_not_touched(tmp_path):
 
 
 @pytest.mark.cluster
-def test_it_outlasts_a_full_disk(tmp_path):
+def test_it_survives_a_full_disk(tmp_path):
     script = """mkdir records; mount -t tmpfs -o size=16k small records
     "$@" & await reason=disk-full
     cat /dev/zero >records/.filler 2>/dev/null || sleep 3

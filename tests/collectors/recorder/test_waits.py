@@ -90,7 +90,7 @@ def test_a_process_that_polls_for_a_lock_has_its_holder(start, tmp_path):
     assert not waiting(holder, "sleep").word("blocker")
 
 
-def test_work_and_sleep_are_told_apart(start):
+def test_work_and_sleep_are_distinguished(start):
     assert waiting(start("sleep", "99"), "sleep", "server", "lock").word("wait") == "sleep"
     assert waiting(start("sh", "-c", "while :; do :; done"), "busy", "cpu", "cpu-limit").word("state") == "R"
 

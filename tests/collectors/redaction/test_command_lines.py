@@ -55,7 +55,7 @@ def test_only_harmless_arguments_stay(example):
     assert without_numbers(masked) == re.sub("«.*?»", "******", example).replace("****** ******", "******")
 
 
-def test_the_units_of_two_nodes_can_be_told_equal_or_different():
+def test_the_units_of_two_nodes_can_be_compared():
     redactor = Redactor()
     first, same, other = (redactor.mask_text(f"ExecStart=/opt/shop --password {word}\n") for word in ("ab", "ab", "cd"))
     assert first == same != other

@@ -52,7 +52,7 @@ def masks_exactly(example):
     ],
     ids=lambda text: text[-50:],
 )
-def test_what_follows_a_name_and_is_no_secret_stays(text):
+def test_a_harmless_value_after_a_secret_s_name_stays(text):
     masks_exactly(text)
 
 

@@ -175,7 +175,7 @@ SECRETS = [
 
 
 @for_each(SECRETS)
-def test_a_secret_is_masked_and_what_is_beside_it_stays(example):
+def test_a_secret_is_masked_and_its_surroundings_stay(example):
     assert first_pass(example.replace("«", "").replace("»", "")) == expected(example)
 
 
@@ -184,7 +184,7 @@ PLACES = (Path(__file__).parent / "places.txt").read_text().splitlines()
 
 
 @for_each(PLACES)
-def test_a_secret_is_masked_where_other_programs_have_it(line):
+def test_secrets_are_masked_in_the_formats_of_other_programs(line):
     example = re.sub(r"\\(.)", lambda found: {"n": "\n", "t": "\t"}.get(found[1], found[1]), line)
     assert first_pass(example.replace("«", "").replace("»", "")) == expected(example)
 
@@ -267,10 +267,10 @@ def test_names_that_the_user_gives_are_secret_too():
 @pytest.mark.parametrize(
     "name", ["etc/corosync/authkey", "etc/ha.d/authkeys", "server.key", "root/.ssh/id_ed25519", "etc/shadow"]
 )
-def test_a_file_that_is_a_secret_as_a_whole_is_masked_as_a_whole(name):
+def test_a_secret_file_is_masked_entirely(name):
     assert first_pass("Zk2Lw9sBv4TnEo0R\nmore\n", name) == "******\n"
 
 
-def test_what_is_masked_stays_as_it_is():
+def test_masking_is_idempotent():
     text = first_pass("\n".join(SECRETS).replace("«", "").replace("»", ""))
     assert first_pass(text) == text

@@ -191,7 +191,7 @@ def test_a_key_across_the_ends_of_blocks_is_masked_as_a_whole():
         assert not any(line in masked for line in body.split())
 
 
-def test_of_a_secret_file_every_spelling_of_its_contents_is_known():
+def test_every_encoding_of_a_secret_file_s_contents_is_known():
     known = Redactor()
     key = bytes(range(128, 256))
     assert b"".join(known.first_pass("corosync/authkey", io.BytesIO(key).read, Counter())) == b"******\n"
@@ -225,7 +225,7 @@ def test_any_value_of_a_cib_is_masked_wherever_it_stands(secret, before):
 
 
 @pytest.mark.long
-def test_logs_pass_at_the_speed_of_a_scan():
+def test_logs_are_masked_as_fast_as_they_are_scanned():
     """It takes some eight times as long as to read them as text and to write that in small letters."""
     line = b"Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on node02: ok | graph action confirmed; call=6 key=r_ip_start_0 rc=0\n"
     data = line * (32_000_000 // len(line))

@@ -28,7 +28,7 @@ def mapped(found, address):
 
 
 @hypothesis.given(st.ip_addresses(v=4), st.integers(0, 2**12 - 1), st.sampled_from([8, 16, 20, 22, 24, 26, 28]))
-def test_addresses_of_one_network_stay_so(address, other, length):
+def test_addresses_in_one_network_stay_in_one_network(address, other, length):
     found = addresses(length)
     network = ipaddress.ip_network(f"{address}/{length}", strict=False)
     second = network[other % network.num_addresses]
@@ -40,13 +40,13 @@ def test_addresses_of_one_network_stay_so(address, other, length):
 
 
 @hypothesis.given(st.lists(st.ip_addresses(), unique=True, max_size=8))
-def test_two_addresses_never_become_one(several):
+def test_two_addresses_never_share_a_pseudonym(several):
     found = addresses(24)
     assert len({mapped(found, address) for address in several}) == len(several)
 
 
 @pytest.mark.parametrize("kept", ["127.0.0.1", "255.255.255.0", "224.0.0.18", "239.192.1.5", "169.254.1.1", "::1", "ff02::1", "1.1.24-5", "Version 2.1.5.1.2", "02:01:35", "ocf::heartbeat:IPaddr2", "ff:ff:ff:ff:ff:ff"])  # fmt: skip
-def test_what_names_nobody_stays(kept):
+def test_values_that_identify_nobody_stay(kept):
     assert addresses().pseudonymise(f"x {kept} y".encode()) == f"x {kept} y".encode()
 
 

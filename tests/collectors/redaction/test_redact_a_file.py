@@ -43,14 +43,14 @@ def test_it_goes_into_an_archive_where_that_is_asked_for(here):
         assert tar.extractfile("clean/ha-log").read() == CLEAN
 
 
-def test_a_link_to_a_file_is_that_file(here):
+def test_a_link_to_a_file_is_followed(here):
     (here / "ha-log").write_bytes(LOG)
     (here / "link").symlink_to("ha-log")
     assert redact("link", "clean").exit_code == 0
     assert (here / "clean").read_bytes() == CLEAN
 
 
-def test_its_pseudonyms_stand_in_a_map_beside_it(here):
+def test_its_pseudonyms_are_written_to_a_map_beside_it(here):
     (here / "ha-log").write_bytes(LOG)
     assert redact("--anonymize", "ha-log", "clean.log").exit_code == 0
     assert {path.name for path in here.iterdir()} == {"ha-log", "clean.log", "clean.log.map.json"}
@@ -66,7 +66,7 @@ def test_a_file_that_was_an_archive_is_not_taken_for_a_log(here):
     assert not (here / "clean").exists()
 
 
-def test_what_cannot_be_looked_into_is_not_called_clean(here):
+def test_an_opaque_file_is_not_called_clean(here):
     (here / "mon.zip").write_bytes(b"PK\x03\x04" + LOG)
     done = redact("mon.zip", "clean")
     assert (done.exit_code, "the zip archive is damaged" in done.stderr) == (1, True)

@@ -67,7 +67,7 @@ MORE_SHAPES = "dGVzdHBhc3M= welcome1 a1b2c3d4e5f6 Grüße2026 #k9!x_Zq"
 
 
 @pytest.mark.parametrize("secret", [*SHAPES.split(), *MORE_SHAPES.split(), "tangerine mustang"])
-def test_a_secret_of_any_look_is_masked_at_every_place_without_help_from_the_others(secret):
+def test_any_secret_is_masked_at_each_position_independently(secret):
     text = joined(SYNTAXES).replace("«»", secret)
     redactor = Redactor()
     masks, _ = redactor.settings.find(redactor.settings.sections(text.encode()), text.encode())
@@ -207,7 +207,7 @@ def test_a_secret_is_masked_across_the_blocks_of_a_large_file():
 
 @pytest.mark.long
 @pytest.mark.parametrize("piece", ["a=", '"', "<a ", "a:", "a://", " ", "password ", "x;", "-----BEGIN ", "a.", "/a"])
-def test_the_work_grows_evenly_with_a_crafted_line(piece):
+def test_work_grows_linearly_with_a_crafted_line(piece):
     assert grows_evenly(lambda size: masked(f"port {piece * (size // len(piece))}x\n"), 1500)
 
 

@@ -42,7 +42,7 @@ PROBE = MONITOR | {"CRM_alert_interval": "0", "CRM_alert_target_rc": "7"}
         ({}, None),
     ],
 )
-def test_root_hears_of_failures_alone(event, failure, alert):
+def test_root_is_notified_only_of_failures(event, failure, alert):
     assert alert(event) == (["-n /var/lib/ha-report/gather", failure] if failure else [])
 
 
@@ -90,7 +90,7 @@ def test_an_incident_begins_with_what_has_not_failed_before(tmp_path):
 
 
 @pytest.mark.parametrize("text", ["", "{", "[]", "[1, 2]", '["x", {}]'])
-def test_a_damaged_state_is_none(text, tmp_path):
+def test_a_damaged_state_file_is_ignored(text, tmp_path):
     (tmp_path / "state").write_text(text)
     assert begins_incident(tmp_path / "state", "node02 lost", 1e9)
     assert not begins_incident(tmp_path / "state", "node02 lost", 1e9 + 1)

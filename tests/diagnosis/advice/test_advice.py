@@ -14,7 +14,7 @@ from tests.diagnosis.advice.clusters import OPERATIONS, RESOURCES, data_with
 from tests.support.cluster_data import DATA, copied, data_of, diagnosed
 
 
-def test_a_command_keeps_what_it_knows_between_processes():
+def test_a_command_keeps_its_metadata_across_processes():
     command = Command("fsck {device}", "interrupts", "node01").fill_or_none({"device": "/dev/sdb1"})
     again = pickle.loads(pickle.dumps(command))  # noqa: S301 -- made here
     assert (again, again.effect, again.node, again.tool) == ("$ fsck /dev/sdb1", "interrupts", "node01", "system")
@@ -79,7 +79,7 @@ def test_failures_expire_after_the_longest_operation():
     assert hours[1] > 4
 
 
-def test_two_nodes_need_a_vote_more_before_a_partition_stops_and_heartbeat_has_none():
+def test_two_nodes_need_an_extra_vote_to_stop_a_partition_and_heartbeat_has_none():
     corosync, heartbeat = data_with("2.1.5", "crmsh"), data_with("1.0.12", "crmsh")
     lines = [*advice.require_quorum(corosync)]
     assert "two_node" in lines[0]
@@ -120,7 +120,7 @@ def test_the_shell_is_that_of_the_distribution_where_no_file_has_it(pacemaker, s
     assert advice.shells(data_with(pacemaker, None)) == shells
 
 
-def test_commands_reach_the_report_with_what_they_know():
+def test_commands_reach_the_report_with_their_metadata():
     with copied(DATA / "fencing-failed" / "positive") as folder, data_of(folder) as data:
         report = build_report(data, findings_of(data), version="0")
     steps = [line for finding in pickle.loads(pickle.dumps(report.findings)) for line in finding.remedy]  # noqa: S301 -- made here
@@ -130,7 +130,7 @@ def test_commands_reach_the_report_with_what_they_know():
 
 
 @pytest.mark.parametrize(("pacemaker", "command"), [("1.1.13", "cluster"), ("2.1.5", "node")])
-def test_a_standby_ends_in_the_words_of_the_pcs_of_its_time(pacemaker, command):
+def test_ending_a_standby_uses_the_syntax_of_the_installed_pcs(pacemaker, command):
     data = data_with(pacemaker, "pcs")
     assert advice.node_command(data, "unstandby", "node01") == (f"$ pcs {command} unstandby node01",)
 

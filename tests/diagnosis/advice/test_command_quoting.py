@@ -60,7 +60,7 @@ def test_the_check_finds_a_value_that_is_not_quoted_or_stands_in_other_quotes():
 @settings(max_examples=10, deadline=None)
 @example(value=WORST)
 @given(value=VALUES)
-def test_in_the_commands_that_depend_on_the_cluster(pacemaker, value):
+def test_values_are_quoted_in_cluster_specific_commands(pacemaker, value):
     data, steps = cluster_with(value, pacemaker), []
     ids = {resource.id for resource in RESOURCES} | {"r_unit"}
     for name, calls in (*CALLS.items(), ("diagnostic_steps", [("r_unit", "node01", None)])):
@@ -81,7 +81,7 @@ def test_in_the_commands_that_depend_on_the_cluster(pacemaker, value):
 @settings(max_examples=5, deadline=None)
 @example(value=WORST)
 @given(value=VALUES)
-def test_in_the_commands_of_rows(pacemaker, value):
+def test_values_are_quoted_in_the_commands_of_symptoms(pacemaker, value):
     """The first names are also left out, as later ones stand in for them."""
     data, steps = data_with(pacemaker, None), []
     for command in fixed_commands():

@@ -81,7 +81,7 @@ def test_each_version_of_pacemaker_has_the_options_that_its_commands_use(version
     assert {command: unknown for command, unknown in wrong.items() if unknown} == {}
 
 
-def test_no_command_stands_for_itself_that_needs_the_resource_stopped():
+def test_no_command_that_needs_a_stopped_resource_appears_alone():
     """Only functions that have the cluster stop the resource give such commands."""
     unsafe = [text for text in fixed_commands() if BESIDE_THE_CLUSTER.search(text) or UNSAFE_SETTING.search(text)]
     assert unsafe == []

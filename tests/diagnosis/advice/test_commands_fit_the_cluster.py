@@ -78,7 +78,7 @@ def test_the_kernels_messages_are_not_limited_to_the_last_boot():
 @pytest.mark.parametrize(
     ("daemon", "path"), [("crmd", " /var/log/cluster/corosync.log "), ("pacemaker-controld", " /var/log/pacemaker/pacemaker.log ")]
 )  # fmt: skip
-def test_the_name_of_a_daemon_tells_where_the_detail_log_is(tmp_path, daemon, path):
+def test_the_name_of_a_daemon_gives_the_location_of_the_detail_log(tmp_path, daemon, path):
     line = f"{AT} {daemon}[75]:  notice: Result of start operation for web on red: 1 (unknown error)\n"
     [search] = [step for step in steps_on(tmp_path, messages=line) if step.startswith("$ grep")]
     assert path in search
@@ -135,7 +135,7 @@ def test_where_the_files_show_only_corosync_a_command_works_either_way_or_says_w
         ({"messages": SLOW_DEVICE, "crm": "primitive stone stonith:fence_apc params power_timeout=40\n"}, "power_timeout 80"),
     ],
 )  # fmt: skip
-def test_more_time_is_more_than_what_has_just_failed(tmp_path, files, setting):
+def test_an_advised_timeout_exceeds_the_one_that_just_expired(tmp_path, files, setting):
     assert any(step.endswith(f" set {setting}") for step in steps_on(tmp_path, **files))
 
 

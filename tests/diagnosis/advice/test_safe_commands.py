@@ -74,7 +74,7 @@ def test_a_command_that_does_harm_is_found(lines):
         ["This powers node02 off:", "$ stonith_admin --reboot node02"],
     ],
 )
-def test_what_reads_or_is_done_while_the_resource_is_stopped_does_none(lines):
+def test_reading_or_acting_on_a_stopped_resource_is_harmless(lines):
     assert [*harms_in(lines)] == []
 
 

@@ -47,7 +47,7 @@ def test_only_the_trace_of_a_monitor_restarts_nothing(tmp_path, log, shell, comm
 
 
 @pytest.mark.parametrize("agent", ["systemd:shop", "ocf:heartbeat:pgsqlms"])
-def test_what_is_no_shell_agent_is_not_traced(tmp_path, agent):
+def test_only_shell_agents_are_traced(tmp_path, agent):
     assert not tracing(silent_failure(tmp_path, [failed(900)], agent))
 
 

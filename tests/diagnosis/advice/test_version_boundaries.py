@@ -33,7 +33,7 @@ def test_a_command_on_a_node_knows_its_shell_and_only_a_standby_interrupts(verb,
 
 
 @pytest.mark.parametrize(("version", "expected"), [("1.1.17", False), ("1.1.18", True), ("2.0.0", True)])
-def test_a_release_has_what_came_with_it(version, expected):
+def test_a_feature_is_available_from_its_release_on(version, expected):
     assert advice.has_pacemaker(data_with(version, None), 1, 1, 18) is expected
 
 
@@ -43,7 +43,7 @@ def test_the_property_for_fencing_has_its_new_name_from_the_release_that_renamed
 
 
 @pytest.mark.parametrize(("corosync", "is_advised"), [("1.4.7", False), ("2.0.0", True)])
-def test_two_nodes_are_told_to_require_quorum_only_where_corosync_counts_votes(tmp_path, corosync, is_advised):
+def test_two_nodes_are_advised_to_require_quorum_only_if_corosync_counts_votes(tmp_path, corosync, is_advised):
     (tmp_path / "versions.txt").write_text(f"corosync\t{corosync}\npacemaker\t1.1.12\n")
     with data_of(tmp_path) as data:
         assert (advice.QUORUM in advice.require_quorum(data)) is is_advised

@@ -128,7 +128,7 @@ ERAS = ("captures", "1.0.12-heartbeat")
     [capture for capture in LAB.values() if capture.parent.name in ERAS] or [None],
     ids=lambda capture: name_of(capture) if capture else "none",
 )
-def test_logs_without_configuration_and_snapshots_tell_the_same_cause(capture, names):
+def test_logs_without_configuration_and_snapshots_give_the_same_cause(capture, names):
     """What is missing makes a finding weaker, and never another one."""
     with copied(capture) as folder:
         for path in [path for path in folder.rglob("*") if path.is_file()]:

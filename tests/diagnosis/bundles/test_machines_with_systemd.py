@@ -57,7 +57,7 @@ def test_the_title_names_the_fault_of_a_unit(unit, cause):
     assert finding["node"] == "node02"
 
 
-def test_a_restart_by_systemd_behind_the_back_of_the_cluster_is_told():
+def test_a_restart_by_systemd_outside_the_cluster_s_control_is_reported():
     (finding,) = (each for each in report_of("many-faults")["findings"] if each["title"].startswith("sierra "))
     assert "Restart=always" in finding["cause"]
 

@@ -49,7 +49,7 @@ def test_the_one_line_of_a_failed_address_offers_the_unset_nic_and_says_what_to_
 
 
 @pytest.mark.corpus
-def test_interfaces_with_different_names_are_told_where_nic_is_not_set():
+def test_differing_interface_names_are_reported_if_nic_is_unset():
     findings = diagnosed_copy(SEED / "nic-unset")
     assert errors(findings) == []
     [named] = [finding for finding in findings if "different names" in finding.title]
@@ -58,7 +58,7 @@ def test_interfaces_with_different_names_are_told_where_nic_is_not_set():
 
 
 @pytest.mark.corpus
-def test_the_only_address_of_an_interface_is_told():
+def test_the_only_address_of_an_interface_is_reported():
     findings = diagnosed_copy(SEED / "real-address")
     assert errors(findings) == []
     assert findings[0].rule == "ipaddr2-no-static-address"
@@ -69,7 +69,7 @@ def test_the_only_address_of_an_interface_is_told():
 @pytest.mark.parametrize(
     ("case", "begin", "end"), [("nic-unset", "16:55:21", "16:56:16"), ("real-address", "17:16:45", "17:18:42")]
 )
-def test_a_move_that_only_snapshots_show_is_told_with_what_is_known_of_its_time(case, begin, end):
+def test_a_move_seen_only_in_snapshots_has_bounds_for_its_time(case, begin, end):
     with copied(SEED / case) as folder, data_of(folder) as data:
         assert [(stay.resource, stay.node) for stay in all_run_intervals(data)] == [
             ("p_ip", "node01"),
@@ -80,7 +80,7 @@ def test_a_move_that_only_snapshots_show_is_told_with_what_is_known_of_its_time(
 
 
 @pytest.mark.corpus
-def test_an_outage_that_a_ping_saw_is_told_with_what_was_lost_and_what_was_late():
+def test_an_outage_seen_by_ping_has_its_lost_and_late_packets():
     [outage] = [finding for finding in diagnosed_copy(SEED / "real-address") if finding.rule == "ping-outage"]
     assert "node03" in outage.title
     assert "about 1 s" in outage.title
@@ -104,7 +104,7 @@ def test_what_could_not_be_stopped_is_not_said_to_run_nowhere():
     ] == ["clvm may still be running on pcmk-2."]
 
 
-def test_a_snapshot_alone_tells_that_a_node_could_not_be_fenced(tmp_path):
+def test_a_snapshot_alone_shows_that_a_node_could_not_be_fenced(tmp_path):
     shutil.copy(DATA / "fencing-failed" / "positive" / "node01" / "crm_mon.txt", tmp_path)
     [first] = errors(diagnosed_copy(tmp_path))
     assert (first.rule, first.node) == ("fencing-failed", "node02")
@@ -123,7 +123,7 @@ def test_fencing_that_failed_before_the_node_came_back_is_no_error(tmp_path):
 
 
 @pytest.mark.parametrize("time", ["2024/09/07_15:44:19", "Sep 07 15:44:19"])
-def test_agents_that_name_themselves_before_the_time_are_heard(tmp_path, time):
+def test_agent_lines_with_the_name_before_the_time_are_read(tmp_path, time):
     """As those of resource-agents before 4.1 do."""
     said = [
         f"IPaddr2(VIP)[16985]:\t{time} ERROR: {words}"

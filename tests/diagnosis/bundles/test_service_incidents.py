@@ -68,7 +68,7 @@ def test_entries_of_one_owner_count_whatever_their_mode_is():
     assert "root owns 2 of the entries" in findings("binlog-owner")[0].cause
 
 
-def test_the_command_that_stopped_an_unmonitored_service_is_told():
+def test_the_command_that_stopped_an_unmonitored_service_is_named():
     assert "ran sudo systemctl stop tinyproxy" in findings("maintenance-forgotten")[0].cause
 
 

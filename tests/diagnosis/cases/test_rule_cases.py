@@ -29,12 +29,12 @@ def test_every_rule_has_a_positive_case_and_a_near_miss(rule):
 
 
 @each_case(map(case_name, POSITIVE))
-def test_what_a_rule_is_for_is_recognised(case):
+def test_a_rule_matches_its_positive_case(case):
     assert subject_of(case.name) in {finding.rule for finding in case.findings}
 
 
 @each_case(map(case_name, NEAR_MISSES))
-def test_what_only_looks_like_it_is_not(case):
+def test_a_near_miss_does_not_match(case):
     assert subject_of(case.name) not in {finding.rule for finding in case.findings}
 
 
@@ -46,7 +46,7 @@ def test_a_rule_that_is_not_loaded_would_find_nothing(case):
 
 @for_each(POSITIVE, name_of)
 @pytest.mark.long
-def test_no_single_line_that_is_lost_makes_a_wrong_cause(case):
+def test_losing_any_one_line_gives_no_wrong_cause(case):
     """Weaker or none is right: an error of another rule that claims to be sure is not."""
     whole = diagnosed_copy(case)
     known = {finding.rule for finding in whole}
@@ -103,7 +103,7 @@ def test_an_address_that_went_when_the_cluster_stopped_another_one_need_not_have
         ("positive-ban", "r_ip and r_app are not started: banned from node01, and node02 is in standby"),
     ],
 )
-def test_what_does_not_run_though_nothing_failed_is_the_verdict(case, said):
+def test_a_stopped_resource_is_the_verdict_although_nothing_failed(case, said):
     with copied(DATA / "start-refused" / case) as folder, data_of(folder) as data:
         assert build_summary(data, findings_of(data), version="0").headline.sentence == said
 
@@ -114,7 +114,7 @@ def test_an_address_that_went_with_its_interface_is_one_story():
     assert "_monitor_" in "".join(line.text for line in findings[0].evidence)
 
 
-def test_an_interface_that_is_down_is_told_before_an_address_without_nic_has_to_start_there():
+def test_a_down_interface_is_reported_before_an_address_without_nic_must_start_there():
     """findif asks for a connected route, and an interface that is down has none."""
     with copied(DATA / "ipaddr2-no-route" / "positive-down") as folder:
         for log in folder.rglob("pacemaker.log"):
@@ -139,13 +139,13 @@ def test_a_service_that_died_has_its_failure_cleared_on_each_node_that_it_died_o
     )
 
 
-def test_a_bar_that_failure_timeout_has_ended_is_not_said_to_last():
+def test_a_ban_ended_by_failure_timeout_is_not_reported_as_current():
     [died] = errors(diagnosed_copy(DATA / "service-died" / "positive-expired"))
     assert "Past failures stopped keeping r_app off node01 at 13:59:27." in died.cause
     assert "until a clean-up" not in died.cause
 
 
-def test_a_failure_that_only_the_status_tells_of_and_that_is_over_is_no_riddle():
+def test_a_past_failure_known_only_from_the_status_is_not_called_unexplained():
     """The last crm_mon lists it though the resource runs: what it was nobody can tell any more."""
     with copied(DATA / "failure-still-listed" / "positive-shown") as folder:
         shown = folder / "node01" / "crm_mon.txt"
@@ -202,7 +202,7 @@ def test_one_cause_is_one_error_and_says_what_it_is(case, rule, said):
         ),
     ],
 )
-def test_what_a_resource_that_nothing_failed_of_waits_for_is_told_once(case, severity, title):
+def test_what_a_resource_without_failures_waits_for_is_stated_once(case, severity, title):
     """A site that stands by has no ticket, and that is no error."""
     findings = diagnosed_copy(DATA / "start-refused" / case)
     assert [(finding.severity, finding.title) for finding in findings if finding.rule == "start-refused"] == [
@@ -220,7 +220,7 @@ def test_a_signal_that_cluster_glue_does_not_name_is_known_by_the_answer_that_ne
     assert "signal 9" not in silent.title
 
 
-def test_bugs_that_leave_no_trace_are_one_notice_a_package_and_no_more():
+def test_bugs_without_symptoms_get_one_notice_per_package():
     findings = [
         finding for finding in diagnosed_copy(DATA / "known-issue" / "positive") if finding.rule == "known-issue"
     ]
@@ -244,7 +244,7 @@ def test_of_two_nodes_that_were_lost_one_after_the_other_each_has_its_own_proof(
         assert not any(line.text.endswith(other) for line in finding.evidence)
 
 
-def test_two_monitors_of_one_interval_are_one_to_the_cluster():
+def test_monitors_with_the_same_interval_count_as_one():
     case = DATA / "risky-configuration" / "positive-intervals"
     with copied(case) as folder:
         before = [finding.title for finding in diagnosed(folder)]

@@ -58,7 +58,7 @@ def test_a_symptom_without_a_case_is_found_in_the_line_of_its_example(row, tmp_p
 
 
 @for_each(symptoms(), by_id)
-def test_a_title_holds_for_all_nodes_and_every_name_in_a_sentence_reads(row):
+def test_a_title_holds_for_all_nodes_and_every_placeholder_is_filled(row):
     """On which nodes it failed stands before the title."""
     assert "{node" not in row.title
     assert not row.title.endswith(".")
@@ -167,7 +167,7 @@ def test_the_cases_are_those_of_the_symptoms():
 
 
 @each_case(map(case_name, POSITIVE))
-def test_what_a_symptom_is_for_is_told_first_and_nothing_else_is_seen(case):
+def test_the_intended_symptom_comes_first_and_nothing_else_is_found(case):
     findings = case.findings
     first = next(finding.symptom for finding in findings if finding.symptom or finding.rule != "operation-timeout")
     if subject_of(case.name) in RESTATING and first != subject_of(case.name):
@@ -184,7 +184,7 @@ TOO = {"filesystem-read-failed/positive": {"filesystem-no-device"}}
 
 
 @each_case(map(case_name, FIRST))
-def test_what_is_to_be_done_names_real_things(case):
+def test_remedies_name_real_objects(case):
     finding = case.findings[0]
     assert finding.evidence
     for line in (finding.title, finding.cause, *finding.remedy, *finding.verify):
@@ -193,13 +193,13 @@ def test_what_is_to_be_done_names_real_things(case):
 
 
 @each_case(map(case_name, NEAR_MISSES))
-def test_what_only_looks_like_it_is_not(case):
+def test_a_near_miss_does_not_match(case):
     assert subject_of(case.name) not in symptoms_of(case.findings)
 
 
 @for_each([case for case in FIRST if case.parent.name not in NO_OPERATION], name_of)
 @pytest.mark.long
-def test_the_same_words_of_an_operation_that_succeeded_are_none(case):
+def test_the_same_message_from_a_successful_operation_does_not_match(case):
     def succeeded(line):
         for failed, well in FAILED:
             line = re.sub(failed, well, line)
@@ -212,7 +212,7 @@ def test_the_same_words_of_an_operation_that_succeeded_are_none(case):
 
 @for_each([case for case in FIRST if case.parent.name not in NO_OPERATION | FENCING], name_of)
 @pytest.mark.long
-def test_the_same_words_of_another_agent_are_none(case):
+def test_the_same_message_from_another_agent_does_not_match(case):
     """That is an agent with rows of its own: one of an unknown name may be a copy."""
     [row] = [row for row in symptoms() if row.id == case.parent.name]
     own = "|".join(re.escape(agent.rpartition(":")[2]).replace(r"\*", r"[\w-]+") for agent in row.agents)
@@ -229,7 +229,7 @@ def test_the_same_words_of_another_agent_are_none(case):
 
 @for_each(FIRST, name_of)
 @pytest.mark.long
-def test_no_single_line_that_is_lost_makes_a_wrong_cause(case):
+def test_losing_any_one_line_gives_no_wrong_cause(case):
     """Weaker or none is right: an error with another symptom is not."""
     whole = diagnosed_copy(case)
     known = symptoms_of(whole) | {None} | (SBD if case.parent.name.startswith("sbd-") else set())

@@ -129,7 +129,7 @@ def test_a_volume_group_provides_a_device(found):
         ("", result("fs", "start", "ok", second=10), "fs was running on node01 at that time"),
     ],
 )
-def test_a_cause_against_which_a_fact_speaks_is_ruled_out(found, more, before, fact):
+def test_a_cause_that_a_fact_contradicts_is_ruled_out(found, more, before, fact):
     finding = found(before + failed("mysql", NO_DATA), crm=RESOURCES + more + PROPERTIES)
     assert fact in said(finding, Aspect.RULED_OUT)
     assert "the cluster starts db" not in finding.title + said(finding, Aspect.OPEN)

@@ -83,7 +83,7 @@ def test_a_message_is_sorted_into_its_class_and_keeps_its_words(tmp_path, words,
         ("till 7 already exists", "FATAL loading the tills: failure"),
     ],
 )
-def test_a_summary_yields_to_the_reason_before_it(tmp_path, reason, summary):
+def test_the_reason_wins_over_the_summary_after_it(tmp_path, reason, summary):
     assert reason in first_of(opener(tmp_path)(line(28, f"ledgerd[7]: {reason}") + exits(summary))).title
 
 

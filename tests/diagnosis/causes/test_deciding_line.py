@@ -88,7 +88,7 @@ def test_the_look_up_names_the_culprit(opened, said, files, headline):
     assert said in next(part for part in finding.parts if part.words).proof[0].text
 
 
-def test_the_job_that_ran_when_the_file_changed_is_told_but_not_blamed(opened):
+def test_the_job_that_ran_when_the_file_changed_is_named_but_not_blamed(opened):
     finding = first_of(
         opened(job("renew") + job("mailer", 20) + exits(MISMATCH), paths_txt=edited("/etc/books/tls.crt"))
     )
@@ -148,7 +148,7 @@ def test_nothing_is_left_to_stop_on_a_node_that_has_booted(opened):
     assert "node02 has booted since" in " ".join(finding.remedy)
 
 
-def test_a_tool_for_accounts_is_not_told_as_what_changed_another_file(opened):
+def test_a_user_management_tool_is_not_blamed_for_changing_another_file(opened):
     log = line(10, "userdel[5]: delete user 'till'") + exits(MISMATCH)
     finding = first_of(opened(log, paths_txt=edited("/etc/books/tls.crt")))
     assert "after tls.crt was changed" in finding.title
@@ -166,7 +166,7 @@ def test_the_quotation_of_a_long_output_begins_one_line_before_its_reason():
     assert elide_middle(output, 200) == "opening ledger 7; write failed: No space left on device …"
 
 
-def test_the_directory_that_fills_a_file_system_is_told(opened):
+def test_the_directory_that_fills_a_file_system_is_named(opened):
     files = {"disks_txt": FULL, "culprits_txt": culprits("space /data", "100\t/data", "90\t/data/dumps")}
     finding = first_of(opened(exits("cannot write /data/books/a: No space left on device"), **files))
     assert "/data/dumps holds 90 %" in finding.cause

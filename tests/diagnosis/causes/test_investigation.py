@@ -154,7 +154,7 @@ def test_what_a_start_printed_explains_why_the_next_monitor_finds_nothing(tmp_pa
     assert "epoch 3" in first_finding(tmp_path, died(printed)).title
 
 
-def test_a_service_that_was_told_to_end_did_not_die_of_its_earlier_errors(tmp_path):
+def test_a_service_that_was_asked_to_stop_did_not_die_of_its_earlier_errors(tmp_path):
     finding = first_finding(tmp_path, died((32, f"tallyd[7]: {REASON}"), (35, "tallyd[7]: received SIGTERM, leaving")))
     assert finding.title.endswith("stopped from outside the cluster")
     assert "epoch 3" not in finding.cause
@@ -187,5 +187,5 @@ def test_a_folder_that_is_named_after_the_service_does_not_make_each_file_its_lo
     assert "messages says" not in diagnosed(tmp_path)[0].title
 
 
-def test_nobody_is_told_to_search_a_log_that_was_read(tmp_path):
+def test_no_step_asks_to_search_a_log_that_was_read(tmp_path):
     assert not any("grep" in step for step in first_finding(tmp_path, start("error")).remedy)

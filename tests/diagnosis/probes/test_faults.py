@@ -89,20 +89,20 @@ def test_a_difference_that_fits_the_error_is_the_cause_and_its_repair_comes_firs
 
 
 @pytest.mark.parametrize(("said", "files", "title", "command"), FAULTS.values(), ids=FAULTS)
-def test_nothing_is_repaired_where_both_nodes_are_well(examine, said, files, title, command):
+def test_no_repair_is_advised_if_both_nodes_are_healthy(examine, said, files, title, command):
     finding = examine(said, **{name: (texts[0], texts[0]) for name, texts in files.items()})
     assert not finding.title.endswith(title)
     assert f"$ {command}" not in finding.remedy
     assert examine.differences == []
 
 
-def test_in_unknown_words_the_same_difference_is_only_likely(examine):
+def test_with_an_unknown_message_the_same_difference_is_only_likely(examine):
     _, files, title, _ = FAULTS["missing file"]
     finding = examine(UNKNOWN_WORDS.format("/etc/tally/seal.key"), **files)
     assert (finding.title.endswith(title), finding.confidence) == (True, "likely")
 
 
-def test_a_difference_that_no_message_names_is_told_but_is_no_cause(examine):
+def test_a_difference_that_no_message_names_is_shown_but_not_blamed(examine):
     _, files, title, _ = FAULTS["missing file"]
     finding = examine("start aborted", "key=/etc/tally/seal.key", **files)
     assert title not in finding.title
@@ -110,13 +110,13 @@ def test_a_difference_that_no_message_names_is_told_but_is_no_cause(examine):
     assert "seal.key" not in " ".join(finding.remedy)
 
 
-def test_a_difference_is_told_but_is_no_cause_if_the_error_is_of_another_kind(examine):
+def test_a_difference_is_shown_but_not_blamed_for_another_kind_of_error(examine):
     finding = examine("write to /opt/tally/db/x: No space left on device", **FAULTS["owner of a parent"][1])
     assert "belongs to" not in finding.title
     assert "/opt/tally" in examine.differs
 
 
-def test_facts_say_nothing_of_a_failure_after_which_the_resource_ran_there(examine):
+def test_node_facts_do_not_explain_a_failure_if_the_resource_ran_there_later(examine):
     said, files, title, _ = FAULTS["missing file"]
     assert title not in examine(said, more_log=("", result(9, "node02", "start", "ok")), **files).title
 

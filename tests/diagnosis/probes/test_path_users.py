@@ -57,7 +57,7 @@ def test_a_list_in_the_log_itself_is_read(tmp_path):
     assert 5 in [line.line for line in finding.evidence]
 
 
-def test_of_many_processes_three_are_named(tmp_path):
+def test_at_most_three_processes_are_named(tmp_path):
     lines = [LSOF.format("/srv/data/a.db").replace("6140", str(pid)) for pid in range(11, 16)]
     assert first_title(tmp_path, lines).endswith("by java (pid 11), java (pid 12), java (pid 13) and 2 more")
 

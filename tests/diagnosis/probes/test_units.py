@@ -101,7 +101,7 @@ SETTINGS = {
 
 
 @pytest.mark.parametrize(("drop_in", "said", "title", "command"), SETTINGS.values(), ids=SETTINGS)
-def test_the_setting_is_named_with_its_file_and_taken_back(bundle, drop_in, said, title, command):
+def test_the_setting_is_named_with_its_file_and_reverted(bundle, drop_in, said, title, command):
     finding = first_of(bundle(failed_start(*said), drop_in))
     assert title in finding.title
     setting = drop_in.splitlines()[0]
@@ -115,7 +115,7 @@ def test_a_sandbox_that_leaves_the_path_writable_is_not_blamed(bundle, drop_in):
     assert "ProtectSystem" not in first_of(bundle(failed_start(*SETTINGS["sandbox"][1]), drop_in)).title
 
 
-def test_the_memory_of_the_node_is_told_from_the_limit_of_the_unit(bundle):
+def test_node_memory_is_distinguished_from_the_unit_s_limit(bundle):
     said = "kernel: oom-kill:constraint=CONSTRAINT_NONE,global_oom,task_memcg=/system.slice/books.service,task=ledgerd"
     assert "the node ran out of memory" in first_of(bundle(failed_start(said), "MemoryMax=4G")).title
 

@@ -28,7 +28,7 @@ def test_a_setting_is_taken_from_the_properties(tmp_path):
     assert "On node02, books.service has ProtectSystem=strict." in told(tmp_path, READ_ONLY, units_txt=properties)
 
 
-def test_a_start_that_waited_for_another_unit_is_told_with_its_time(tmp_path):
+def test_a_start_that_waited_for_another_unit_is_reported_with_its_time(tmp_path):
     log = line(28, "systemd[1]: Starting index.service - Index...") + result(30, "start", "not running (inactive)")
     log += line(33, "systemd[1]: Starting books.service - Cluster Controlled books...")
     assert "systemd began to start it at 02:05:33." in told(tmp_path, log)

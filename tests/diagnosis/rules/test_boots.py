@@ -81,7 +81,7 @@ def test_a_node_whose_log_ends_before_its_loss_was_dead_before_the_fencing(read)
     assert not any("responds" in step for step in first.remedy)
 
 
-def test_a_node_that_logged_on_after_its_loss_ended_by_the_fencing(read):
+def test_a_node_that_kept_logging_after_its_loss_was_ended_by_fencing(read):
     data = read(RUNNING + "02:02:40 chronyd[70]: Source 192.0.2.1 offline\n" + BOOT)
     assert ending(data).how is ShutdownKind.FENCING
     assert not any("The fencing is not the cause" in finding.cause for finding in findings_of(data))
@@ -107,7 +107,7 @@ def test_a_node_that_booted_is_up_outside_the_cluster_even_if_the_fencing_is_rep
     ],
 )
 @pytest.mark.parametrize("peer", [PEER + LOST, ""], ids=["seen by its peer", "alone"])
-def test_the_last_lines_of_sbd_tell_why_the_watchdog_reset_a_node(read, last_lines, words, peer):
+def test_the_last_lines_of_sbd_explain_a_watchdog_reset(read, last_lines, words, peer):
     first = findings_of(read(RUNNING + last_lines + BOOT, peer))[0]
     assert words in first.title
     assert "watchdog" in first.title
@@ -163,7 +163,7 @@ def test_a_reboot_names_who_asked_for_it(read, line, who):
         (("disabled", "enabled"), "Pacemaker has not started there since the boot"),  # it requires corosync
     ],
 )
-def test_the_units_tell_why_a_node_stays_outside(read, states, reason):
+def test_the_units_explain_why_a_node_stays_outside(read, states, reason):
     data = read(RUNNING + SHUTDOWN + BOOT, PEER + LEFT, unit_files=UNITS.format(*states))
     assert titles(data, "node-outside") == [f"node02 is up but outside the cluster: {reason}"]
 
@@ -220,7 +220,7 @@ def test_the_number_of_a_ring_is_no_node_id(read):
     assert node_names(read(ring, "")) == {}
 
 
-def test_the_age_of_a_watcher_that_answered_unhealthy_is_no_silence(read):
+def test_an_unhealthy_watcher_is_not_reported_as_silent(read):
     lines = (
         "02:01:30 sbd[59]:  warning: inquisitor_child: cluster health check: UNHEALTHY\n"
         "02:01:30 sbd[59]:  warning: inquisitor_child: Servant cluster is outdated (age: 438)\n"

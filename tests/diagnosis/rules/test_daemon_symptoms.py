@@ -84,7 +84,7 @@ def test_two_logs_of_one_node_report_a_problem_once(tmp_path):
     assert "times" not in found.cause
 
 
-def test_a_start_that_worked_afterwards_is_told_and_one_that_failed_is_not(tmp_path):
+def test_a_later_start_is_mentioned_only_if_it_succeeded(tmp_path):
     again = COROSYNC.format("20:00", "[MAIN  ] Corosync Cluster Engine 3.1.2 starting up")
     joined = COROSYNC.format("20:04", "[TOTEM ] A new membership (1.5) was formed. Members joined: 1 2")
     [found] = problems(tmp_path, REFUSED, ENDED, again, joined)
@@ -107,7 +107,7 @@ def test_lost_packets_are_a_problem_when_they_are_many(tmp_path):
     assert (found.severity, found.symptom) == ("warning", "corosync-packets-lost")
 
 
-def test_sbd_speaks_of_an_unhealthy_node_at_an_orderly_stop_too(tmp_path):
+def test_sbd_s_unhealthy_message_at_a_clean_stop_is_ignored(tmp_path):
     unhealthy = "Jun 18 10:11:20 node01 sbd[2107]:  warning: inquisitor_child: pcmk health check: UNHEALTHY"
     stop = "Jun 18 10:11:12 node01 pacemakerd[2790]:  notice: Shutting down Pacemaker"
     assert problems(tmp_path, unhealthy)
@@ -203,7 +203,7 @@ def test_a_disk_of_sbd_is_named_also_where_only_the_process_that_watches_it_name
     ]
 
 
-def test_a_crash_is_told_with_the_check_that_failed_and_not_only_with_its_signal(tmp_path):
+def test_a_crash_is_reported_with_the_failed_check_as_well_as_the_signal(tmp_path):
     [found] = problems(
         tmp_path,
         "Jun 18 10:11:12 node01 corosync[2743]: corosync: votequorum.c:2065: f: Assertion `sender_node != NULL' failed.",
@@ -248,7 +248,7 @@ UNIT = """● {0}.service - Some Cluster Manager
         ("pacemaker", "active (running)", "pacemakerd", None),
     ],
 )
-def test_the_status_of_a_service_tells_how_it_ended(tmp_path, unit, state, end, symptom):
+def test_the_status_of_a_service_shows_how_it_ended(tmp_path, unit, state, end, symptom):
     found = problems(tmp_path, UNIT.format(unit, state, end))
     assert [finding.symptom for finding in found] == ([symptom] if symptom else [])
     assert all(unit in finding.evidence[0].text or "Main PID" in finding.evidence[0].text for finding in found)

@@ -55,7 +55,7 @@ def test_the_token_timeout_is_quoted_and_raised_only_if_it_is_below_every_defaul
         ("ha.cf", "keepalive 2\ndeadtime 10\nbcast eth1\nnode node01 node02\n", "deadtime 10", "deadtime 25"),
     ],
 )
-def test_a_pause_is_set_against_the_timeout(first, name, text, quoted, advised):
+def test_a_pause_is_compared_with_the_timeout(first, name, text, quoted, advised):
     finding = first({"messages": f"{NOT_SCHEDULED}\n{LOST}\n{FENCED}\n", name: text})
     assert f'"{quoted}"' in finding.cause
     assert f'set "{advised}" in {name}' in " ".join(finding.remedy)

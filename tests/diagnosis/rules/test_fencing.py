@@ -84,7 +84,7 @@ def test_a_fence_agents_line_alone_is_enough(first, lines, words):
 
 
 @pytest.mark.parametrize("program", ["fence_aws[266] stderr: [ {} ]", "st_alpha[266] stderr: [ {} ]", "stderr: [ {} ]"])
-def test_a_device_has_the_words_of_its_agent_whatever_name_they_stand_under(first, program):
+def test_a_device_gets_its_agent_s_messages_under_any_log_tag(first, program):
     said = program.format("2026-11-23 02:05:02,370 ERROR: Failed: Incorrect Region.")
     finding = first(
         f"{AT} pacemaker-fenced[95]:  warning: {said}\n"
@@ -145,7 +145,7 @@ def test_a_device_that_could_not_answer_is_named_where_no_other_can_fence(first)
     assert "st_ipmi was not used for it: list returned error code 1." in finding.cause
 
 
-def test_a_node_that_was_not_unfenced_is_told(first):
+def test_a_node_that_was_not_unfenced_is_reported(first):
     finding = first(
         f"{AT} pacemaker-controld[97]:  error: Unfencing of beta by alpha failed (error: No such device) with exit status 1"
     )

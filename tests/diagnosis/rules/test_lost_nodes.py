@@ -49,7 +49,7 @@ def test_a_node_without_quorum_is_not_sure_that_the_other_is_down(tmp_path):
     assert "If node 2 is only cut off, it may still be running" in first.cause
 
 
-def test_pacemaker_tells_the_name_of_the_id_that_corosync_lost(tmp_path):
+def test_pacemaker_supplies_the_name_for_the_id_that_corosync_lost(tmp_path):
     (tmp_path / "pacemaker.log").write_text(
         "May  4 10:00:41 red pacemaker-controld[9]:  notice: Node blue state is now lost\n"
     )

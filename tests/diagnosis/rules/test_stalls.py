@@ -21,7 +21,7 @@ def first(folder, **logs):
         (STALL.format("heartbeat: [1200]: WARN: Late heartbeat: Node node02: interval 67320 ms"), "67 s"),
     ],
 )  # fmt: skip
-def test_a_node_that_stood_still_took_a_healthy_one_for_lost(tmp_path, stall, length):
+def test_a_stalled_node_wrongly_considers_a_healthy_one_lost(tmp_path, stall, length):
     finding = first(tmp_path, node02=[stall, LOST, FENCED])
     assert finding.title == (
         f"node01 was lost at or before 10:11:03: node02, which reported the loss, was frozen for about {length}"
@@ -50,13 +50,13 @@ def test_a_stall_does_not_explain_the_loss_of_a_node_that_joined_after_it(tmp_pa
     assert "was frozen" not in first(tmp_path, node02=[NOT_SCHEDULED, joined, *late]).title
 
 
-def test_a_node_that_stood_still_itself_was_lost_for_that(tmp_path):
+def test_a_stall_explains_the_loss_of_the_stalled_node(tmp_path):
     stuck = "Feb 20 10:10:55 node01 kernel: watchdog: BUG: soft lockup - CPU#0 stuck for 22s! [kworker/0:1:77]"
     finding = first(tmp_path, node01=[stuck], node02=[LOST, FENCED])
     assert finding.title == "node01 was lost at or before 10:11:03: it was frozen for about 22 s"
 
 
-def test_nodes_that_parted_because_one_stood_still_do_not_need_a_new_cable(tmp_path):
+def test_a_split_caused_by_a_stall_gets_no_network_advice(tmp_path):
     member = "Feb 20 10:{} {} crmd[1300]:  notice: Node {} state is now {}"
     finding = first(
         tmp_path,

@@ -33,7 +33,7 @@ def findings(folder, **files):
     return diagnosed(folder)
 
 
-def test_what_waits_for_a_resource_that_was_stopped_by_hand_is_down_for_it(tmp_path):
+def test_dependents_of_a_manually_stopped_resource_are_down_because_of_it(tmp_path):
     configuration = PRIMITIVES.format(db=" meta target-role=Stopped") + "order first Mandatory: db web\n"
     shown = status(resources=WEB.format("Stopped") + DB.format("Stopped"))
     first = findings(tmp_path, crm=configuration, status=shown)[0]
@@ -142,7 +142,7 @@ def test_a_service_that_died_in_maintenance_is_dead_whatever_the_status_shows(tm
         ("Stopped", "warning", "web is stopped, though no operation is listed as failed"),
     ],
 )
-def test_a_status_alone_tells_what_keeps_a_resource_down_as_far_as_it_says(tmp_path, web, severity, title):
+def test_a_status_alone_gives_the_known_reasons_why_a_resource_is_down(tmp_path, web, severity, title):
     [first, *_] = findings(tmp_path, status=status(resources=WEB.format(web) + DB.format("Started red")))
     assert (first.severity, first.title) == (severity, title)
 

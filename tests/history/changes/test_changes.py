@@ -83,7 +83,7 @@ def test_a_clock_that_is_ahead_repeats_no_change(read):
         ([f"++ /cib/configuration/constraints:  {BAN.replace('ban', 'new')}"], ["Someone banned web from red (constraint new)"]),
     ],
 )  # fmt: skip
-def test_each_edit_is_told_in_words(read, edits, expected):
+def test_each_edit_is_described_in_words(read, edits, expected):
     assert told(read(RUNS, diff(10, 6, *edits), files=inputs(saved(1, 5, port=80, constraints=BAN)))) == expected
 
 
@@ -97,7 +97,7 @@ def test_each_edit_is_told_in_words(read, edits, expected):
         ("params standby", None, "on", "oncall set standby=on for x"),
     ],
 )
-def test_a_setting_that_stands_for_a_request_is_told_as_that(name, before, after, expected):
+def test_a_setting_that_represents_a_request_is_described_as_one(name, before, after, expected):
     assert Change(0, SETTING, CHANGED, "x", name, before, after, user="oncall").sentence == expected
 
 
@@ -328,7 +328,7 @@ def test_a_report_says_when_it_leaves_older_changes_out(read, monkeypatch, limit
         ),
     ],
 )
-def test_a_timeout_that_alone_changed_is_told_as_such(after, sentence):
+def test_a_change_of_only_the_timeout_is_described_as_such(after, sentence):
     assert (
         Change(0, "setting", "changed", "erp", "op stop", "interval=0 timeout=120s", after, user="root").what
         == sentence

@@ -68,7 +68,7 @@ def test_packages_and_files_of_the_service_or_of_the_message_are_named(read, row
     assert any(named in clues(data, findings_of(data)[0], part) for part in ("done", "differs"))
 
 
-def test_a_change_between_two_inputs_of_the_scheduler_is_told_with_both_times(read):
+def test_a_change_between_two_scheduler_inputs_has_both_times(read):
     [sentence] = changed(read(*RAN, *FAILS, files=inputs(saved(100, 5, port=80), saved(500, 9, port=81))))
     assert "between 10:01:40 and 10:08:20" in sentence
 

@@ -71,7 +71,7 @@ def test_a_node_that_left_by_corosync_alone_is_back_when_pacemaker_says_so(read)
         pytest.param([stack_stopped(80, "blue"), stack_started(90, "blue")], "lost", id="it started again"),
     ],
 )
-def test_what_happened_before_tells_how_a_node_left(read, before, kind):
+def test_earlier_events_show_how_a_node_left(read, before, kind):
     assert [left.kind for left in departures(read(*before, lost(100, "blue")))] == [kind]
 
 

@@ -4,7 +4,7 @@ import pytest
 from tests.cluster.operations.agent_lines import ERROR, SECOND, of_agent, run
 
 
-def test_the_pid_tells_the_operation():
+def test_the_pid_identifies_the_operation():
     assert of_agent(run(3, "start", value="212"), run(4, "stop", value="300"), ERROR | {"pid": 212, "line": 9}) == (
         "r_ip",
         "start",

@@ -8,7 +8,7 @@ from ha_report.history.operations.execution import RecoveryTimes
 from ha_report.history.operations.merge_records import failed_operations
 
 
-def test_a_failure_told_in_two_logs_a_snapshot_and_by_the_scheduler_is_one():
+def test_reports_from_two_logs_a_snapshot_and_the_scheduler_merge_into_one_failure():
     [failure] = operations(
         {},
         SYSLOG | {"time_us": 1001 * SECOND},
@@ -38,7 +38,7 @@ def test_what_the_scheduler_repeats_at_each_transition_is_no_new_failure():
     assert len(operations({}, *repeats)) == 1
 
 
-def test_the_schedulers_word_alone_is_enough():
+def test_a_scheduler_message_alone_is_enough():
     [failure] = operations(LATER, LATER | {"time_us": 2000 * SECOND})
     assert failure.time.timestamp() == 1000
 
@@ -47,7 +47,7 @@ def test_two_results_in_one_syslog_are_two_failures():
     assert len(operations(SYSLOG, SYSLOG | {"time_us": 1004 * SECOND})) == 2
 
 
-def test_a_timeout_is_told_at_its_end_and_kept_by_its_start():
+def test_a_timeout_is_dated_by_its_end_and_keyed_by_its_start():
     timeout = {"status": TIMED_OUT, "rc": None, "exec_ms": 60_000}
     [failure] = operations(timeout, SNAPSHOT | {"status": TIMED_OUT, "time_us": 940 * SECOND})
     assert (failure.status, failure.rc) == (TIMED_OUT, 1)
@@ -69,12 +69,12 @@ def test_clone_instances_stay_apart_and_a_name_without_number_fits_any():
     assert len(operations({"resource": "p"}, LATER | {"resource": "p:1"})) == 1
 
 
-def test_a_teller_that_names_no_node_speaks_of_the_node_that_others_name():
+def test_a_record_without_a_node_takes_it_from_other_records():
     [failure] = operations({"node": None, "reported_by": "executor"}, {})
     assert failure.node == "node02"
 
 
-def test_what_an_agent_prints_is_the_exit_reason_and_its_last_word_counts():
+def test_an_agent_s_last_printed_reason_is_the_exit_reason():
     said = {"reported_by": "agent", "rc": None, "status": None}
     [failure] = operations(
         {}, said | {"exit_reason": "first"}, said | {"exit_reason": "last", "time_us": 1001 * SECOND}
@@ -86,7 +86,7 @@ def test_what_an_agent_prints_is_no_failure():
     assert operations({"reported_by": "agent", "rc": None, "exit_reason": "nothing of note"}) == []
 
 
-def test_those_without_a_time_come_last():
+def test_undated_failures_come_last():
     assert [failure.call for failure in operations({"time_us": None, "call": 1}, {"call": 2})] == [2, 1]
 
 

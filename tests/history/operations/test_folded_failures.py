@@ -157,7 +157,7 @@ def test_the_reason_is_the_exit_reason_unless_an_error_says_more(read, errors, e
     assert reported_reason(log, failures(log)[0]) == reason
 
 
-def test_a_refusal_is_a_cause_and_giving_up_is_none():
+def test_a_refusal_is_a_cause_but_giving_up_is_not():
     assert [names_cause(text) for text in ("Connection refused", "giving up")] == [True, False]
 
 

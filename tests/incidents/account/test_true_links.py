@@ -70,7 +70,7 @@ def test_the_pause_of_a_requested_restart_is_no_wait_for_a_node(case):
 
 
 @each_case(["field/cts/twelve-tests"])
-def test_the_fault_tells_the_daemon_that_its_title_names(case):
+def test_the_fault_is_about_the_daemon_that_its_title_names(case):
     [link] = (link for link in links(case, LinkRole.FAULT) if link.title and "pacemaker-based" in link.title)
     assert "pacemaker-based" in link.statement.text
 
@@ -128,6 +128,6 @@ def test_the_failed_stop_of_a_healthy_resource_is_a_further_fault():
     ]
 
 
-def test_bans_that_one_command_clears_are_each_told_once():
+def test_bans_that_one_command_clears_are_each_reported_once():
     repairs = [link for link in recorded_account("history-10111", 2) if link.role is LinkRole.REPAIR]
     assert [(link.kind, link.is_decisive) for link in repairs] == [(FactKind.CHANGED, True), (FactKind.CHANGED, False)]

@@ -71,7 +71,7 @@ def test_the_usage_of_a_command_is_no_reason():
     assert story_of(lines, failed_operations=[failed]) == ["r_ip failed to start on node02 (No interface found)"]
 
 
-def test_what_leads_to_what_goes_before_it_where_a_log_has_no_fractions():
+def test_causes_precede_effects_in_logs_with_whole_seconds():
     barred = event(35, "x", kind="banned-by-failures", resource="r_ip", node="node02", line=1)
     plan = event(
         35, "x", kind="action-planned", resource="r_ip", operation="Recover", value="Started node02 -> node01", line=2
@@ -148,7 +148,7 @@ def test_a_stop_long_before_a_start_keeps_its_line():
     ]
 
 
-def test_a_decision_that_comes_to_nothing_is_no_move():
+def test_a_decision_without_effect_is_not_a_move():
     events = [
         result(1, "node01", "start", 0, 1),
         plan(5, "node01 -> node02", line=3),

@@ -66,7 +66,7 @@ def test_the_proof_of_fencing_is_the_attempt_that_worked(read):
         ),
     ],
 )
-def test_equal_sides_come_together_and_a_node_that_was_cut_off_comes_back(read, lines, keys):
+def test_equal_partitions_merge_and_an_isolated_node_rejoins(read, lines, keys):
     assert [step.kind for step in fact_steps(read(*lines))] == keys
 
 

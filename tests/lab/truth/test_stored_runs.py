@@ -43,7 +43,7 @@ def test_no_fact_is_false_in_the_folder_of_any_node(run, tmp_path):
 
 @pytest.mark.long
 @pytest.mark.parametrize("run", HISTORIES, ids=lambda run: run.name)
-def test_the_accounts_tell_what_was_done_in_every_form(run):
+def test_the_accounts_match_what_was_done_in_every_form(run):
     verdicts = list(verdicts_on_accounts(run))
     assert {form for form, _ in verdicts} >= {"whole", "logs", "syslog", "seconds", "skewed", "rotated", "node01"}
     failures = [f"{form}: {verdict}" for form, verdict in verdicts if verdict.is_failure]
@@ -52,6 +52,6 @@ def test_the_accounts_tell_what_was_done_in_every_form(run):
 
 @pytest.mark.long
 @pytest.mark.parametrize("run", [*filter(questions_of, HISTORIES)], ids=lambda run: run.name)
-def test_status_tells_the_present_on_every_occasion(run):
+def test_status_reports_the_present_on_every_occasion(run):
     assert {Occasion(notes_of(question)["occasion"]) for question in questions_of(run)} == set(Occasion)
     assert [f"{name}: {verdict}" for name, verdict in verdicts_on_status(run) if verdict.is_failure] == []

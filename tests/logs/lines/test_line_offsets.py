@@ -14,12 +14,12 @@ def places():
 
 
 @pytest.mark.parametrize(("line", "distance"), [(1, 0), (20, 19), (21, 0), (49, 28), (50, 0), (53, 3)])
-def test_the_distance_of_a_line_is_from_the_last_known_begin_of_a_line(line, distance):
+def test_a_line_s_distance_is_measured_from_the_last_known_line_start(line, distance):
     assert Quotes({}, {"log": places()}).distance("log", line) == distance
 
 
 @pytest.mark.parametrize(("line", "place"), [(45, (490, 49)), (50, (490, 49)), (51, None)])
-def test_the_place_behind_a_line_is_that_of_the_next_event(line, place):
+def test_the_offset_after_a_line_is_that_of_the_next_event(line, place):
     assert places().after(line) == place
 
 

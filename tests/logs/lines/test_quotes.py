@@ -31,7 +31,7 @@ def test_the_lines_of_a_range_come_with_their_numbers(quoting):
 
 @pytest.mark.parametrize("few", [7, 1 << 12])
 @pytest.mark.parametrize("known", [(), (1,), (40,), (3, 17, 18, 60), (60,)], ids=str)
-def test_a_stretch_is_told_alike_from_whatever_place_is_known(tmp_path, monkeypatch, few, known):
+def test_a_range_of_lines_reads_the_same_from_any_known_offset(tmp_path, monkeypatch, few, known):
     """It is read forwards from a known line before it, or backwards from one behind it, where that is nearer."""
     monkeypatch.setattr(quotes, "_SMALL_BLOCK_SIZE", few)
     lines = [b"line %d" % number + b"." * (number % 3) + b"\n" for number in range(1, 61)]
@@ -58,7 +58,7 @@ def ahead_of(quoting, wanted, file="node01/log"):
 
 
 @pytest.mark.parametrize("block", [1, 64, 1 << 20])
-def test_stretches_that_overlap_are_read_in_one_pass_in_any_order(quoting, monkeypatch, block):
+def test_overlapping_ranges_are_read_in_one_pass_in_any_order(quoting, monkeypatch, block):
     monkeypatch.setattr(quotes, "_BLOCK_SIZE", block)
     wanted = [(990, 1003), (5, 9), (7, 8), (5, 5), (1, 2), (2000, 2001)]
     found = ahead_of(quoting, wanted)
@@ -72,13 +72,13 @@ def test_stretches_that_overlap_are_read_in_one_pass_in_any_order(quoting, monke
     )
 
 
-def test_a_stretch_is_told_alike_alone_and_among_others(quoting, tmp_path):
+def test_a_range_of_lines_reads_the_same_alone_and_among_others(quoting, tmp_path):
     wanted = [(1, 3), (400, 404), (998, 1004)]
     alone = {(first, last): quoting.line_range("node01/log", first, last) for first, last in wanted}
     assert ahead_of(Quotes({"node01/log": tmp_path / "log"}), wanted) == alone
 
 
-def test_of_a_file_that_is_cut_off_the_stretches_before_the_damage_are_read(tmp_path):
+def test_ranges_before_the_damage_are_read_from_a_truncated_file(tmp_path):
     packed = gzip.compress(b"".join(b"line %d\n" % number for number in range(1, 200_001)))
     (tmp_path / "log.gz").write_bytes(packed[: len(packed) // 2])
     found = ahead_of(Quotes({"log": tmp_path / "log.gz"}), [(1, 2), (199_999, 200_000)], "log")

@@ -54,7 +54,7 @@ def test_the_time_of_a_line_of_any_program_is_read(tmp_path, line, time):
 
 
 @pytest.mark.parametrize("line", ["Feb 30 10:00:00 no such day", "link/ether 52:54:00:12:34:56", "took 00:10:00"])
-def test_what_only_looks_like_a_time_is_none(tmp_path, line):
+def test_a_time_lookalike_is_not_parsed(tmp_path, line):
     assert times_of(tmp_path, line).time_of_line(1) is None
 
 
@@ -69,7 +69,7 @@ def test_a_line_without_a_time_continues_the_one_before_it_up_to_a_heading(tmp_p
     assert [times.time_of_line(number) for number in (2, 3, 4)] == [at("2027-01-01 02:00:00"), None, None]
 
 
-def test_of_a_long_log_only_the_pages_of_a_period_are_read(tmp_path):
+def test_only_the_pages_in_the_period_are_read_from_a_long_log(tmp_path):
     times = times_of(tmp_path, "".join(f"Jan  1 10:{minute:02}:00 {'x' * 9000}\n" * 4 for minute in range(60)))
     moment = at("2027-01-01 01:30:00")
     numbers = {number for page in times.pages(Window(moment, moment)) for number in page.numbers}

@@ -37,7 +37,7 @@ def test_only_the_lines_near_a_period_are_dated(tmp_path):
         assert reader.logs["node01/syslog"].open().written_time.cache_info().misses < 300
 
 
-def test_twins_are_given_once_but_repeats_and_other_nodes_stay(tmp_path):
+def test_duplicates_are_merged_but_repeats_and_other_nodes_stay(tmp_path):
     twice = [*started(0), line(5.1, "shop[7]: retry"), line(5.2, "shop[7]: retry")]
     files = {
         "node01/journal.log": [*twice, line(6.99, "shop[7]: late")],

@@ -43,7 +43,7 @@ def own_cib():
 
 @pytest.mark.lab
 @pytest.mark.parametrize("path", CAPTURES or [None], ids=lambda path: path and f"{path.parts[-3]}-{path.parts[-2]}")
-def test_the_shell_and_the_cib_of_a_node_tell_the_same(path):
+def test_a_node_s_crm_shell_output_agrees_with_its_cib(path):
     shell = from_text(path.read_text())
     cib = from_cib((path.parent / "cib.xml").read_bytes())
     if cib is None:
@@ -58,7 +58,7 @@ def test_the_shell_and_the_cib_of_a_node_tell_the_same(path):
     assert shell.undecoded == ()
 
 
-def test_all_that_the_shell_can_say_is_what_the_cib_says():
+def test_crm_shell_syntax_gives_the_same_data_as_the_cib():
     shell = from_text((DATA / "crm.txt").read_text())
     assert resources(shell) == resources(own_cib())
     assert constraints(shell) == constraints(own_cib())
@@ -83,13 +83,13 @@ def as_pcs_tells(configuration, file):
 
 
 @pytest.mark.parametrize("file", PCS)
-def test_pcs_and_the_cib_tell_the_same_resources(file):
+def test_pcs_and_the_cib_give_the_same_resources(file):
     pcs = from_text((DATA / file).read_text())
     assert resources(pcs) == resources(as_pcs_tells(own_cib(), file))
 
 
 @pytest.mark.parametrize("file", PCS)
-def test_pcs_and_the_cib_tell_the_same_constraints(file):
+def test_pcs_and_the_cib_give_the_same_constraints(file):
     pcs, cib = constraints(from_text((DATA / file).read_text())), constraints(own_cib())
     if file == "pcs-0.11.txt":  # it sorts the members of sets
         cib["col_set"] = ("colocation", "1000", ("b_cache", "r_ip2", "g_shop"), None)
@@ -97,7 +97,7 @@ def test_pcs_and_the_cib_tell_the_same_constraints(file):
 
 
 @pytest.mark.parametrize("file", PCS)
-def test_pcs_and_the_cib_tell_the_same_settings(file):
+def test_pcs_and_the_cib_give_the_same_settings(file):
     pcs, cib = from_text((DATA / file).read_text()), own_cib()
     assert (pcs.properties, pcs.op_defaults, pcs.cluster_name) == (cib.properties, cib.op_defaults, "shop")
     assert list(pcs.nodes) == ["node01", "node02"]
@@ -110,7 +110,7 @@ def test_pcs_and_the_cib_tell_the_same_settings(file):
 
 
 @pytest.mark.parametrize("file", ["cib.xml", "crm.txt", *PCS[:-1]])
-def test_every_row_points_at_the_line_that_tells_it(file):
+def test_every_row_cites_its_source_line(file):
     data = (DATA / file).read_bytes()
     configuration = from_cib(data, "file") if file == "cib.xml" else from_text(data.decode())
     lines = data.decode().split("\n")
@@ -127,7 +127,7 @@ def test_every_row_points_at_the_line_that_tells_it(file):
     assert set(configuration.property_sources) == set(configuration.properties)
 
 
-def test_a_file_is_read_by_what_stands_in_it():
+def test_the_format_is_detected_from_the_contents():
     formats = {file: from_text((DATA / file).read_text()).source_format for file in ("crm.txt", *PCS)}
     assert formats == {"crm.txt": "crm"} | dict.fromkeys(PCS, "pcs")
 

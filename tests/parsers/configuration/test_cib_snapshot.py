@@ -87,7 +87,7 @@ def failures(*entries, **kwargs):
     return snapshot(document(*entries, **kwargs)).operations
 
 
-def test_the_cluster_is_told_by_the_root_and_the_properties():
+def test_the_cluster_is_described_by_the_root_element_and_the_properties():
     found = snapshot(document())
     cluster = found.cluster
     assert (cluster.name, cluster.stack, cluster.dc, cluster.quorum) == ("halab", "corosync", "node02", True)
@@ -158,7 +158,7 @@ def test_fail_counts_of_several_operations_add_up():
     ]
 
 
-def test_a_failed_start_is_told_with_all_that_the_history_keeps():
+def test_a_failed_start_has_all_details_from_the_history():
     [record] = failures(entry())
     assert (record.resource, record.operation, record.interval_ms, record.node, record.call) == (
         "r_ip",
@@ -177,7 +177,7 @@ def test_a_failed_start_is_told_with_all_that_the_history_keeps():
     assert (record.time_us, record.exec_ms, record.reported_by) == (1_795_399_541_000_000, 34, "cib")
 
 
-def test_the_key_tells_the_operation_and_the_id_does_not():
+def test_the_operation_comes_from_the_key_and_not_from_the_id():
     changes = {
         "id": "d_tomcat_last_failure_0",
         "operation_key": "d_tomcat_monitor_15000",
@@ -188,7 +188,7 @@ def test_the_key_tells_the_operation_and_the_id_does_not():
     assert (record.resource, record.operation, record.interval_ms) == ("d_tomcat", "monitor", 15_000)
 
 
-def test_without_a_key_operation_and_interval_tell_and_the_resource_names_its_instance():
+def test_without_a_key_operation_interval_and_resource_instance_identify_a_failure():
     changes = {"id": "evmsclone-0_monitor_0", "operation_key": None, "operation": "monitor", "expected": 7}
     [record] = failures(entry(**changes), resource='id="evmsclone:0"')
     assert (record.resource, record.operation, record.interval_ms, record.expected_rc) == (
@@ -199,7 +199,7 @@ def test_without_a_key_operation_and_interval_tell_and_the_resource_names_its_in
     )
 
 
-def test_one_execution_kept_twice_is_told_twice():
+def test_an_execution_recorded_twice_is_listed_twice():
     assert [record.call for record in failures(entry(id="r_ip_last_0"), entry())] == [12, 12]
 
 
@@ -273,7 +273,7 @@ HEARTBEAT_2 = """<cib have_quorum="true" dc_uuid="u2" crm_feature_set="2.0">
     </lrm_resource></lrm_resources></lrm></node_state></status></cib>"""
 
 
-def test_heartbeat_2_wrote_underscores_and_an_element_more_and_is_no_pacemaker():
+def test_a_heartbeat_2_cib_is_read_with_its_underscores_and_extra_element():
     found = snapshot(HEARTBEAT_2)
     assert (found.cluster.dc, found.cluster.quorum, list(found.cluster.versions)) == ("node2", True, ["heartbeat"])
     assert [(state.id, state.node, state.failed) for state in found.resources if state.runs] == [
@@ -302,7 +302,7 @@ def test_heartbeat_2_wrote_underscores_and_an_element_more_and_is_no_pacemaker()
     ),
     st.text("x0-:_ 9é", max_size=8),
 )
-def test_no_value_makes_it_raise(name, value):
+def test_no_value_raises_an_exception(name, value):
     root = xml_tree.parse(document(entry()).encode()).root
     for element in root.iter():
         if name in element.attrib:

@@ -89,7 +89,7 @@ def test_a_parameter_that_a_rule_chooses_is_no_plain_parameter():
     assert resource.by_rule == {"nic": ("eth1", "eth2")}
 
 
-def test_what_stands_in_a_template_counts_but_for_what_is_set_again():
+def test_template_values_apply_unless_overridden():
     text = (
         "primitive r @t params ip=10.0.0.1 op monitor interval=5s\n"
         "rsc_template t IPaddr2 params ip=10.9.9.9 nic=eth1 op monitor interval=60s op stop timeout=9s\n"
@@ -100,7 +100,7 @@ def test_what_stands_in_a_template_counts_but_for_what_is_set_again():
     assert resource.parameter_sources["nic"].line == 2
 
 
-def test_what_is_referred_to_counts():
+def test_references_are_resolved():
     text = (
         "primitive a Dummy params $id=common state=/run/a $pair:fake=x operations $id=ops op monitor interval=7s\n"
         "primitive b Dummy params $id-ref=common operations $id-ref=ops\n"
@@ -118,12 +118,12 @@ def test_text_that_lost_its_backslashes_is_still_read():
     assert len(resource.operations) == 1
 
 
-def test_a_backslash_too_many_does_not_swallow_the_next_statement():
+def test_a_stray_backslash_does_not_swallow_the_next_statement():
     configuration = from_text("primitive a Dummy \\\n\tparams state=x \\\nprimitive b Dummy\n")
     assert [resource.id for resource in configuration.resources] == ["a", "b"]
 
 
-def test_what_the_shell_can_only_say_in_xml_is_read_with_its_lines():
+def test_embedded_xml_is_read_with_its_line_numbers():
     configuration = from_text(
         'primitive a Dummy\nxml <primitive id="p" class="ocf" type="minimal" provider="x"> \\\n'
         '  <instance_attributes id="p-a"> \\\n    <nvpair id="p-n" name="odd name" value="1"/> \\\n'
@@ -134,7 +134,7 @@ def test_what_the_shell_can_only_say_in_xml_is_read_with_its_lines():
     assert (resource.source, resource.parameter_sources["odd name"]) == (Source("file", 2), Source("file", 4))
 
 
-def test_lines_that_are_no_configuration_are_told():
+def test_lines_that_are_not_configuration_are_reported():
     configuration = from_text(
         "primitive a Dummy\n\x1b[31mERROR\x1b[0m: running cibadmin -Ql failed\nWARNING: a note\nproperty x=1"
     )
@@ -167,7 +167,7 @@ def test_a_location_names_its_node_only_where_it_is_that_node_alone():
     }
 
 
-def test_of_two_tellings_of_a_resource_the_later_counts():
+def test_the_later_of_two_resource_definitions_wins():
     assert the_resource("primitive r Dummy params state=old\nprimitive r Dummy params state=new\n").parameters == {
         "state": "new"
     }
@@ -183,7 +183,7 @@ def test_lines_that_are_not_understood_are_listed_in_their_order():
     assert configuration.undecoded == (Source("file", 1), Source("file", 2))
 
 
-def test_a_primitive_that_is_cut_off_behind_its_id_has_no_agent():
+def test_a_primitive_truncated_after_its_id_has_no_agent():
     assert the_resource("primitive r_ip").agent is None
 
 
@@ -223,6 +223,6 @@ def test_a_constraint_is_read_as_far_as_it_goes(text, parts):
 
 
 @pytest.mark.parametrize("test", ["defined", "not_defined"])
-def test_a_rule_goes_on_behind_a_test_for_an_attribute(test):
+def test_a_rule_continues_after_an_attribute_test(test):
     resource = the_resource(f"primitive r_ip IPaddr2 params rule {test} site and date spec hours=9-16 nic=eth1")
     assert resource.by_rule == {"nic": ("eth1",)}

@@ -28,12 +28,12 @@ def test_a_description_beside_the_agent_is_no_part_of_it():
     assert the_resource(text).agent == "ocf:heartbeat:Dummy"
 
 
-def test_a_master_of_pcs_0_9_is_one():
+def test_a_pcs_0_9_master_is_read_as_promotable():
     [master, primitive] = from_text(" Master: m\n  Resource: r (class=ocf provider=linbit type=drbd)\n").resources
     assert (master.kind, master.children, primitive.kind) == ("master", ("r",), "primitive")
 
 
-def test_constraints_without_ids_are_told_without():
+def test_constraints_without_ids_are_read_without_ids():
     text = "Colocation Constraints:\n  r_ip with r_app (score:INFINITY)\nOrdering Constraints:\n  start r_ip then start r_app (kind:Mandatory)\n"
     constraints = [
         (constraint.id, constraint.kind, constraint.score, constraint.resources)
@@ -45,12 +45,12 @@ def test_constraints_without_ids_are_told_without():
     ]
 
 
-def test_a_secret_that_pcs_does_not_show_is_not_told():
+def test_a_secret_that_pcs_hides_is_not_reported():
     text = "Resource: r (class=stonith type=fence_x)\n  Attributes: r-a\n    ip=1\n    Secret Attributes:\n      password\n"
     assert the_resource(text).parameters == {"ip": "1"}
 
 
-def test_a_line_that_pcs_does_not_print_is_told():
+def test_a_line_that_pcs_does_not_print_is_reported():
     text = "Cluster Name: shop\nResources:\n Resource: r (class=ocf provider=heartbeat type=Dummy)\n  Attributes: a=1\n  Operations: what is this\n"
     configuration = from_text(text)
     assert configuration.undecoded == (Source("file", 5),)
@@ -61,14 +61,14 @@ def test_the_name_of_the_cluster_is_read_if_it_has_one(line, name):
     assert from_text(line).cluster_name == name
 
 
-def test_settings_that_stand_as_deep_as_a_member_belong_to_its_clone():
+def test_settings_indented_like_a_member_belong_to_its_clone():
     [clone, member] = from_text(
         " Clone: c\n  Resource: r (class=ocf provider=heartbeat type=Dummy)\n  Meta Attrs: clone-max=2\n"
     ).resources
     assert (clone.meta, member.meta) == ({"clone-max": "2"}, {})
 
 
-def test_only_lines_that_stand_deeper_than_an_operation_are_its_settings():
+def test_only_lines_indented_below_an_operation_are_its_settings():
     configuration = from_text(
         "Resource: r (class=lsb type=app)\n  Operations:\n    monitor: r-monitor\n      interval=10s\n    timeout=20s\n"
     )

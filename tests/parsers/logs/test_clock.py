@@ -24,7 +24,7 @@ def settled(stamps, collected):
     return [datetime.fromtimestamp(add_years(time, years) / SECOND, timezone.utc).year for time in naive]
 
 
-def test_the_last_line_is_as_young_as_the_time_of_gathering_allows():
+def test_the_last_line_gets_the_latest_year_before_the_collection():
     assert settled([stamp(11, 22), stamp(11, 23)], us(2026, 11, 23)) == [2026, 2026]
     assert settled([stamp(12, 22), stamp(12, 23)], us(2026, 11, 23)) == [2025, 2025]
 
@@ -62,7 +62,7 @@ def test_a_line_without_a_year_is_not_dated_and_dates_no_other():
 
 
 @pytest.mark.parametrize("time", ["25:01:35", "02:61:35", "02:01:75"])
-def test_a_time_that_no_clock_shows_has_no_moment(time):
+def test_an_invalid_time_has_no_timestamp(time):
     assert FileClock().read_text(f"Nov 23 {time}", None, None) is None
 
 
@@ -70,7 +70,7 @@ def test_a_time_that_no_clock_shows_has_no_moment(time):
     ("earlier", "later", "years"),
     [([11, 12], [1, 2], 1), ([10], [11], 0), ([12, 1], [], 1), ([], [12, 1], 0)],
 )
-def test_a_clock_that_continues_another_knows_what_one_for_all_lines_knows(earlier, later, years):
+def test_a_continued_clock_matches_a_single_clock_for_all_lines(earlier, later, years):
     def clock_after(months):
         clock = FileClock()
         for month in months:

@@ -62,7 +62,7 @@ def test_events_and_the_lines_around_them_are_kept(tail, data):
     assert found == expected or tail == 9
 
 
-def test_of_overlong_lines_the_beginning_is_kept_and_nothing_that_begins_in_their_middle(monkeypatch):
+def test_overlong_lines_keep_only_their_beginning(monkeypatch):
     for module in ("ha_report.files.kept_lines", "parsers.logs.context_lines"):
         monkeypatch.setattr(f"{module}.MAX_KEPT_LINE_BYTES", 4)
     monkeypatch.setattr("parsers.logs.context_lines._TAIL_BYTES", 8)
@@ -94,7 +94,7 @@ def test_when_most_of_the_room_is_taken_only_what_is_quoted_is_kept():
 
 
 @pytest.mark.parametrize("layout", ["syslog", "detail"])
-def test_all_around_an_event_of_a_compressed_log_is_there_without_reading_it_again(tmp_path, layout):
+def test_the_context_of_an_event_in_a_compressed_log_needs_no_second_read(tmp_path, layout):
     make(layout, 3_000_000, tmp_path / "log", **({} if layout == "detail" else {"cluster_lines": 300}))
     (tmp_path / "log.gz").write_bytes(gzip.compress((tmp_path / "log").read_bytes(), 1))
     plain, packed = (

@@ -45,7 +45,7 @@ def read(path, ahead):
 
 
 @pytest.mark.parametrize("ahead", [nullcontext, blocks_ahead])
-def test_it_comes_whole_and_in_full_blocks(tmp_path, packed, ahead):
+def test_data_arrives_complete_and_in_full_blocks(tmp_path, packed, ahead):
     (tmp_path / "log").write_bytes(packed[TEXT])
     found, problem = read(tmp_path / "log", ahead)
     assert (b"".join(found), problem) == (TEXT, None)
@@ -54,7 +54,7 @@ def test_it_comes_whole_and_in_full_blocks(tmp_path, packed, ahead):
 
 @pytest.mark.parametrize("ahead", [nullcontext, blocks_ahead])
 @pytest.mark.long
-def test_all_before_the_damage_comes_and_then_the_damage(tmp_path, packed, ahead):
+def test_intact_data_is_returned_before_the_error(tmp_path, packed, ahead):
     cut_off = packed[NOISE][: len(packed[NOISE]) * 2 // 3]
     (tmp_path / "log").write_bytes(cut_off)
     found, problem = read(tmp_path / "log", ahead)
@@ -63,7 +63,7 @@ def test_all_before_the_damage_comes_and_then_the_damage(tmp_path, packed, ahead
     assert len(b"".join(found)) > len(cut_off) - max(DECODE_CHUNK, 900_000)  # bzip2 unpacks blocks of 900 kB
 
 
-def test_who_wants_no_more_need_not_read_to_the_end(tmp_path):
+def test_reading_can_stop_early(tmp_path):
     (tmp_path / "log").write_bytes(gzip.compress(3 * TEXT, 1))
     with open_decompressed(tmp_path / "log") as file:
         with blocks_ahead(file.fill) as readinto:

@@ -39,7 +39,7 @@ def reading_of(path):
     return reading
 
 
-def test_failures_and_rare_kinds_stay_and_of_the_others_the_latest(log):
+def test_failures_rare_kinds_and_the_latest_other_events_are_kept(log):
     reading, whole = reading_of(log), reading_of(log)
     trim_events([reading], 100)
     assert [record for _, record, _ in reading.records] == [record for _, record, _ in whole.records]
@@ -50,7 +50,7 @@ def test_failures_and_rare_kinds_stay_and_of_the_others_the_latest(log):
     assert reading.left_out == {"operation-result": 805}
 
 
-def test_records_still_stand_at_their_events(log):
+def test_records_stay_aligned_with_their_events(log):
     reading = reading_of(log)
     trim_events([reading], 50)
     assert all(reading.lines[index] == record.source.line for index, record, _ in reading.records)
@@ -62,7 +62,7 @@ def test_more_failures_than_there_is_room_for_are_cut_too(log):
     assert len(reading.times) == len(reading.records) == 10
 
 
-def test_what_has_room_stays_as_it_is(log):
+def test_events_within_the_limit_are_unchanged(log):
     reading = reading_of(log)
     trim_events([reading], 905)
     assert (naive_events(reading), reading.left_out) == (naive_events(reading_of(log)), {})

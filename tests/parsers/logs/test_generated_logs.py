@@ -27,7 +27,7 @@ def test_a_detail_log_is_as_dense_as_real_ones(tmp_path):
 
 
 @pytest.mark.parametrize(("layout", "form"), [("syslog", "syslog-bsd"), ("syslog-iso", "syslog-iso")])
-def test_a_machines_log_is_mostly_of_others(tmp_path, layout, form):
+def test_a_system_log_is_mostly_from_other_programs(tmp_path, layout, form):
     make(layout, 3_000_000, tmp_path / "log", cluster_lines=300)
     reading = reading_of(tmp_path / "log")
     cluster = (tmp_path / "log").read_bytes().count(b" pacemaker")
@@ -36,7 +36,7 @@ def test_a_machines_log_is_mostly_of_others(tmp_path, layout, form):
     assert reading.input.format == form
 
 
-def test_times_only_grow_and_calls_do_not_come_again(tmp_path):
+def test_times_increase_and_call_ids_are_unique(tmp_path):
     begin, end = make("detail", 12_000_000, tmp_path / "log")
     reading = reading_of(tmp_path / "log")
     assert reading.times == sorted(reading.times)

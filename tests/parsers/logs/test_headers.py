@@ -101,7 +101,7 @@ def test_times_are_read_as_written(text, stamp):
 
 
 @pytest.mark.parametrize("text", ["Feb 30 25:00:00 n crmd[1]: x", "Foo 12 10:00:00 n crmd[1]: x"])
-def test_a_time_that_no_clock_shows_is_none_and_never_invented(text):
+def test_an_invalid_time_is_none_and_never_guessed(text):
     assert LineReader().read(text).stamp is None
 
 
@@ -117,7 +117,7 @@ def test_a_line_of_another_format_in_between_is_still_read():
 
 @pytest.mark.parametrize("time", ["23:59:58", "23:59:61", "23:59:58.25"])
 @pytest.mark.parametrize("row", FORMATS, ids=lambda row: row.name)
-def test_a_line_that_is_known_but_for_its_time_is_read_as_a_new_one(row, time):
+def test_a_line_that_differs_only_in_time_is_parsed_like_a_new_one(row, time):
     reader, later = LineReader(), re.sub(r"\d\d:\d\d:\d\d", time, row.example, count=1)
     for _ in range(2):
         reader.read(row.example)
@@ -160,7 +160,7 @@ EXAMPLES = [row.example for row in FORMATS if row.name in ("syslog-bsd", "syslog
 
 @pytest.mark.parametrize("lead", LEADS)
 @pytest.mark.parametrize("example", EXAMPLES)
-def test_what_grep_and_cat_put_before_a_line_is_passed_over(lead, example):
+def test_prefixes_from_grep_and_cat_are_skipped(lead, example):
     reader = LineReader()
     for number in range(2):  # the second time the format is known
         assert reader.read(lead + example) == reader.read(example), number

@@ -45,7 +45,7 @@ def us(hour, minute, second=0):
     return int(datetime(2026, 11, 23, hour, minute, second, tzinfo=UTC).timestamp()) * SECOND
 
 
-def test_of_a_small_log_every_line_is_counted_where_it_stands(tmp_path):
+def test_every_line_of_a_small_log_is_counted_exactly(tmp_path):
     text = "".join(LINE.format(number // 60, number % 60, number) for number in (0, 1, 1, 1, 7, 7, 59, 600, 3599))
     path = written(tmp_path / "log", text + "\ta line without a time\n" + LINE.format(58, 0, "late"))
     counter, _ = counter_of(path)
@@ -63,7 +63,7 @@ def test_a_log_of_syslog_is_counted_in_its_zone_and_year(tmp_path):
     assert entry.last_time_us - entry.first_time_us == 4 * SECOND
 
 
-def test_of_a_big_log_the_count_of_any_time_is_nearly_right(tmp_path):
+def test_line_counts_of_a_large_log_are_approximately_right(tmp_path):
     path = tmp_path / "log"
     make("syslog-iso", 8_500_000, path, a_second=2, cluster_lines=2000)
     counter, entry = counter_of(path)
@@ -102,17 +102,17 @@ def test_a_log_that_is_gone_counts_nothing(tmp_path):
 
 
 @pytest.mark.parametrize("text", ["127.0.0.1 localhost\n::1 localhost\n", ""], ids=["hosts", "empty"])
-def test_what_tells_no_time_is_not_counted(tmp_path, text):
+def test_lines_without_a_time_are_not_counted(tmp_path, text):
     assert counter_of(written(tmp_path / "hosts", text))[0] is None
 
 
-def test_a_compressed_log_has_no_places(tmp_path):
+def test_a_compressed_log_has_no_offsets(tmp_path):
     path = tmp_path / "log.gz"
     path.write_bytes(gzip.compress(LINE.format(1, 2, "x").encode()))
     assert counter_of(path)[0] is None
 
 
-def test_no_instants_give_no_counts_also_of_a_big_log(tmp_path):
+def test_no_instants_give_no_counts_even_for_a_large_log(tmp_path):
     line = LINE.format(0, 0, "x" * 1000)
     counter, _ = counter_of(written(tmp_path / "log", line * (SMALL_LOG_BYTES // len(line) + 1)))
     assert counter([]) == []

@@ -47,18 +47,18 @@ def test_one_line_is_first_and_last(read):
     assert reading.first == reading.last
 
 
-def test_a_daemons_line_of_no_row_is_counted_and_shown(read):
+def test_an_unknown_daemon_line_is_counted_and_shown(read):
     reading = read("Nov 23 02:01:35 node02 pacemaker-controld[96]:  notice: Result of nothing that is known\n")
     assert reading.input.undecoded_count == 1
     assert reading.input.undecoded[0].text == "Result of nothing that is known"
 
 
-def test_an_error_of_a_daemon_is_kept_though_no_row_knows_it(read):
+def test_an_unknown_daemon_error_is_kept(read):
     reading = read("Nov 23 02:01:35 node02 pacemaker-controld[96]:  error: The moon is full\n")
     assert [(event.kind, event.level) for event in naive_events(reading)] == [("unexplained", "error")]
 
 
-def test_an_error_of_another_program_is_none_of_ours(read):
+def test_another_program_s_error_is_ignored(read):
     assert naive_events(read("Nov 23 02:01:35 node02 backup[96]:  error: tape torn\n")) == []
 
 
@@ -67,7 +67,7 @@ def test_an_agents_error_names_its_resource(read):
     assert (event.kind, event.program, event.resource) == ("agent-error", "IPaddr2", "r_ip")
 
 
-def test_a_node_name_with_dashes_is_told_from_the_resource_by_the_host(read):
+def test_the_host_name_separates_a_node_name_with_dashes_from_the_resource(read):
     reading = read(
         "Nov 23 02:01:35 db-2 pacemaker-controld  [912] (process_lrm_event) \tnotice: "
         r"db-2-mysql_start_0:18 [ ocf-exit-reason:Setup problem\n ]" + "\n"
@@ -75,7 +75,7 @@ def test_a_node_name_with_dashes_is_told_from_the_resource_by_the_host(read):
     assert [(event.node, event.resource, event.call) for event in naive_events(reading)] == [("db-2", "mysql", 18)]
 
 
-def test_a_monitor_that_answers_as_asked_is_no_failure(read):
+def test_a_monitor_with_the_expected_result_is_not_a_failure(read):
     """A promoted instance answers 8; the target stands in the transition key of the line before."""
     asked = "crmd: [1]: info: do_lrm_rsc_op: Performing key=13:3:8:4863814a op=p:1_monitor_5000 )"
     answered = "crmd: [1]: info: process_lrm_event: LRM operation p:1_monitor_5000 (call=8, rc={}, cib-update=7, confirmed=false) x"
@@ -85,7 +85,7 @@ def test_a_monitor_that_answers_as_asked_is_no_failure(read):
 
 
 @pytest.mark.parametrize("damage", [b"\xff\xfe", b"\0" * 4096, b"\x1b[32m"])
-def test_bytes_that_are_no_text_hide_no_event(read, damage):
+def test_binary_bytes_hide_no_event(read, damage):
     assert [event.kind for event in naive_events(read(damage + b"\n" + damage + DETAIL.encode()))] == [
         "operation-result"
     ]

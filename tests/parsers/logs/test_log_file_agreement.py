@@ -106,7 +106,7 @@ def logs_below(folder):
 
 
 @pytest.mark.long
-def test_of_the_rules_cases():
+def test_both_readers_agree_on_the_rule_cases():
     for path in logs_below(DATA) + logs_below(DEMO):
         assert_agree(path.read_bytes())
 
@@ -114,7 +114,7 @@ def test_of_the_rules_cases():
 @pytest.mark.lab
 @pytest.mark.parametrize("number", range(16))
 @pytest.mark.long
-def test_of_the_labs_logs(number):
+def test_both_readers_agree_on_lab_logs(number):
     for case in outside_cases("lab")[number::16]:
         for path in logs_below(case):
             assert_agree(path.read_bytes())
@@ -122,7 +122,7 @@ def test_of_the_labs_logs(number):
 
 @pytest.mark.corpus
 @pytest.mark.long
-def test_of_strangers_logs():
+def test_both_readers_agree_on_third_party_logs():
     for path in (path for case in outside_cases("corpus") for path in logs_below(case)):
         assert_agree(path.read_bytes()[: 1 << 20])
 
@@ -143,6 +143,6 @@ DAMAGE = [
 
 @settings(max_examples=60, suppress_health_check=list(HealthCheck))
 @given(st.lists(st.one_of(st.sampled_from(LINES), st.sampled_from(DAMAGE)), max_size=30), st.randoms())
-def test_of_any_mixture_of_lines(lines, random):
+def test_both_readers_agree_on_any_mixture_of_lines(lines, random):
     torn = [line[random.randrange(len(line)) :] if line and random.random() < 0.2 else line for line in lines]
     assert_agree(b"\n".join(torn), without_years)

@@ -47,7 +47,7 @@ def content(log):
 
 @pytest.mark.parametrize("layout", ["detail", "syslog", "syslog-iso"])
 @pytest.mark.parametrize("jobs", [2, 5])
-def test_many_parts_give_what_one_gives(tmp_path, layout, jobs):
+def test_reading_in_parts_gives_the_same_result(tmp_path, layout, jobs):
     path = tmp_path / "log"
     make(layout, 300_000, path, **({} if layout == "detail" else {"cluster_lines": 500}))
     alone, in_parts = reading_of(path, 1), reading_of(path, jobs)
@@ -57,7 +57,7 @@ def test_many_parts_give_what_one_gives(tmp_path, layout, jobs):
 
 @pytest.mark.parametrize("rc", [0, 1, 8])
 @pytest.mark.parametrize("expected", [0, 8])
-def test_what_was_asked_for_in_an_earlier_part_is_known(tmp_path, rc, expected):
+def test_requests_from_an_earlier_part_are_known(tmp_path, rc, expected):
     """A promoted instance answers 8; the target stands in a line that may be megabytes before."""
     path = tmp_path / "log"
     asked, answered = ASKED.replace(":8:", f":{expected}:"), TOLD.format(rc)
@@ -118,7 +118,7 @@ def test_files_are_read_in_processes_of_their_own_and_stay_in_order(tmp_path):
     assert len({event.file for event in alone.events}) == 10
 
 
-def test_a_damaged_file_is_told_by_the_process_that_read_it(tmp_path):
+def test_a_worker_process_reports_a_damaged_file(tmp_path):
     make("syslog", 900_000, tmp_path / "log", cluster_lines=40)
     whole = gzip.compress((tmp_path / "log").read_bytes())
     (tmp_path / "log.gz").write_bytes(whole[: len(whole) // 2])

@@ -53,7 +53,7 @@ def expected(begin, end, count=5, first=BEGIN):
 @pytest.mark.parametrize(
     ("days", "passed_over"), [((10, 10.5), 3), ((6.9, 7.1), 2), ((30, None), 4), ((None, 1), 3), ((-9, -8), 4)]
 )
-def test_what_lies_outside_is_passed_over_and_nothing_else(tmp_path, form, name, days, passed_over):
+def test_only_logs_outside_the_window_are_skipped(tmp_path, form, name, days, passed_over):
     weeks(tmp_path, form, name)
     span = [None if day is None else BEGIN + timedelta(days=day) for day in days]
     events, skipped = read_window(tmp_path, *span)
@@ -72,7 +72,7 @@ def test_a_log_without_years_over_new_year(tmp_path):
         assert skipped >= 2
 
 
-def test_times_of_files_that_tell_no_order_are_not_trusted(tmp_path):
+def test_file_times_that_give_no_order_are_not_trusted(tmp_path):
     weeks(tmp_path, "%b %e %H:%M:%S")
     for path in tmp_path.iterdir():
         os.utime(path, (1.8e9, 1.8e9))
@@ -101,7 +101,7 @@ def test_a_log_is_read_if_it_comes_within_an_hour_of_the_window(beyond_us, outsi
     assert logs_outside(logs, ReadWindow(us(end) + AROUND_WINDOW + beyond_us, None, None)) == outside
 
 
-def test_no_log_is_passed_over_if_only_some_files_have_years():
+def test_no_log_is_skipped_if_only_some_files_have_years():
     window = ReadWindow(us(BEGIN - timedelta(days=3)), us(BEGIN - timedelta(days=2)), None)
     assert logs_outside(heads("Sep  6 00:00:00", "Sep 13 00:00:00"), window) == {0}
     assert logs_outside(heads("Sep  6 00:00:00", "2026-09-13T00:00:00Z"), window) == set()

@@ -75,7 +75,7 @@ def test_every_line_with_an_anchor_is_found_whatever_the_size_of_the_blocks(find
 
 
 @pytest.mark.parametrize("anchors", [[b"rc=7 ", b"rc=1 ", b"lost"], [b"404", b"lost"]])
-def test_lines_that_differ_only_in_digits_are_told_apart(found, anchors):
+def test_lines_that_differ_only_in_digits_are_distinguished(found, anchors):
     data = b"a rc=0 404\na rc=7 200\na rc=1 201\nlo5st\na rc=2 404\nlost"
     assert [(hit.number, hit.text) for hit in found(data, anchors)] == naive(data, anchors)
 
@@ -101,7 +101,7 @@ def test_a_line_longer_than_a_block_is_cut_and_the_lines_after_it_keep_their_num
 
 
 @given(st.binary(max_size=300))
-def test_blocks_join_to_what_was_read(data):
+def test_joined_blocks_equal_the_input(data):
     assert b"".join(map(bytes, blocks_of(io.BytesIO(data).readinto))) == data
 
 

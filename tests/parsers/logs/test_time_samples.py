@@ -87,7 +87,7 @@ def test_an_empty_first_line_hides_no_time_from_a_probe(prober_of):
 
 
 @pytest.mark.parametrize("filler", [NO_TIME * 20_000, b"x" * 500_000 + b"\n"], ids=["a stack trace", "a long line"])
-def test_a_probe_passes_what_has_no_time(prober_of, filler):
+def test_a_probe_skips_undated_lines(prober_of, filler):
     probe = prober_of(lines_at(1) + filler + lines_at(2)).probe_after(1)
     assert (probe.offset, minute_of(probe.moment)) == (WIDTH + len(filler), 2)
 

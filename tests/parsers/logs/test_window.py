@@ -55,7 +55,7 @@ def in_whole(monkeypatch, *arguments):
     "hours", [(10, 11), (30, 40), (0, 1), (-5, -3), (None, 4), (40, None), (2000, 2001), (-30, 2000)]
 )
 @pytest.mark.long
-def test_a_window_holds_what_it_holds_of_the_whole(log, monkeypatch, hours):
+def test_reading_a_window_matches_filtering_the_whole_log(log, monkeypatch, hours):
     path, begin, _ = log
     span = [None if hour is None else begin + timedelta(hours=hour) for hour in hours]
     found, entry = events_of(path, *span)
@@ -75,14 +75,14 @@ def test_little_more_than_the_window_is_read(log):
     assert cut.end - cut.begin < path.stat().st_size / 4
 
 
-def test_a_zone_that_nobody_tells_leaves_nothing_out(log, monkeypatch):
+def test_an_unknown_zone_excludes_no_lines(log, monkeypatch):
     path, begin, _ = log
     span = begin + timedelta(hours=20), begin + timedelta(hours=21)
     for zone in (tz.gettz("Asia/Tokyo"), tz.gettz("America/Los_Angeles")):
         assert events_of(path, *span, None, zone)[0] == in_whole(monkeypatch, path, *span, None, zone)[0]
 
 
-def test_a_year_that_another_file_tells_is_believed_though_the_log_seems_younger(tmp_path, monkeypatch):
+def test_the_year_from_another_file_wins_although_the_log_seems_newer(tmp_path, monkeypatch):
     make("syslog", 2_000_000, tmp_path / "log", a_second=0.2, cluster_lines=800)
     now = datetime(2031, 5, 1, tzinfo=UTC).timestamp()
     os.utime(tmp_path / "log", (now, now))
@@ -110,7 +110,7 @@ def test_a_log_without_years_runs_over_new_year_and_the_leap_day(tmp_path, monke
         assert len(found) == 145
 
 
-def test_lines_in_disorder_make_it_read_the_whole(tmp_path):
+def test_unordered_lines_force_a_full_read(tmp_path):
     path, begin = tmp_path / "log", datetime(2026, 9, 1, tzinfo=UTC)
     two = [begin + timedelta(minutes=number) for number in range(9000)]
     path.write_text(lines_at(two) + lines_at(two))
@@ -197,7 +197,7 @@ def test_a_log_with_too_few_times_to_show_its_order_is_read_as_a_whole(tmp_path)
     assert section_of(log_of_minutes(tmp_path / "log", range(100)), 70, 80) is None
 
 
-def test_a_compressed_log_is_never_entered_in_the_middle(tmp_path):
+def test_a_compressed_log_is_always_read_from_the_start(tmp_path):
     text = lines_at(MIDNIGHT + timedelta(minutes=minute) for minute in range(1500))
     path = tmp_path / "log.gz"
     path.write_bytes(gzip.compress(text.encode(), compresslevel=0))  # its lines stand in it as they are

@@ -94,7 +94,7 @@ def test_two_nodes_wait_for_all_unless_it_is_switched_off():
     assert read(COROSYNC.replace("two_node: 1", "expected_votes: 3")).expected_votes == 3
 
 
-def test_corosync_conf_of_1_and_2_tells_rings_and_no_nodes():
+def test_corosync_conf_of_versions_1_and_2_gives_rings_but_no_nodes():
     text = (
         "totem {\n\tversion: 2\n\ttoken: 5000\n\tinterface {\n\t\tringnumber: 0\n\t\tbindnetaddr: 10.67.16.0\n\t\tmcastaddr: 239.1.1.1\n\t}\n"
         "\tinterface {\n\t\tringnumber: 1\n\t\tbindnetaddr: 10.10.10.0\n\t\tmember {\n\t\t\tmemberaddr: 10.10.10.17\n\t\t}\n\t}\n}\n"
@@ -134,7 +134,7 @@ Membership information
 """
 
 
-def test_quorumtool_tells_votes_and_members():
+def test_quorumtool_gives_votes_and_members():
     facts = read(QUORUM)
     assert (facts.quorate, facts.expected_votes, facts.total_votes, facts.local_id) == (True, 2, 2, 1)
     assert (facts.two_node, facts.wait_for_all) == (True, True)
@@ -166,7 +166,7 @@ def states(text):
     return [(link.name, link.peer, link.address, link.state) for link in read(text).links]
 
 
-def test_cfgtool_of_3_1_tells_each_link_to_each_node():
+def test_cfgtool_3_1_gives_each_link_to_each_node():
     text = (
         "Local node ID 1, transport knet\nLINK ID 0 udp\n\taddr\t= 192.168.100.101\n\tstatus:\n"
         "\t\tnodeid:          1:\tlocalhost\n\t\tnodeid:          2:\tdisconnected\n"
@@ -180,12 +180,12 @@ def test_cfgtool_of_3_1_tells_each_link_to_each_node():
     assert (read(text).local_id, read(text).transport, read(text).undecoded) == (1, "knet", ())
 
 
-def test_cfgtool_of_3_0_says_it_in_digits():
+def test_cfgtool_3_0_gives_numeric_link_states():
     text = "Printing link status.\nLocal node ID 1\nLINK ID 0\n\taddr\t= 10.0.0.1\n\tstatus:\n\t\tnodeid  2:\tlink enabled:1\tlink connected:0\n"
     assert states(text) == [("0", "2", "10.0.0.1", "disconnected")]
 
 
-def test_cfgtool_until_2_4_tells_of_rings():
+def test_cfgtool_up_to_2_4_gives_rings():
     text = (
         "Printing ring status.\nLocal node ID 1\nRING ID 0\n\tid\t= 10.0.0.1\n\tstatus\t= ring 0 active with no faults\n"
         "RING ID 1\n\tid\t= 10.0.1.1\n\tstatus\t= Marking ringid 1 interface 10.0.1.1 FAULTY\n"
@@ -196,7 +196,7 @@ def test_cfgtool_until_2_4_tells_of_rings():
     ]
 
 
-def test_cfgtool_by_node_tells_the_same():
+def test_cfgtool_by_node_gives_the_same_result():
     text = (
         "Local node ID 1, transport knet\nnodeid: 2 reachable\n   LINK: 0 udp (10.0.0.1->10.0.0.2) enabled connected mtu: 1397\n"
         "   LINK: 1 udp (10.0.1.1->10.0.1.2) enabled mtu: 1397\n"
@@ -241,16 +241,16 @@ def test_a_dead_time_may_have_a_unit(text, seconds):
     assert read(f"keepalive 1\ndeadtime {text}\n").deadtime_s == seconds
 
 
-def test_a_directive_that_heartbeat_does_not_know_is_told():
+def test_an_unknown_heartbeat_directive_is_reported():
     assert read("keepalive 1\nfrobnicate eth0\n").undecoded == (at(2),)
 
 
-def test_cl_status_tells_links():
+def test_cl_status_gives_the_links():
     text = "Heartbeat is running on this machine.\nnode02\nnode01\nactive\ndead\nnode01 eth1 dead\nnode01 eth0 up\n"
     assert states(text) == [("eth1", "node01", None, "dead"), ("eth0", "node01", None, "up")]
 
 
-def test_an_error_message_tells_nothing():
+def test_an_error_message_yields_no_data():
     facts = read("Could not initialize corosync configuration API error 2")
     assert (facts.stack, facts.links, facts.source) == (None, (), at(1))
 

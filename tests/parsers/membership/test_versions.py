@@ -44,7 +44,7 @@ EXPECTED = (
 
 
 @pytest.mark.parametrize(("row", "expected"), [*zip(ROWS, EXPECTED, strict=True)], ids=[row.example for row in ROWS])
-def test_a_row_reads_its_own_example(row, expected):
+def test_a_row_matches_its_own_example(row, expected):
     name, version = expected
     assert read(row.example).packages == {name: Version(version, Source("file", 1))}
 
@@ -75,7 +75,7 @@ def test_no_row_before_it_claims_the_example(row):
         ),
     ],
 )
-def test_a_line_tells_what_is_installed_and_nothing_else(line, expected):
+def test_a_line_yields_only_the_installed_version(line, expected):
     assert packages(line) == expected
 
 
@@ -104,7 +104,7 @@ def test_a_distribution_that_the_collector_did_not_know_is_none():
     assert read("Distribution: None").distribution is None
 
 
-def test_the_system_is_told_by_its_own_files():
+def test_the_system_is_identified_by_its_own_files():
     facts = read(
         'NAME="SLES"\nVERSION_ID="15.1"\nPRETTY_NAME="SUSE Linux Enterprise Server 15 SP1"\nLinux node01 4.12.14-110-default #1 SMP x86_64\n'
     )

@@ -28,7 +28,7 @@ def the_ping(text):
     return ping
 
 
-def test_a_lost_ping_and_a_late_one_are_told_of_a_part_of_the_output():
+def test_lost_and_late_pings_are_found_in_partial_output():
     ping = the_ping(SEED)
     assert (ping.target, ping.lost_sequence) == ("192.168.200.200", (16,))
     assert [(reply.sequence, reply.time_ms, reply.source) for reply in ping.late] == [(17, 2.87, at(4))]
@@ -36,7 +36,7 @@ def test_a_lost_ping_and_a_late_one_are_told_of_a_part_of_the_output():
 
 
 @pytest.mark.corpus
-def test_the_seeds_own_files_tell_the_same():
+def test_the_seed_files_give_the_same_result():
     folder = SHARED / "seed/real-address"
     after = the_ping((folder / "after/node03/ping.txt").read_text())
     started = the_ping((folder / "started/node03/ping.txt").read_text())
@@ -55,13 +55,13 @@ def summary(sent, received):
     return f"\n--- 10.0.0.1 ping statistics ---\n{sent} packets transmitted, {received} received, 0% packet loss, time {(sent - 1) * 1002}ms\n"
 
 
-def test_the_summary_tells_of_pings_that_were_lost_at_the_end():
+def test_the_summary_reveals_pings_lost_at_the_end():
     ping = the_ping(HEAD + reply(2) + reply(3) + summary(5, 2))
     assert ping.lost_sequence == (1, 4, 5)
     assert (ping.sent, ping.received, ping.interval_s) == (5, 2, 1.0)
 
 
-def test_no_answer_at_all_is_all_lost():
+def test_no_replies_means_total_loss():
     assert the_ping(HEAD + summary(3, 0)).lost_sequence == (1, 2, 3)
 
 
@@ -70,7 +70,7 @@ def test_where_lines_were_left_out_nothing_is_lost():
     assert ping.lost_sequence == ()
 
 
-def test_what_ping_tells_as_lost_is_lost_unless_an_answer_came_yet():
+def test_a_ping_reported_as_lost_counts_unless_its_answer_came_late():
     text = (
         HEAD
         + "no answer yet for icmp_seq=1\nno answer yet for icmp_seq=2\n"
@@ -97,7 +97,7 @@ def test_busybox_counts_from_zero_and_iputils_from_one():
     )
 
 
-def test_the_number_begins_anew_after_65535():
+def test_the_sequence_number_wraps_after_65535():
     assert the_ping(reply(65534) + reply(65535) + reply(0) + reply(2)).lost_sequence == (65537,)
 
 
@@ -110,17 +110,17 @@ def test_the_interval_is_that_of_the_printed_times():
     assert the_ping(text).interval_s == 0.2
 
 
-def test_two_runs_are_two():
+def test_two_runs_stay_separate():
     text = HEAD + reply(1) + summary(1, 1) + HEAD.replace("10.0.0.1", "10.0.0.2")
     first, second = reader.read(text.split("\n"), "file").pings
     assert (first.target, second.target, second.replies) == ("10.0.0.1", "10.0.0.2", ())
 
 
-def test_few_answers_make_no_usual_time_and_a_millisecond_is_not_late():
+def test_few_replies_give_no_baseline_and_a_millisecond_is_not_late():
     assert the_ping(reply(1) + reply(2, "time=50 ms")).late == ()
     assert the_ping(reply(1, "time=0.01 ms") * 3 + reply(4, "time=0.5 ms")).late == ()
 
 
-def test_a_file_that_names_any_number_costs_no_memory():
+def test_a_huge_sequence_number_costs_no_memory():
     text = "".join(reply(number) for number in (1, 60000) * 20)
     assert len(the_ping(text).lost_sequence) < network_ping.MAX_LOST + 65536

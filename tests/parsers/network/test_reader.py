@@ -56,14 +56,14 @@ ADDRESSES = (
 )
 
 
-def test_ip_addr_tells_interfaces_and_their_addresses():
+def test_ip_addr_gives_interfaces_and_their_addresses():
     facts = read(IP_ADDR)
     assert facts.interfaces == INTERFACES
     assert facts.addresses == ADDRESSES
     assert facts.undecoded == ()
 
 
-def test_indentation_tells_nothing():
+def test_indentation_does_not_matter():
     assert read("\n".join(line.strip() for line in IP_ADDR.split("\n"))) == read(IP_ADDR)
 
 
@@ -75,7 +75,7 @@ def addresses(text):
     ]
 
 
-def test_one_line_an_address_tells_the_same():
+def test_output_with_one_line_per_address_gives_the_same_result():
     text = (
         "1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft forever preferred_lft forever\n"
         "3: eth1    inet 192.168.200.50/24 scope global secondary eth1:vip\\       valid_lft 2sec preferred_lft 1sec\n"
@@ -136,7 +136,7 @@ def test_ifconfig_until_2012_is_read_without_its_indentation():
     assert facts.undecoded == ()
 
 
-def test_ifconfig_in_japanese_tells_the_same():
+def test_japanese_ifconfig_output_gives_the_same_result():
     text = (
         "eth0      Link encap:イーサネット  ハードウェアアドレス 52:54:00:1A:2B:00\n"
         "          inetアドレス:192.168.28.101  ブロードキャスト:192.168.28.255  マスク:255.255.255.0\n"
@@ -176,7 +176,7 @@ eth0: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu 1500
 
 
 @pytest.mark.parametrize("text", TRANSLATED.values(), ids=TRANSLATED)
-def test_ifconfig_tells_the_same_in_other_languages(text):
+def test_localised_ifconfig_output_gives_the_same_result(text):
     facts = read(text)
     assert [(card.name, card.up, card.mac, card.mtu) for card in facts.interfaces] == [
         ("eth0", True, "52:54:00:1a:2b:00", 1500)
@@ -214,7 +214,7 @@ def test_ifconfig_since_2012_is_read():
     assert facts.undecoded == ()
 
 
-def test_what_two_programs_tell_of_an_address_is_one_row():
+def test_an_address_reported_by_two_programs_is_one_row():
     both = read(NEW_IFCONFIG + "+ ip addr list\n" + IP_ADDR)
     rows = [address for address in both.addresses if address.address == "192.168.200.50"]
     assert rows == [Address("eth1", "192.168.200.50", 24, 4, True, "global", "eth1:vip", at(8))]
@@ -258,7 +258,7 @@ def test_ip_and_ifconfig_of_a_node_agree(path):
         ("", None),
     ],
 )
-def test_a_netmask_is_a_prefix_where_it_is_one(mask, prefix):
+def test_a_valid_netmask_becomes_a_prefix_length(mask, prefix):
     assert prefix_of(mask) == prefix
 
 
@@ -313,13 +313,13 @@ def test_neighbours_are_read_of_ip_and_of_arp():
     assert facts.routes == ()
 
 
-def test_a_line_that_is_not_known_among_others_is_told():
+def test_an_unknown_line_among_known_ones_is_reported():
     assert read(
         "1: lo: <LOOPBACK,UP> mtu 16436\n what is this\n inet 127.0.0.1/8 scope host lo\nand this"
     ).undecoded == (at(2),)
 
 
-def test_other_text_of_the_file_is_none_of_ours():
+def test_unrelated_text_is_ignored():
     text = (
         '##### run "ps axf"\n  PID TTY\n    1 ?  S  0:00 init\n\n##### run "ip -d addr"\n'
         + IP_ADDR

@@ -63,7 +63,7 @@ def test_the_list_of_an_earlier_status_does_not_count(tmp_path):
 
 
 @pytest.mark.parametrize(("second_id", "confidence"), [("cli-ban-web-on-blue", "certain"), ("avoid-blue", "likely")])
-def test_an_entry_without_a_score_is_certain_only_if_its_id_tells_the_score(tmp_path, second_id, confidence):
+def test_an_entry_without_a_score_is_certain_only_if_its_id_implies_the_score(tmp_path, second_id, confidence):
     bans = f"{BAN}\n  * {second_id}\tprevents web from running on blue"
     (tmp_path / "status.txt").write_text(STATUS.format(clock="10:00:00", ban=bans))
     with data_of(tmp_path) as data:

@@ -164,7 +164,7 @@ def same(record, label):
 @pytest.mark.lab
 @of_cases("lab")
 @pytest.mark.long
-def test_snapshots_of_the_lab_tell_no_failure_that_was_none(case):
+def test_lab_snapshots_yield_no_false_failure(case):
     truth = truth_of(case)["failed_operations"]
     for path, snapshot in snapshots_below(case, *NAMES).items():
         assert snapshot.undecoded == []
@@ -177,7 +177,7 @@ def test_snapshots_of_the_lab_tell_no_failure_that_was_none(case):
 
 @pytest.mark.lab
 @of_cases("lab", lambda truth: truth.get("cib_history_failures"))
-def test_the_last_cib_of_a_capture_tells_every_failure_that_its_history_keeps(case):
+def test_the_last_cib_of_a_capture_yields_every_failure_in_its_history(case):
     labels = {
         (each["on_node"], int(each["call-id"]), int(each["rc-code"])) for each in truth_of(case)["cib_history_failures"]
     }
@@ -188,7 +188,7 @@ def test_the_last_cib_of_a_capture_tells_every_failure_that_its_history_keeps(ca
 
 @pytest.mark.lab
 @of_cases("lab", lambda truth: "crm_mon_failed_actions" in truth)
-def test_the_last_crm_mon_of_a_capture_tells_every_failed_action_that_it_lists(case):
+def test_the_last_crm_mon_of_a_capture_yields_every_listed_failed_action(case):
     labels = truth_of(case)["crm_mon_failed_actions"]
     for path, snapshot in snapshots_below(case, "crm_mon*.txt").items():
         if "snap" not in path.parts:
@@ -198,7 +198,7 @@ def test_the_last_crm_mon_of_a_capture_tells_every_failed_action_that_it_lists(c
 @pytest.mark.lab
 @of_cases("lab")
 @pytest.mark.long
-def test_text_xml_and_cib_of_one_moment_tell_the_same(case):
+def test_text_xml_and_cib_of_one_moment_agree(case):
     """Three programs wrote them, and three readers read them."""
     for path, configured in snapshots_below(case, "cib.xml").items():
         agents = {name: {configured.agents[name]} for name in configured.agents}

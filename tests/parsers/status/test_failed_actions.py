@@ -108,7 +108,7 @@ def fields_of(text, *names):
         ),
     ],
 )
-def test_every_shape_tells_the_same_things(text, expected):
+def test_every_format_gives_the_same_data(text, expected):
     names = ("resource", "operation", "interval_ms", "node", "call", "rc", "rc_text", "status", "exit_reason")
     assert fields_of(text, *names) == expected
     assert ENTRY_START.match(text.lstrip(" *"))
@@ -120,7 +120,7 @@ def test_brackets_colons_and_field_names_inside_a_reason_stay_in_it():
     assert fields_of(text, "exit_reason", "status", "exec_ms") == (reason, "complete", 44)
 
 
-def test_until_1_1_11_queued_and_exec_were_printed_in_each_others_place():
+def test_queued_and_exec_are_swapped_up_to_1_1_11():
     assert fields_of(OLD_TIMED, "exec_ms") == (399,)
     assert fields_of(DETAILED, "exec_ms") == (950,)
 
@@ -170,11 +170,11 @@ def test_other_text_is_no_failed_action(text):
         (None, None),
     ],
 )
-def test_an_operation_key_is_taken_apart_from_behind(key, parts):
+def test_an_operation_key_is_split_from_the_right(key, parts):
     assert split_key(key) == parts
 
 
-def test_each_eras_words_mean_the_same_code():
+def test_result_names_of_all_versions_map_to_the_same_code():
     assert [rc_of(text) for text in ("unknown error", "error", "Error occurred")] == [1, 1, 1]
     assert [rc_of(text) for text in ("master", "promoted", "Promoted")] == [8, 8, 8]
     assert rc_of("all is well") is None
@@ -209,7 +209,7 @@ def test_what_counts_as_a_failure(result, failed):
 
 
 @given(st.text(max_size=120))
-def test_no_text_makes_it_raise(text):
+def test_no_text_raises_an_exception(text):
     read_failure(text)
 
 

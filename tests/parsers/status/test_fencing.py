@@ -38,12 +38,12 @@ def test_failed_fencing_is_read(version, text):
     assert event.reason == ("No such device (st)" if "reason" in version else None)
 
 
-def test_a_later_attempt_that_worked_is_told():
+def test_a_later_successful_attempt_is_reported():
     first, then = listed(LISTS["2.1"].rstrip() + " (a later attempt from node03 succeeded)\n")
     assert (fields_of(first), fields_of(then)) == (FAILED, ("node02", "reboot", "OK", "node03"))
 
 
-def test_what_worked_and_what_is_pending():
+def test_successful_and_pending_fencings_are_read():
     text = (
         "Fencing History:\n  * reboot of node02 successful: delegate=node01, client=a.9, origin=node01, completed='2026-11-23 02:50:50Z'\n"
         "  * off of node03 pending: client=a.9, origin=node01\n"
@@ -52,7 +52,7 @@ def test_what_worked_and_what_is_pending():
 
 
 @pytest.mark.parametrize("ended", ['status="failed" exit-reason="no plug"', 'state="failed"'])
-def test_the_xml_has_the_same(ended):
+def test_the_xml_gives_the_same_fencings(ended):
     event = f'<fence_event action="reboot" target="node02" delegate="node01" {ended} completed="2026-11-23 02:50:50Z"/>'
     tree = xml_tree.parse(f"<pacemaker-result><fence_history>{event}</fence_history></pacemaker-result>".encode())
     [event] = xml.read(tree.root, "crm_mon.xml", timezone.utc).fencings

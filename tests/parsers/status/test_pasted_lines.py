@@ -53,7 +53,7 @@ def test_the_blanks_with_which_a_terminal_fills_a_broken_line_are_no_part_of_it(
 
 @pytest.mark.parametrize("text", OUTPUTS)
 @pytest.mark.parametrize("width", [80, 100])
-def test_an_output_that_a_terminal_cut_tells_the_same(text, width):
+def test_output_wrapped_by_a_terminal_gives_the_same_result(text, width):
     whole, mended = snapshot(text), snapshot(cut(text, width))
     assert (mended.nodes, mended.resources, mended.attributes) == (whole.nodes, whole.resources, whole.attributes)
     assert (mended.cluster, mended.time_us, mended.fail_counts) == (whole.cluster, whole.time_us, whole.fail_counts)
@@ -93,7 +93,7 @@ THREE = [
         ["Dear list,", "what does this mean?", "", ENTRY, SECOND, "", "Regards, A. Admin"],
     ],
 )
-def test_an_entry_survives_what_people_do_to_it(lines):
+def test_an_entry_survives_pasting_and_wrapping(lines):
     found = read(lines, "mail.txt", timezone.utc)
     [record] = found.operations
     assert (record.resource, record.call, record.exit_reason, record.exec_ms) == (
@@ -112,7 +112,7 @@ def test_an_entry_that_ctime_broke_into_three_lines_is_one():
     assert (record.resource, record.rc_text, record.exec_ms, record.source.line) == ("pgsql", "unknown error", 399, 2)
 
 
-def test_of_two_outputs_in_one_file_the_last_tells_how_things_stand():
+def test_the_last_of_two_outputs_in_one_file_gives_the_state():
     before = ERA_1_0.replace("Mon Nov 23 03:04:12 2026", "Mon Nov 23 03:00:00 2026").replace(
         "Online: [ node01 ]", "Online: [ node09 ]"
     )
@@ -141,7 +141,7 @@ def test_lines_inside_a_section_that_no_rule_knows_are_counted():
         "Dear list,\n\nmy resource does not start: what is wrong?\n",
     ],
 )
-def test_other_text_does_not_look_like_it(text):
+def test_other_text_is_not_taken_for_a_status(text):
     assert not looks_like_status(text)
 
 
@@ -149,7 +149,7 @@ WORDS = st.sampled_from([line for text in (*OUTPUTS, WRAPPED_AT_80) for line in 
 
 
 @given(st.lists(st.one_of(WORDS, st.text(max_size=60)), max_size=25))
-def test_no_text_makes_it_raise(lines):
+def test_no_text_raises_an_exception(lines):
     found = read(lines, "any", timezone.utc)
     assert all(1 <= source.line <= len(lines) for source in found.undecoded)
     assert all(1 <= record.source.line <= len(lines) for record in found.operations)
@@ -157,5 +157,5 @@ def test_no_text_makes_it_raise(lines):
 
 
 @given(st.text(max_size=400))
-def test_no_damage_makes_it_raise(text):
+def test_no_damage_raises_an_exception(text):
     read(text.split("\n"), "any", timezone.utc)

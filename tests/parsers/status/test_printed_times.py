@@ -17,7 +17,7 @@ Failed Resource Actions:
 
 
 @pytest.mark.parametrize(("day", "has_zone"), [("Tue May 16", True), ("Wed May 17", True), ("Tue Dec 12", False)])
-def test_only_a_recent_failure_tells_the_zone_and_each_time_is_shown_as_written(tmp_path, day, has_zone):
+def test_only_a_recent_failure_gives_the_zone_and_each_time_is_shown_as_written(tmp_path, day, has_zone):
     (tmp_path / "status.txt").write_text(STATUS.format(day=day))
     with data_of(tmp_path) as data:
         [status] = data.snapshots

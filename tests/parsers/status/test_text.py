@@ -50,7 +50,7 @@ def test_every_line_of_an_output_is_understood_and_the_output_recognised(text):
     assert looks_like_status(text)
 
 
-def test_the_header_tells_stack_dc_quorum_version_and_time():
+def test_the_header_gives_stack_dc_quorum_version_and_time():
     old, new = snapshot(ERA_1_0), snapshot(ERA_2_0)
     assert (old.cluster.stack, old.cluster.dc, old.cluster.quorum) == ("heartbeat", "node01", False)
     assert old.cluster.versions == {"pacemaker": "1.0.12-unknown"}
@@ -139,7 +139,7 @@ def test_a_resource_on_two_nodes_is_two_rows():
     assert {node for name, node in states(ERA_1_0) if name == "r_two"} == {"node01", "node02"}
 
 
-def test_clones_bundles_and_groups_in_clones_hold_what_stands_below_them():
+def test_clones_bundles_and_cloned_groups_contain_their_indented_members():
     new = states(ERA_2_0)
     assert [(new["p_state", node].role, new["p_state", node].parent) for node in ("node02", "node01", "rem01")] == [
         ("Slave", "c_state"),
@@ -174,7 +174,7 @@ def test_failed_stands_in_the_place_of_a_role_which_is_not_guessed_for_a_promota
     assert [clone["p", node].role for node in ("node02", "node01")] == [None, "Master"]
 
 
-def test_grouped_by_node_the_heading_tells_where_a_resource_is():
+def test_in_output_grouped_by_node_the_heading_gives_a_resource_s_location():
     found = states(BY_NODE)
     assert (found["r_ip", "node01"].role, found["r_app", "node02"].failed, found["r_off", None].role) == (
         "Started",
@@ -195,12 +195,12 @@ def test_failed_actions_are_operations_and_failed_fencing_is_not():
     assert failures(ERA_2_0) == [("r_app", "stop", "node02", 9, None)]
 
 
-def test_an_operation_names_the_line_that_tells_it():
+def test_an_operation_cites_its_source_line():
     [record] = snapshot(ERA_2_0).operations
     assert ERA_2_0.strip("\n").split("\n")[record.source.line - 1].startswith("  * r_app_stop_0")
 
 
-def test_a_failure_that_1_1_12_shows_twice_is_told_twice():
+def test_a_failure_that_1_1_12_shows_twice_is_listed_twice():
     line = "    r_app_stop_0 on node02 'unknown error' (1): call=9, status=complete, last-rc-change='Mon Nov 23 03:07:32 2026', queued=0ms, exec=5ms"
     assert failures(f"Failed actions:\n{line}\n{line}") == [("r_app", "stop", "node02", 9, None)] * 2
 
@@ -218,7 +218,7 @@ Failed Resource Actions:
     assert failures(text) == [("r_ip", "start", "node02", 12, "[findif] failed")]
 
 
-def test_a_failure_that_only_the_history_tells_is_told_too():
+def test_a_failure_found_only_in_the_history_is_listed():
     text = """
 Operations:
 * Node node02:
@@ -232,7 +232,7 @@ Operations:
     assert failures(text) == [("r_ip", "start", "node02", 5, None)]
 
 
-def test_what_crm_simulate_foresees_is_not_the_state():
+def test_crm_simulate_s_prediction_is_not_taken_for_the_state():
     text = """
 Current cluster status:
   * Node List:
@@ -260,7 +260,7 @@ def test_remarks_at_the_ends_of_lines_are_no_nodes():
 
 
 @pytest.mark.long
-def test_the_quick_look_passes_over_nothing_that_the_thorough_one_takes():
+def test_the_quick_check_rejects_nothing_that_the_full_check_accepts():
     """Of a bundle's hundred files a few are crm_mon's; the others must cost next to nothing, and none be lost."""
     roots = [DATA.parent, *(SHARED / name for name in LISTED)]
     files = [path for root in roots for path in (root, *root.rglob("*")) if path.is_file()]

@@ -85,7 +85,7 @@ def snapshot(text, zone=timezone.utc):
     return xml.read(xml_tree.parse(text.encode()).root, "node01/crm_mon.xml", zone)
 
 
-def test_the_summary_tells_stack_dc_quorum_and_version():
+def test_the_summary_gives_stack_dc_quorum_and_version():
     cluster = snapshot(OLD).cluster
     assert (cluster.stack, cluster.dc, cluster.quorum) == ("corosync", "node01", False)
     assert cluster.versions == {"pacemaker": "1.1.24-3850484742"}
@@ -101,7 +101,7 @@ def test_nodes_are_worded_as_in_text():
     assert snapshot(NEW).nodes == [NodeState("node02", "standby"), NodeState("web-bundle-0", "online", ("guest",))]
 
 
-def test_resources_name_what_holds_them_and_where_they_are():
+def test_resources_have_their_parent_and_node():
     found = {(state.id, state.node): state for state in snapshot(OLD).resources}
     master = found["p_state", "node02"]
     assert (master.agent, master.role, master.parent, master.managed) == (
@@ -126,7 +126,7 @@ def test_attributes_and_fail_counts():
     assert found.fail_counts == [FailCount("p_state", "node01", "INFINITY", "1", "Mon Nov 23 02:51:56 2026")]
 
 
-def test_a_failure_is_told_once_though_the_history_has_it_too():
+def test_a_failure_that_is_also_in_the_history_is_listed_once():
     [record] = snapshot(OLD).operations
     assert (record.resource, record.operation, record.node, record.call, record.rc) == (
         "p_state",
@@ -138,19 +138,19 @@ def test_a_failure_is_told_once_though_the_history_has_it_too():
     assert (record.status, record.exec_ms, record.source.line) == ("complete", 18, 35)
 
 
-def test_a_reason_escaped_twice_is_brought_back():
+def test_a_doubly_escaped_reason_is_unescaped():
     [record] = snapshot(OLD).operations
     assert record.exit_reason == "couldn't <go>"
 
 
-def test_the_words_of_3_0_are_brought_to_those_of_before():
+def test_terms_of_3_0_are_mapped_to_the_earlier_ones():
     assert [(each.status, each.rc_text, each.exit_reason) for each in snapshot(NEW).operations] == [
         ("complete", "Error occurred", None),
         ("Timed Out", "Not running", None),
     ]
 
 
-def test_without_a_key_task_and_interval_tell_the_operation():
+def test_without_a_key_task_and_interval_identify_the_operation():
     record = snapshot(NEW).operations[1]
     assert (record.resource, record.operation, record.interval_ms) == ("r_ip", "monitor", 10_000)
 
@@ -164,7 +164,7 @@ def test_times_without_a_zone_are_in_the_readers_zone_and_others_are_not():
 @pytest.mark.parametrize(
     "text", ["<crm_mon/>", '<pacemaker-result><status code="102" message="Not connected"/></pacemaker-result>']
 )
-def test_a_document_without_a_status_tells_nothing(text):
+def test_a_document_without_a_status_yields_nothing(text):
     found = snapshot(text)
     assert (found.nodes, found.resources, found.operations, found.cluster.dc) == ([], [], [], None)
 
@@ -183,7 +183,7 @@ def test_a_document_cut_off_anywhere_is_read_as_far_as_it_goes(place):
     ),
     st.text("x0-:_ 9é", max_size=8),
 )
-def test_no_value_makes_it_raise(name, value):
+def test_no_value_raises_an_exception(name, value):
     for text in (OLD, NEW):
         root = xml_tree.parse(text.encode()).root
         for element in root.iter():

@@ -89,7 +89,7 @@ def test_a_log_without_years_may_span_several():
 
 
 @pytest.mark.skipif(not which("dpkg"), reason="needs dpkg")
-def test_an_upgrade_is_told_from_a_downgrade_as_dpkg_does():
+def test_upgrades_and_downgrades_are_distinguished_as_by_dpkg():
     for old, new in combinations(["1.0-1", "1.0~rc1-1", "1:0.9", "1.0+b1-1", "1.0a-1", "1.0-1+deb12u1", "1.0.1"], 2):
         is_newer = subprocess.run(["dpkg", "--compare-versions", new, "gt", old], check=False).returncode == 0
         (change,) = package_logs.read([f"2024-11-23 02:01:35 upgrade x {old} {new}"], "log", NOW).package_changes

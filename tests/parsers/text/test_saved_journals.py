@@ -56,7 +56,7 @@ def test_an_entry_without_a_message_keeps_its_header():
     assert journal_line(without("MESSAGE")) == HEADER
 
 
-def test_an_entry_of_json_pretty_stands_at_its_message(tmp_path):
+def test_a_json_pretty_entry_has_the_line_number_of_its_message(tmp_path):
     saved = f"{json.dumps(FIELDS, indent=8)}\n" * 2
     assert restored_in(tmp_path, saved) == (("journal-json",), [LINE, LINE], [5, 13])
 
@@ -85,7 +85,7 @@ def test_an_entry_in_the_answer_of_a_log_server_stands_where_its_object_begins(t
     assert restored_in(tmp_path, json.dumps({"hits": hits}, indent=1)) == (("a JSON document",), LINES, [3, 7, 11, 15])
 
 
-def test_of_a_result_of_ansible_only_the_printed_lines_are_read_and_only_once(tmp_path):
+def test_only_the_printed_lines_of_an_ansible_result_are_read_once(tmp_path):
     result = {"cmd": "journalctl", "stdout": LOG.rstrip(), "stdout_lines": LINES}
     saved = f"ok: [node02] => {json.dumps(result, indent=4)}\n"
     assert restored_in(tmp_path, saved) == (("a JSON document",), LINES, [3, 3, 3, 3])

@@ -47,7 +47,7 @@ PLAIN = {
 
 
 @pytest.mark.parametrize("case", PLAIN)
-def test_a_text_without_the_signs_of_a_form_is_read_as_it_is(tmp_path, case):
+def test_plain_text_is_not_converted(tmp_path, case):
     assert restored_in(tmp_path, PLAIN[case]) is None
 
 
@@ -71,7 +71,7 @@ def test_characters_that_a_program_changed_are_restored(tmp_path, saved, form, m
 
 
 @pytest.mark.parametrize("end", ["", "\n"])
-def test_returns_end_lines_where_there_is_hardly_a_newline(tmp_path, end):
+def test_carriage_returns_end_lines_if_newlines_are_rare(tmp_path, end):
     assert restored_in(tmp_path, "\r".join(LINES) + end) == (("text with Mac line endings",), LINES, [1, 1, 1, 1])
 
 

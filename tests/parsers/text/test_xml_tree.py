@@ -32,7 +32,7 @@ def test_carriage_returns_do_not_count_as_lines():
     assert [state.line for state in root_of(CIB.replace(b"\n", b"\r\n")).iter("node_state")] == [4, 6]
 
 
-def test_what_a_shell_printed_before_is_skipped_and_its_lines_are_counted():
+def test_leading_shell_output_is_skipped_and_counted():
     document = parse(b"warning: old schema\n\n" + CIB)
     assert document.error is None
     assert document.root.find("status").line == 5
@@ -49,7 +49,7 @@ def test_find_looks_at_children_and_iter_at_everything_below():
     assert [element.tag for element in root.iter()] == ["cib", "status", "node_state", "node_state"]
 
 
-def test_iter_of_any_element_is_what_a_walk_from_it_meets():
+def test_iter_matches_a_recursive_walk():
     root = root_of(b"<a><b><c/><b/></b><b><c><c/></c></b><d/></a>")
 
     def walked(element):
@@ -62,19 +62,19 @@ def test_iter_of_any_element_is_what_a_walk_from_it_meets():
         ]
 
 
-def test_a_document_cut_off_gives_what_stands_before_the_cut_and_says_so():
+def test_a_truncated_document_is_read_up_to_the_cut_and_flagged():
     document = parse(CIB[: CIB.index(b"<node_state id")])
     assert [state.get("uname") for state in document.root.iter("node_state")] == ["node01"]
     assert document.error.startswith("line 6: ")
 
 
-def test_text_behind_the_document_is_told_and_harms_nothing():
+def test_trailing_text_is_reported_and_harmless():
     document = parse(CIB + b"[root@node01 ~]#\n")
     assert document.root.find("status") is not None
     assert document.error is not None
 
 
-def test_bytes_that_are_no_utf_8_are_replaced_and_told():
+def test_invalid_utf_8_is_replaced_and_reported():
     document = parse(CIB.replace(b'uname="node02"', b'uname="node\x8102"'))
     assert [state.get("uname") for state in document.root.iter("node_state")] == ["node01", "node\ufffd02"]
     assert "UTF-8" in document.error
@@ -94,20 +94,20 @@ def test_a_document_that_declares_entities_is_refused(data, tmp_path, unasked_se
 
 
 @pytest.mark.parametrize("data", [b"", b"crm_mon: Connection to cluster failed\n", b"<"])
-def test_what_is_no_document_has_no_root_but_an_error(data):
+def test_invalid_xml_gives_an_error_and_no_root(data):
     document = parse(data)
     assert document.root is None
     assert document.error
 
 
-def test_nesting_deeper_than_python_recurses_is_read():
+def test_nesting_beyond_the_recursion_limit_is_read():
     depth = 20_000
     deepest = list(root_of(b"<a>" * depth + b"</a>" * depth).iter("a"))
     assert len(deepest) == depth
 
 
 @given(st.binary(max_size=300))
-def test_no_bytes_make_it_raise(data):
+def test_no_bytes_raise_an_exception(data):
     document = parse(data)
     assert document.root is None or isinstance(document.root, XmlElement)
 

@@ -41,7 +41,7 @@ def test_an_unrelated_step_in_the_middle_of_an_incident_is_not_part_of_it(read):
 
 
 @pytest.mark.parametrize(("number", "kept"), [(1, {"failed", "restarted"}), (2, {"fenced", "moved"})])
-def test_the_shortest_story_keeps_the_account_of_the_told_incident(read, number, kept):
+def test_the_shortest_story_keeps_the_account_of_the_headline_incident(read, number, kept):
     data = read(*RESTART, *CRASH, back(3050, "blue"))
     story = report_of(data, incidents_of(data)[number - 1]).story
     assert {step.incidents for step in story if step.is_essential} == {(number,)}

@@ -30,7 +30,7 @@ R_IP = ConfiguredResource(
 )
 
 
-def test_a_resource_is_told_setting_by_setting():
+def test_a_resource_is_compared_setting_by_setting():
     rows = [
         (setting.kind, setting.subject, setting.name, setting.value, setting.source.line)
         for setting in settings(Configuration("cib", (R_IP,)))

@@ -21,7 +21,7 @@ def test_an_event_keeps_its_own_words_and_its_place():
     assert made.time == BEGIN.replace(second=35, microsecond=575_000)
 
 
-def test_what_a_line_does_not_tell_is_none():
+def test_fields_missing_from_a_line_are_none():
     made = row(event(1, "Quorum acquired", node=None, writer=None)._replace(time_us=None))
     assert (made.time, made.node, made.resource, made.operation) == (None, None, None, None)
 
@@ -73,7 +73,7 @@ def test_lines_without_a_time_are_never_the_same():
     assert len(merged(timeless, timeless._replace(line=9))) == 2
 
 
-def test_a_line_without_a_time_stands_last():
+def test_an_undated_line_comes_last():
     [first, last] = merged(START._replace(time_us=None), event(59, "later"))
     assert (first.row.text, last.row.time) == ("later", None)
 

@@ -20,7 +20,7 @@ def test_a_failure_among_thousands_of_routine_lines_is_shown():
     assert "r_ip" in [entry.row.resource for entry in chosen.key_events]
 
 
-def test_what_is_shown_stands_in_order_of_time():
+def test_shown_events_are_sorted_by_time():
     times = [
         entry.row.time
         for entry in excerpt_of(event_table(by_column(crowded().event_rows), crowded().failed_operations)).shown
@@ -28,12 +28,12 @@ def test_what_is_shown_stands_in_order_of_time():
     assert times == sorted(times)
 
 
-def test_a_failure_that_repeats_is_told_a_few_times_and_listed_every_time():
+def test_a_repeated_failure_is_described_a_few_times_and_listed_every_time():
     chosen = excerpt_of(event_table(by_column(repeating().event_rows), repeating().failed_operations))
     assert (len(chosen.key_events), len(chosen.shown)) == (MAX_REPEATS, 334)
 
 
-def test_routine_is_not_among_what_matters():
+def test_routine_events_are_not_important():
     chosen = excerpt_of(event_table(by_column(nic_none().event_rows), nic_none().failed_operations))
     kinds = {entry.row.kind for entry in chosen.key_events}
     assert "operation-result" in kinds
@@ -49,7 +49,7 @@ def test_the_events_of_an_incident_outweigh_errors_at_other_times():
     assert [entry.row.text for entry in chosen.key_events] == ["Quorum lost", START.text]
 
 
-def test_a_line_without_a_time_is_not_among_what_matters():
+def test_undated_lines_are_not_important():
     assert excerpt(START._replace(time_us=None)).key_events == ()
 
 
@@ -69,7 +69,7 @@ def chosen(story, most):
     ]
 
 
-def test_a_short_story_is_told_whole():
+def test_a_short_story_is_shown_in_full():
     story = [step(minute) for minute in range(3)]
     assert chosen(story, 3) == [(False, ["r_ip started on node01"] * 3)]
 

@@ -37,7 +37,7 @@ def test_a_threshold_counts_where_failures_can_reach_it():
     assert [count.ban_threshold for count in counts] == [None, None, None, None, "5"]
 
 
-def test_nodes_stand_in_the_order_of_their_numbers():
+def test_nodes_are_sorted_numerically():
     assert names(cluster_data(nodes=[NodeState(name, "online") for name in ("node10", "node2")])) == ["node2", "node10"]
 
 

@@ -65,7 +65,7 @@ def test_the_lines_of_all_nodes_are_in_one_order_of_time(logs):
     ]  # fmt: skip
 
 
-def test_only_what_is_proof_is_quoted(logs):
+def test_only_proof_lines_are_quoted(logs):
     found = context(logs, RESULT)
     quoted = [line.line for line in found.lines if line.quoted]
     assert quoted == [RESULT]
@@ -85,7 +85,7 @@ def test_a_line_of_a_file_that_is_no_log_has_only_its_neighbours(logs):
     assert (found.time, [(line.line.line, line.quoted) for line in found.lines]) == (None, [(1, True), (2, False)])
 
 
-def test_what_can_no_longer_be_read_has_no_surroundings(logs):
+def test_an_unreadable_file_gives_no_context(logs):
     logs.quotes = Quotes({})
     assert line_contexts(logs, [RESULT]) == {}
 
@@ -115,7 +115,7 @@ def test_compressed_logs_are_quoted_as_plain_ones_are(logs, tmp_path):
 
 
 @pytest.mark.parametrize(("passed", "lines"), [([(800 * 50, 800)], 7), ([], 0)])
-def test_a_budget_is_spent_on_what_must_be_read_alone(tmp_path, monkeypatch, passed, lines):
+def test_separate_reads_are_limited_by_a_budget(tmp_path, monkeypatch, passed, lines):
     """Of a log of 900 lines a tenth may be read: enough where reading may begin at line 801."""
     monkeypatch.setattr(context_lines, "MAX_SCANNED_BYTES", 90 * 50)
     logs = [f"Nov 23 02:{number // 60:02}:{number % 60:02} node01 crmd: {number}".ljust(49) for number in range(900)]

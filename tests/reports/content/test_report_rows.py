@@ -30,7 +30,7 @@ def test_an_event_is_about_its_node_or_else_about_its_writer():
     assert event_table(by_column([event(1, "x", node="node02"), event(2, "x", node=None)])).node == ("node02", "node01")
 
 
-def test_of_copies_the_one_with_a_fraction_of_the_second_is_shown_though_another_is_longer():
+def test_the_duplicate_with_subsecond_time_wins_over_a_longer_one():
     [merged] = excerpt_of(
         event_table(by_column([event(1, "Quorum lost | members=1"), event(1.5, "Quorum lost", line=2)]))
     ).shown

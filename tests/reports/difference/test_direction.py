@@ -35,7 +35,7 @@ def test_a_change_is_worse_and_its_opposite_better(part, subject, name, good, ba
         ("Placement", ChangedValue("r_ip", "runs on", "node01", "node02")),
     ],
 )
-def test_what_is_neither_is_called_neither(part, change):
+def test_a_neutral_change_is_neither_better_nor_worse(part, change):
     assert direction_of(part, change) is None
 
 

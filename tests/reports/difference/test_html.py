@@ -26,7 +26,7 @@ def heads(html):
     ]
 
 
-def test_the_columns_of_findings_are_called_what_they_hold():
+def test_finding_columns_are_named_after_their_contents():
     assert heads(render(DIFFERENCE)) == [
         ["Change", "Severity", "Rule", "Before", "After"],
         ["Change", "Subject", "What", "Before", "After"],

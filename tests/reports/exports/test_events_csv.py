@@ -19,19 +19,19 @@ def test_the_columns_are_those_of_an_event():
     assert list(row) == ["time", *Event._fields[1:]]
 
 
-def test_an_event_reads_back():
+def test_an_event_round_trips():
     [row] = cells([START])
     assert row["time"] == "2026-11-23T02:01:35.575000+00:00"
     assert (row["resource"], row["rc"], row["text"], row["line"]) == ("r_ip", "1", START.text, "365")
 
 
-def test_what_is_missing_is_empty():
+def test_missing_values_are_empty_cells():
     [row] = cells([event(1, "Quorum acquired")._replace(time_us=None)])
     assert (row["time"], row["rc"], row["resource"], row["value"]) == ("", "", "", "")
 
 
 @pytest.mark.parametrize("text", ["a, b", 'say "no"', '"', ",", "it's; fine"])
-def test_what_parts_cells_may_stand_in_one(text):
+def test_delimiters_are_quoted(text):
     [row] = cells([event(1, text)._replace(resource=text)])
     assert (row["text"], row["resource"]) == (text, text)
 

@@ -17,11 +17,11 @@ def document():
     return json.loads(render(build_report(nic_none(), [NO_ROUTE], version=VERSION)))
 
 
-def test_the_schema_is_one():
+def test_the_schema_is_valid():
     jsonschema.Draft202012Validator.check_schema(PUBLISHED)
 
 
-def test_every_report_is_as_the_schema_says(report):
+def test_every_report_matches_the_schema(report):
     jsonschema.Draft202012Validator(CLOSED).validate(json.loads(render(report)))
 
 
@@ -33,7 +33,7 @@ def test_every_report_is_as_the_schema_says(report):
         {"findings": [{"rule": "x"}]},
     ],
 )
-def test_the_schema_refuses_what_is_no_report(document, broken):
+def test_the_schema_rejects_other_documents(document, broken):
     assert not jsonschema.Draft202012Validator(PUBLISHED).is_valid(document | broken)
 
 
@@ -56,7 +56,7 @@ def test_the_keys_are_those_of_the_contract_in_its_order(document):
     ]  # fmt: skip
 
 
-def test_a_failed_start_reads_back(document):
+def test_a_failed_start_round_trips(document):
     [failed] = document["failed_operations"]
     assert (failed["resource"], failed["rc"], failed["exit_reason"]) == ("r_ip", 1, "[findif] failed")
     assert failed["time"] == "2026-11-23T02:01:35.575000+00:00"
@@ -65,7 +65,7 @@ def test_a_failed_start_reads_back(document):
     assert document["findings"][0]["confidence"] == "certain"
 
 
-def test_the_story_is_told_step_by_step(document):
+def test_the_story_is_shown_step_by_step(document):
     steps = [(step["kind"], step["severity"], step["source"]) for step in document["story"]]
     assert ("started", "good", {"file": "node01/pacemaker.log", "line": 503}) in steps
     assert [step["text"] for step in document["story"] if step["kind"] == "failed"] == [
@@ -73,11 +73,11 @@ def test_the_story_is_told_step_by_step(document):
     ]
 
 
-def test_all_events_are_there_each_line_of_each_log(document):
+def test_every_event_line_of_every_log_is_exported(document):
     assert len(document["timeline"]) == len(nic_none().event_rows)
 
 
-def test_what_is_unknown_is_null():
+def test_unknown_values_are_null():
     document = json.loads(
         render(build_report(cluster_data([START._replace(time_us=None, resource=None)]), [], version=VERSION))
     )
@@ -86,7 +86,7 @@ def test_what_is_unknown_is_null():
     assert (document["timeline"][0]["time"], document["timeline"][0]["resource"]) == (None, None)
 
 
-def test_hostile_text_reads_back_as_it_was_but_for_what_is_no_unicode():
+def test_hostile_text_round_trips_except_for_invalid_unicode():
     document = json.loads(render(build_report(hostile(), [], version=VERSION)))
     assert [node["name"] for node in document["nodes"]][:5] == list(HOSTILE[:5])
     assert "\ufffd\ufffd" in document["nodes"][5]["name"]

@@ -151,7 +151,7 @@ def test_one_switch_chooses_between_crm_and_pcs():
         ),
     ],
 )
-def test_no_heading_stands_twice_and_no_step_moves(kinds, expected):
+def test_no_heading_repeats_and_no_step_moves(kinds, expected):
     steps = [RemedyStep("Do this.", (), kind, number) for number, kind in enumerate(kinds.split(), 1)]
     assert [(heading, len(run)) for heading, run in group_under_headings(steps)] == list(expected.items())
     assert [step for _, run in group_under_headings(steps) for step in run] == steps

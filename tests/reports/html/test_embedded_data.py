@@ -28,7 +28,7 @@ def event_tuples(events):
     return list(zip(*columns, events["line"], strict=True))[: events["events"]]
 
 
-def test_every_event_stands_in_the_columns_in_the_order_of_the_report(report):
+def test_the_columns_hold_every_event_in_report_order(report):
     embedded_data = json.loads(report_json.render(report))["timeline"]
     names = ("node", "kind", "text", "resource", "operation")
     wanted = [(*(row[name] for name in names), row["source"]["file"], row["source"]["line"]) for row in embedded_data]
@@ -42,14 +42,14 @@ def test_times_are_distances_in_microseconds():
     assert embedded_data["time"] == [START.time_us, 7, None]
 
 
-def test_a_line_in_two_logs_is_told_by_one_of_them():
+def test_a_line_in_two_logs_is_quoted_from_one():
     embedded_data = data_of(build_report(nic_none(), [NO_ROUTE], version=VERSION))["events-data"]
     rows = event_tuples(embedded_data)
     shown_by = {rows[int(other)][5:]: rows[lead][5:] for other, lead in embedded_data["same"].items()}
     assert shown_by["node02/ha-log", 115] == ("node02/pacemaker.log", 365)
 
 
-def test_the_rest_of_the_report_is_there_less_its_timeline():
+def test_the_rest_of_the_report_is_embedded_without_its_timeline():
     report = build_report(nic_none(), [NO_ROUTE], version=VERSION)
     assert data_of(report)["report-data"] == json.loads(report_json.render(report)) | {"timeline": None}
 
@@ -61,12 +61,12 @@ def test_a_short_block_is_readable_and_a_long_one_packed():
 
 
 @pytest.mark.parametrize("text", ["</script><script>alert(1)</script>", "<!-- <script", "\u2028"])
-def test_no_text_ends_its_block(text):
+def test_no_text_can_close_its_script_block(text):
     made = data_block("x", {"text": text})
     assert "<" not in made.text
     assert read(made) == {"text": text}
 
 
-def test_hostile_events_read_back_but_for_what_is_no_unicode():
+def test_hostile_events_round_trip_except_for_invalid_unicode():
     embedded_data = data_of(build_report(hostile(), [], version=VERSION))["events-data"]
     assert embedded_data["text"]["values"][0] == "<script>alert(1)</script>"

@@ -41,7 +41,7 @@ def test_every_element_is_closed(made):
     assert (made.unbalanced, made.stack) == ([], [])
 
 
-def test_every_id_is_there_once_and_every_link_within_leads_somewhere(made):
+def test_ids_are_unique_and_internal_links_resolve(made):
     ids = [attrs["id"] for _, attrs in made.elements if "id" in attrs]
     assert len(ids) == len(set(ids))
     inside = {attrs["href"][1:] for attrs in made.of("a") if attrs["href"].startswith("#")}
@@ -69,7 +69,7 @@ def test_nothing_is_fetched_from_elsewhere(made):
     assert not re.search(r"@import|url\(", made.texts["style"])
 
 
-def test_no_element_carries_a_handler_or_a_script_address(made):
+def test_no_element_has_an_event_handler_or_javascript_url(made):
     for _, attrs in made.elements:
         assert not [name for name in attrs if name.startswith("on")]
         assert not str(attrs.get("href", "")).startswith("javascript:")
@@ -144,7 +144,7 @@ def test_each_finding_has_an_address_and_its_own_markdown():
     assert {"finding-1", "finding-2", "finding-1-markdown", "finding-2-markdown", "failure-1"} <= ids
 
 
-def test_what_happened_is_told_in_sentences():
+def test_events_are_described_in_sentences():
     html = render(build_report(nic_none(), [NO_ROUTE], version=VERSION))
     story = html[html.index('<section id="story"') :]
     assert '<span class="message">r_ip failed to start on node02 ([findif] failed)</span>' in story

@@ -47,7 +47,7 @@ def test_the_headline_is_the_verdict():
     assert headline.startswith("# r_ip could not start on node02: node02 has no interface in 192.168.200.0/24")
 
 
-def test_proof_and_commands_stand_in_fences():
+def test_proof_and_commands_are_in_code_fences():
     text = render(build_report(nic_none(), [NO_ROUTE], version=VERSION))
     assert "```sh\ncrm_resource --cleanup --resource r_ip --node node02\n```" in text
     assert "node02/ip_route.txt:1\n    192.168.100.0/24 dev eth0" in text
@@ -127,7 +127,7 @@ def test_plain_text_is_no_markup():
     "word",
     ["@admin", "#12", "GH-12", "ocf:heartbeat:IPaddr2", "https://example.com/a_b", "www.example.com", "a@b.example"],
 )
-def test_what_github_would_change_stands_in_code(word):
+def test_text_that_github_would_alter_is_in_code_spans(word):
     assert escaped(f"see ({word}), please") == f"see (`{word}`), please"
 
 
@@ -148,7 +148,7 @@ def sentences(text):
 
 
 @pytest.mark.parametrize("name", demo.SAMPLES)
-def test_no_sentence_stands_twice(name):
+def test_no_sentence_is_repeated(name):
     with read_cluster_data((str(demo.path(name)),), None, lambda *_: None) as (data, _):
         text = render(build_report(data, findings_of(data), version=VERSION))
     marks = re.compile("(on|reads|makes) .*:$")  # of commands

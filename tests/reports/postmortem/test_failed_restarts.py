@@ -83,7 +83,7 @@ def test_what_is_still_down_has_been_so_since_the_planned_stop(source):
     assert "web, since 02:10:00 (including a planned stop)" in run("show", source(*FAILED_RESTART)).stdout
 
 
-def test_one_failure_on_each_node_is_told_in_order_and_not_as_twice(source):
+def test_one_failure_on_each_node_is_listed_in_order_and_not_as_a_repeat(source):
     assert "failed to start on node02 and node01, first at 02:10:21" in render(report_of(source(*REPAIRED)))
 
 

@@ -93,7 +93,7 @@ def test_what_only_people_know_is_left_as_marked_gaps(sections):
     assert follow_up.startswith(r"**\[To be completed\]** What will be done")
 
 
-def test_events_have_no_roles_and_only_the_longest_phase_is_told():
+def test_events_have_no_roles_and_only_the_longest_phase_is_shown():
     report = report_of(demo.path("morning"))
     text, phases = render(report), phase_texts(report.main_incident.course)
     assert not [role for role in ("Trigger", "Fault", "Response", "Obstacle", "Repair", "Aftermath") if role in text]
@@ -193,7 +193,7 @@ def test_a_symptom_that_only_restates_the_failure_is_not_given_as_the_cause():
     assert finding.cause[:30] not in text
 
 
-def test_the_trigger_is_told_without_the_account_of_the_employee():
+def test_the_trigger_omits_the_employee_s_user_name():
     text = render(report_of(demo.path("outage")))
     assert "oncall" not in text
     assert text.lower().count("an administrator changed the owner of /var/lib/shop") == 1

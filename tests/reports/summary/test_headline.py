@@ -47,7 +47,7 @@ def test_a_warning_does_not_hide_a_failed_operation():
     assert headline.sentence.startswith("r_ip failed to start")
 
 
-def test_errors_in_the_logs_are_told_even_where_no_operation_failed():
+def test_errors_in_the_logs_are_reported_without_a_failed_operation():
     headline = verdict(
         cluster_data(
             [event(1, "boom", level="error"), event(2, "Quorum lost", level="warning")], inputs=[log("a", "n")]
@@ -57,7 +57,7 @@ def test_errors_in_the_logs_are_told_even_where_no_operation_failed():
     assert "The logs contain 1 error and 1 warning." in headline.cause
 
 
-def test_a_node_that_is_down_at_the_snapshot_is_told_even_where_no_operation_failed():
+def test_a_node_that_is_down_in_the_snapshot_is_reported_without_a_failed_operation():
     nodes = [NodeState("node01", "online"), NodeState("node02", "UNCLEAN (offline)")]
     stuck = ResourceState("r_app", node="node02", failed=True, blocked=True)
     headline = verdict(cluster_data([event(1, "x")], inputs=[log("a", "n")], nodes=nodes, resources=[stuck]))
@@ -65,7 +65,7 @@ def test_a_node_that_is_down_at_the_snapshot_is_told_even_where_no_operation_fai
     assert headline.cause.startswith("In the snapshot, node02 was UNCLEAN (offline) and r_app was blocked. ")
 
 
-def test_fail_counts_tell_of_failures_that_nothing_else_does():
+def test_fail_counts_reveal_failures_that_nothing_else_shows():
     headline = verdict(
         cluster_data([event(1, "x")], inputs=[log("a", "n")], fail_counts=[FailCount("r_ip", "node02", "3")])
     )
@@ -73,7 +73,7 @@ def test_fail_counts_tell_of_failures_that_nothing_else_does():
     assert headline.cause.startswith("Fail counts show failures that are not in these files: r_ip 3 on node02. ")
 
 
-def test_no_failure_is_said_of_the_files_that_were_read_and_of_no_others():
+def test_an_all_clear_covers_only_the_files_that_were_read():
     headline = verdict(quiet())
     assert headline.sentence == "No failed operation found in 1 file"
     assert "The files of node01 cover 2026-11-23 02:01:28 UTC." in headline.cause
@@ -81,7 +81,7 @@ def test_no_failure_is_said_of_the_files_that_were_read_and_of_no_others():
     assert "There may be failures that these files do not cover." in headline.cause
 
 
-def test_files_without_a_word_of_a_cluster_are_no_good_news():
+def test_files_without_cluster_data_give_no_all_clear():
     headline = verdict(cluster_data(inputs=[log("messages", None)]))
     assert headline.sentence == "No cluster data found in 1 file"
     assert headline.severity == "warning"
@@ -91,7 +91,7 @@ def shown(read):
     return "\n".join(full_view.lines(build_report(read, [], version=VERSION), colour=False))
 
 
-def test_nothing_read_is_no_good_news_either():
+def test_reading_nothing_gives_no_all_clear():
     skipped = dataclasses.replace(log("core", None), skipped="binary")
     headline = verdict(cluster_data(inputs=[skipped]))
     assert headline.sentence == "Nothing could be read, so it is not known whether anything failed"
@@ -124,7 +124,7 @@ IP, WEB = ("r_ip", "primitive", ()), ("r_web", "primitive", ())
 GROUP = ("g_svc", "group", ("r_ip", "r_web"))
 
 
-def test_a_resource_that_somebody_disabled_is_no_reason_to_take_care():
+def test_a_disabled_resource_raises_no_warning():
     headline = verdict(with_target_roles(IP, stopped=["r_ip"], r_ip="Stopped"))
     assert (headline.sentence, headline.severity) == ("No failed operation found in 1 file", "notice")
     assert headline.cause.startswith("Disabled by target-role, which is not a failure: r_ip. ")
@@ -137,24 +137,24 @@ def test_what_is_disabled_with_its_group_is_disabled_too():
     assert headline.cause.startswith("Disabled by target-role, which is not a failure: r_ip and r_web. ")
 
 
-def test_what_is_wanted_though_its_group_is_not_is_a_reason_to_take_care():
+def test_an_enabled_member_of_a_disabled_group_raises_a_warning():
     headline = verdict(with_target_roles(IP, WEB, GROUP, stopped=["r_ip", "r_web"], g_svc="Stopped", r_ip="Started"))
     assert headline.severity == "warning"
     assert headline.cause.startswith("In the snapshot, r_ip was not running. ")
 
 
 @pytest.mark.parametrize("role", ["Started", "Slave", "Unpromoted", "Stop"])
-def test_what_is_stopped_and_was_not_told_to_be_is_a_reason_to_take_care(role):
+def test_a_resource_stopped_without_a_request_raises_a_warning(role):
     headline = verdict(with_target_roles(IP, stopped=["r_ip"], r_ip=role))
     assert (headline.severity, headline.sentence) == ("error", "r_ip was not running; the files do not show why")
 
 
-def test_of_two_that_are_stopped_only_the_one_nobody_disabled_is_amiss():
+def test_of_two_stopped_resources_only_the_enabled_one_is_flagged():
     headline = verdict(with_target_roles(IP, WEB, stopped=["r_ip", "r_web"], r_ip="Stopped"))
     assert (headline.severity, headline.sentence) == ("error", "r_web was not running; the files do not show why")
 
 
-def test_what_is_disabled_and_failed_all_the_same_is_amiss():
+def test_a_disabled_resource_that_failed_is_flagged():
     made = with_target_roles(IP, stopped=["r_ip"], r_ip="Stopped")
     made.resources = [ResourceState("r_ip", role="Stopped", failed=True)]
     assert verdict(made).severity == "warning"
@@ -179,7 +179,7 @@ def test_why_a_node_is_down_is_the_verdict():
     assert verdict(away, shutdown._replace(node="node01")).sentence == "node02 was out of the cluster"
 
 
-def test_what_happened_says_more_than_that_no_operation_failed():
+def test_an_event_outranks_the_statement_that_no_operation_failed():
     flapping = NO_ROUTE._replace(rule="network-link-lost", severity="notice", title="A link went down 6 times")
     gap = NO_ROUTE._replace(
         rule="log-gap", severity="warning", title="Lines are missing", claim=Claim(Topic.MISSING_DATA, Depth.ADVICE)
@@ -203,7 +203,7 @@ STILL_LISTED = NO_ROUTE._replace(
 )
 
 
-def test_a_failure_that_is_over_is_told_as_that():
+def test_a_past_failure_is_reported_as_over():
     headline = verdict(nic_none(), STILL_LISTED)
     assert (headline.sentence, headline.severity, headline.finding._replace(observed=None)) == (
         STILL_LISTED.title,

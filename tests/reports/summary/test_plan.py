@@ -37,7 +37,7 @@ def test_every_cause_is_removed_before_any_failure_is_cleared_and_there_is_one_c
     ]
 
 
-def test_a_step_that_two_findings_share_stands_once_unless_it_is_for_another_node():
+def test_a_shared_step_appears_once_per_node():
     free = "Free some space:", Command("rm /srv/dump", "changes")
     assert [word for _, word in commands(failure("a", *free), failure("a", *free))] == ["/srv/dump", "a", "-1rf"]
     assert [word for _, word in commands(failure("a", *free), failure("b", *free))].count("/srv/dump") == 2

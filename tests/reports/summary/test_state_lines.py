@@ -130,7 +130,7 @@ def test_a_length_of_time_has_a_fitting_unit(seconds, text):
     assert duration_text(seconds) == text
 
 
-def test_the_answer_stands_before_the_headline_and_that_before_the_steps():
+def test_the_state_precedes_the_headline_and_the_headline_the_steps():
     html = render(build_report(nic_none(), [NO_ROUTE], version=VERSION))
     places = [html.index(text) for text in ('class="answer is-', "<h1", 'id="remedy-head"')]
     assert places == sorted(places)
@@ -153,5 +153,5 @@ def test_each_text_can_be_found_by_the_translators():
     assert [call.lineno for call in phrases if not isinstance(call.args[0], ast.Constant)] == []
 
 
-def test_nothing_known_is_no_good_news():
+def test_an_unknown_state_gives_no_all_clear():
     assert build_report(cluster_data(), [], version=VERSION).state_lines[0].kind == "doubtful"

@@ -36,7 +36,7 @@ def test_repeats_are_one_entry():
     assert "02:01:00  r_ip monitor every 10 s on node02  334 times, last 02:56:30" in text
 
 
-def test_nothing_failed_is_told_with_what_was_read():
+def test_an_all_clear_names_what_was_read():
     text = shown(quiet())
     assert text.startswith("Current state not known\n")
     assert "\n\nNo failed operation found in 1 file" in text
@@ -55,7 +55,7 @@ def test_fail_counts_stand_with_their_node():
     assert "  node02 (online)\n    fail counts: r_ip INFINITY and r_app 1 (migration-threshold 3)\n" in f"{text}\n"
 
 
-def test_the_story_is_told_in_sentences_with_what_went_wrong_marked():
+def test_the_story_is_in_sentences_and_marks_what_went_wrong():
     text = shown(nic_none(), NO_ROUTE)
     assert "  02:01:35.575 ! r_ip failed to start on node02 ([findif] failed)\n" in text
     assert "  02:01:35.699 + r_ip started on node01\n" in text

@@ -28,7 +28,7 @@ def test_words_and_addresses_stay_whole():
 
 
 @given(st.text(alphabet="あ。、「」abc ー", max_size=80))
-def test_no_line_begins_with_what_may_not(text):
+def test_no_line_begins_with_a_prohibited_character(text):
     lines = wrapped(text, 20, "", "")
     assert not [
         line
@@ -38,5 +38,5 @@ def test_no_line_begins_with_what_may_not(text):
     assert "".join("".join(lines).split()) == "".join(text.split())
 
 
-def test_english_is_wrapped_as_ever():
+def test_english_wraps_at_spaces():
     assert wrapped("one two three", 8, "", "  ") == ["one two", "  three"]

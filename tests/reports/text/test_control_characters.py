@@ -20,7 +20,7 @@ from reports.text.control_characters import one_line, visible
         ("a\tb\nc", "a\tb\nc"),
     ],
 )
-def test_what_would_act_is_spelled_out(text, shown):
+def test_control_characters_are_escaped(text, shown):
     assert visible(text) == shown
 
 

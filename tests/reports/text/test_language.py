@@ -57,7 +57,7 @@ def hashable(message):
 
 
 @pytest.mark.long
-def test_the_catalogue_has_what_the_sources_say_and_nothing_else(catalogue, extracted):
+def test_the_catalogue_matches_the_source_templates(catalogue, extracted):
     """Otherwise: make translations."""
     assert set(texts_of(catalogue)) == set(texts_of(extracted))
 
@@ -68,7 +68,7 @@ def test_nothing_is_left_untranslated_or_doubtful(catalogue):
     assert len(texts_of(catalogue)) > 1000
 
 
-def test_what_is_read_is_what_was_translated(catalogue, language):
+def test_the_compiled_catalogue_matches_the_translations(catalogue, language):
     """Otherwise: make translations."""
     with TOOL["path_of"](language).with_suffix(".mo").open("rb") as file:
         compiled = texts_of(read_mo(file))
@@ -84,7 +84,7 @@ def names_in(texts):
     return found - {"count", "num"}  # English says "once", and "it is" of one thing
 
 
-def test_every_translation_names_what_the_original_names(catalogue):
+def test_every_translation_keeps_the_placeholders(catalogue):
     wrong = {
         key: value
         for key, value in texts_of(catalogue).items()
@@ -129,7 +129,7 @@ def is_sentence(node):
     )
 
 
-def test_all_that_a_rule_says_can_be_said_in_another_language():
+def test_every_sentence_of_a_rule_is_translatable():
     assert RULES
     assert [place for path in RULES for place in unspoken(path)] == []
 
@@ -146,7 +146,7 @@ def report(request):
         return build_report(data, findings_of(data), version=VERSION)
 
 
-def test_every_finding_and_step_of_the_samples_is_told_in_every_language(report, language):
+def test_every_finding_and_step_of_the_samples_is_translated_into_every_language(report, language):
     say = language_of(language)
     texts = [text for entry in report.findings for text in (entry.title, entry.cause, *entry.remedy, *entry.verify)]
     texts += [step.sentence for step in report.story]
@@ -157,7 +157,7 @@ def test_every_finding_and_step_of_the_samples_is_told_in_every_language(report,
     assert unknown == []
 
 
-def test_the_page_the_markdown_and_the_terminal_speak_japanese_and_the_json_english(report):
+def test_page_markdown_and_terminal_are_japanese_and_json_stays_english(report):
     before = report_json.render(report)
     page = Page(html.render(report, "ja"))
     assert [attrs["lang"] for attrs in page.of("html")] == ["ja"]
@@ -186,7 +186,7 @@ def test_what_only_english_has_is_marked_as_english():
 
 
 @pytest.mark.parametrize("name", SAMPLES)
-def test_every_sample_can_be_told_in_japanese(name):
+def test_every_sample_can_be_reported_in_japanese(name):
     report = build_report(*SAMPLES[name](), version=VERSION)
     page = Page(html.render(report, "ja"))
     assert (page.unbalanced, page.stack) == ([], [])
@@ -196,7 +196,7 @@ def test_every_sample_can_be_told_in_japanese(name):
 
 @pytest.mark.lab
 @each_case(name for name in LAB if name.startswith("lab/captures/"))
-def test_every_finding_of_the_lab_is_told_in_every_language(case):
+def test_every_finding_of_the_lab_is_translated_into_every_language(case):
     texts = [text for entry in case.findings for text in (entry.title, entry.cause, *entry.remedy, *entry.verify)]
     sentences = [text for text in texts if not text.startswith("$ ")]
     for say in map(language_of, OTHERS):

@@ -29,7 +29,7 @@ def test_where_nothing_has_a_time_there_is_no_timeline():
     assert timeline_of(quiet()) is None
 
 
-def test_every_node_has_a_letter_and_the_27th_two():
+def test_every_node_has_a_letter_and_the_27th_has_two():
     letters = timeline_of(months(nodes=28, resources=3, days=2)).letters
     assert [letters[name] for name in ("node001", "node026", "node027")] == ["A", "Z", "AA"]
 
@@ -74,7 +74,7 @@ def test_a_timeline_is_bounded_whatever_it_shows(nodes, resources, days):
     assert failures == len(range(0, resources, 7)) * (days - 1)
 
 
-def test_short_bars_together_are_one_that_counts_them():
+def test_adjacent_short_bars_merge_with_a_count():
     made = merge_bars([bar(0, 100), *(bar(100 + number, 101 + number) for number in range(5))], timedelta(seconds=10))
     assert [(merged.state, merged.quantity) for merged in made] == [("started", 0), ("busy", 5)]
 
@@ -84,7 +84,7 @@ def test_a_short_bar_between_two_long_ones_is_left_out():
     assert [merged.state for merged in made] == ["started", "started"]
 
 
-def test_marks_of_a_kind_that_are_near_are_one_that_counts_them():
+def test_nearby_marks_of_one_kind_merge_with_a_count():
     marks = [
         Mark(second(number), kind, (), ())
         for number, kind in ((0, "failed"), (1, "change"), (2, "failed"), (50, "failed"))

@@ -45,14 +45,14 @@ def test_the_lines_of_every_log_are_added_up_in_their_bins():
     assert coarse.maxima == (2, 0)
 
 
-def test_every_grain_tells_of_the_same_lines_and_errors():
+def test_every_bin_size_counts_the_same_lines_and_errors():
     density = build_report(nic_none(), [], version=VERSION).timeline.density
     assert tuple(level.bins for level in density) == BINS
     for which in (1, 2):
         assert len({sum(entry[which] for entry in level.counts) for level in density}) == 1
 
 
-def test_events_tell_how_many_lines_a_log_has_that_is_compressed():
+def test_the_line_count_of_a_compressed_log_comes_from_its_events():
     made = cluster_data([event(90, "x", line=901, file="a.gz")], inputs=[log("a.gz", 1000)])
     counts = lines_of(strip(made)[0])
     assert sum(counts.values()) == 1000
@@ -60,22 +60,22 @@ def test_events_tell_how_many_lines_a_log_has_that_is_compressed():
     assert sum(counts[number] for number in range(90, 180)) == 100
 
 
-def test_of_a_log_of_which_nothing_is_known_its_events_are_its_lines():
+def test_a_log_without_line_counts_uses_its_events():
     made = cluster_data([event(second, "x") for second in (1.5, 1.5, 7.5)])
     assert lines_of(strip(made)[0]) == {1: 2, 7: 1}
 
 
-def test_a_log_that_is_gone_is_told_by_its_events():
+def test_a_missing_log_is_represented_by_its_events():
     made = cluster_data([event(90, "x", line=501, file="a")], inputs=[log("a", 1000)], counters={"a": lambda _: []})
     assert sum(lines_of(strip(made)[0]).values()) == 1000
 
 
-def test_a_log_of_another_time_is_not_asked():
+def test_a_log_outside_the_period_is_not_read():
     made = cluster_data(inputs=[log("a", 9, 200, 300)], counters={"a": lambda _: pytest.fail("asked")})
     assert strip(made)[0].counts == ()
 
 
-def test_of_many_logs_fewer_borders_are_asked_for_and_no_line_is_lost():
+def test_many_logs_use_fewer_bins_and_lose_no_line():
     asked = []
 
     def count(borders):

@@ -89,13 +89,13 @@ def test_the_marks_of_a_node_are_in_order_of_time_and_need_one():
     assert [mark.kind for mark in node_marks(cluster_data(events))["node01"]] == ["quorum-lost", "fenced"]
 
 
-def test_marks_are_merged_that_are_closer_than_the_grain():
+def test_marks_closer_than_the_resolution_are_merged():
     marks = merge_marks([Mark(second(time), "failed", (), ()) for time in (0, 1, 2)], GRAIN)
     assert [(mark.time, mark.occurrences) for mark in marks] == [(second(0), 2), (second(2), 1)]
 
 
 @pytest.mark.parametrize("times", [((0, 1), (3, 4)), ((0, 1), (1, 3)), ((0, 2), (2, 3))])
-def test_bars_stay_apart_that_are_as_long_or_as_far_apart_as_the_grain(times):
+def test_bars_at_least_as_long_or_distant_as_the_resolution_stay_apart(times):
     bars = [bar(*pair) for pair in times]
     assert merge_bars(bars, GRAIN) == bars
 

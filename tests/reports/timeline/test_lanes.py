@@ -174,7 +174,7 @@ def silent(*events):
     return [(bar.begin, bar.end) for bar in lanes["node02"].bars if bar.state == "silent"]
 
 
-def test_a_quiet_log_lacks_nothing():
+def test_a_quiet_log_has_no_gap():
     assert silent() == []
     assert silent(event(HOUR, "x", kind="controller-state", writer="node01")) == []
     assert silent(start(HOUR, "node01", writer="node01")) == []
@@ -193,7 +193,7 @@ def test_lines_are_missing_where_a_node_restarts_that_did_not_stop():
     assert silent(started, stopped) == []
 
 
-def test_where_no_log_tells_anything_snapshots_make_a_timeline():
+def test_snapshots_make_a_timeline_if_the_logs_have_no_events():
     shown = [
         Snapshot(
             f"{number}.txt", "crm_mon-text", BEGIN_US + number * 60_000_000,

@@ -30,11 +30,11 @@ from tests.reports.timeline.timelines import second, start, stop, timeline_of
         (90 * 86_400, ["2026-12-03", "2026-12-17", "2026-12-31"]),
     ],
 )
-def test_ticks_are_round_and_tell_the_date_where_it_is_new(seconds, labels):
+def test_ticks_are_round_and_show_the_date_when_it_changes(seconds, labels):
     assert [tick.label for tick in ticks(BEGIN, second(seconds))][:3] == labels
 
 
-def test_of_marks_that_would_cover_each_other_the_gravest_stands_for_all():
+def test_the_most_severe_of_overlapping_marks_represents_them():
     made = timeline_of(nic_none())
     marks = [
         Mark(second(30), "quorum", (), ()),
@@ -70,7 +70,7 @@ def test_a_mark_with_a_number_has_room_for_it_before_the_next():
     assert [shown.occurrences for shown in shown_marks([failed(10, times=12), failed(11.2)])] == [13, 0]
 
 
-def test_a_graver_mark_draws_in_those_that_it_would_cover():
+def test_a_more_severe_mark_absorbs_those_that_it_overlaps():
     """The change joins the quorum mark, and stands for it; the clean-up is far from the quorum mark, and not from the change."""
     marks = [Mark(second(at), kind, (), ()) for at, kind in ((10, "quorum"), (11, "change"), (11.5, "cleaned"))]
     assert [(shown.mark.kind, shown.occurrences) for shown in shown_marks(marks)] == [

@@ -84,7 +84,7 @@ def test_the_chart_shows_the_time_of_the_incident_only():
     }
 
 
-def test_a_failure_again_and_again_is_one_row():
+def test_a_repeated_failure_is_one_row():
     lane = Lane("r_ip", "resource", (), tuple(failed(number) for number in range(50)))
     assert tasks(chart(lane)) == [("failed start of r_ip on node01, 50 times", "milestone, crit")]
 
