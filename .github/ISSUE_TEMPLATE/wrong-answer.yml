@@ -30,5 +30,5 @@ body:
     attributes:
       label: Bundle or log lines
       description: >-
-        `ha-report redact --anonymize incident.tar.xz public.tar.gz` makes a copy without secrets and names.
+        `ha-report share incident.tar.xz` writes `bug-report.tar.gz`, a copy without secrets and names.
         Look through the copy before you attach it, and keep its map of names to yourself.

@@ -57,15 +57,18 @@ def test_the_pages_of_formats_are_current():
         assert page.read_text() == text, "write it anew: make docs"
 
 
-def test_the_readme_lists_every_page_of_the_manual():
-    readme = (ROOT / "README.md").read_text()
-    assert [page for page in (ROOT / "docs").rglob("*.md") if f"({page.relative_to(ROOT)})" not in readme] == []
+def test_the_readme_or_the_index_of_the_reference_lists_every_page_of_the_manual():
+    indexes = (ROOT / "README.md", ROOT / "docs/reference/README.md")
+    listed = {index.parent / link for index in indexes for link in re.findall(r"\]\(([^)#]+)", index.read_text())}
+    assert set((ROOT / "docs").rglob("*.md")) - listed == set()
 
 
-def test_the_readme_begins_with_the_two_commands_and_the_answer():
-    """A screen is 40 lines; who reads no further has seen the program run."""
-    screen = "\n".join((ROOT / "README.md").read_text().splitlines()[:40])
-    assert screen.index("make demo") < screen.index("make test") < SAMPLES["EXAMPLE"].search(screen).start()
+def test_the_readme_opens_with_the_picture_four_commands_and_how_to_install_and_test():
+    """A screen is 30 lines."""
+    screen = "\n".join((ROOT / "README.md").read_text().splitlines()[:30])
+    commands = (f"ha-report {name}" for name in ("status", "collect -f", "show", "share"))
+    places = [screen.index(part) for part in ("docs/page.png", *commands, "pipx install", "make test")]
+    assert places == sorted(places)
 
 
 @pytest.mark.parametrize(
