@@ -46,7 +46,7 @@ def test_without_a_dc_any_cib_is_used(tmp_path):
 
 
 @pytest.mark.parametrize("name", ["crm_configure.txt", "pcs_config.txt"])
-def test_a_node_s_own_description_is_kept(tmp_path, name):
+def test_a_node_s_own_file_is_not_overwritten(tmp_path, name):
     manifest = bundle_of(tmp_path, node01={"cib.xml": CIB, name: "as it is"}, node02={"cib.xml": CIB, "DC": ""})
     write_configuration(tmp_path, manifest)
     assert set(written(tmp_path).values()) <= {"as it is"}

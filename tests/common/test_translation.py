@@ -76,7 +76,7 @@ def test_a_placeholder_may_have_fallback_text(words, english, japanese):
     assert (phrase, said(phrase)) == (english, japanese)
 
 
-def test_an_unknown_name_stands_for_itself():
+def test_a_placeholder_without_a_value_gets_a_generic_phrase():
     assert Phrase("see {path}") == "see its path"
     assert said(Phrase("see {path}")) == "その path を参照"
 

@@ -69,7 +69,7 @@ def test_each_output_says_what_a_crash_leaves_open(tmp_path):
         assert "cause not known" not in text
 
 
-def test_a_failure_without_details_gets_no_follow_up_question(tmp_path):
+def test_a_failure_without_details_gets_no_open_question(tmp_path):
     finding = first_finding(tmp_path, STARTED, DIED)
     assert (finding.basis, finding.open_question) == (Basis.NONE, None)
 

@@ -116,7 +116,7 @@ class Case(Diagnosed):
     def __init__(self, name, cleanup):
         self.name = name
         folder = cleanup.enter_context(self.copy())
-        with mock.patch("ha_report.reading.build", self._build):
+        with mock.patch("ha_report.reading.read_sources.build", self._build):
             super().__init__(folder, cleanup.enter_context(self.read(folder)).data)
 
     def _build(self, sources, readings, window):

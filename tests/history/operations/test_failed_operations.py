@@ -47,7 +47,7 @@ def test_two_results_in_one_syslog_are_two_failures():
     assert len(operations(SYSLOG, SYSLOG | {"time_us": 1004 * SECOND})) == 2
 
 
-def test_a_timeout_is_dated_by_its_end_and_keyed_by_its_start():
+def test_a_timeout_logged_at_its_end_merges_with_a_status_dated_at_its_start():
     timeout = {"status": TIMED_OUT, "rc": None, "exec_ms": 60_000}
     [failure] = operations(timeout, SNAPSHOT | {"status": TIMED_OUT, "time_us": 940 * SECOND})
     assert (failure.status, failure.rc) == (TIMED_OUT, 1)

@@ -28,7 +28,7 @@ def test_a_description_beside_the_agent_is_no_part_of_it():
     assert the_resource(text).agent == "ocf:heartbeat:Dummy"
 
 
-def test_a_pcs_0_9_master_is_read_as_promotable():
+def test_a_pcs_0_9_master_is_read_with_its_child():
     [master, primitive] = from_text(" Master: m\n  Resource: r (class=ocf provider=linbit type=drbd)\n").resources
     assert (master.kind, master.children, primitive.kind) == ("master", ("r",), "primitive")
 
