@@ -29,3 +29,15 @@ def test_a_failed_start_is_explained_from_the_files_of_the_nodes_and_none_is_lef
     assert "--sudo" in without_root.stderr
     assert "r_ip" in without_root.stdout
     assert "Permission denied" not in without_root.stdout
+
+
+def test_why_and_list_read_the_running_cluster(pair):
+    try:
+        pair("fail", "nic-none-one")
+        why, listed = pair.run_on("node01", "why", "r_ip", "node02"), pair.run_on("node01", "list", "-f", "1 hour ago")
+    finally:
+        pair("reset")
+    assert (why.returncode, listed.returncode) == (0, 0), why.stderr + listed.stderr
+    assert "node02: may not run" in why.stdout
+    assert "192.168.200" in why.stdout
+    assert "r_ip could not start on node02" in listed.stdout
