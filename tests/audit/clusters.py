@@ -83,7 +83,7 @@ def audited(folder, text, files=None, deviations=()):
         return audit_of(data, deviations)
 
 
-def told(rehearsal):
+def problem_texts(rehearsal):
     """Return each problem with its level and its reasons."""
     return [f"{problem.level.value}: {problem.sentence}. {problem.why}" for problem in rehearsal.problems]
 

@@ -55,11 +55,11 @@ def test_without_all_a_problem_has_its_name_and_fix_in_six_lines(tmp_path):
 
 
 def test_all_adds_the_failure_of_each_resource(tmp_path):
-    source, told = (
+    source, expected = (
         bundle(tmp_path, cib()),
         "If app fails and cannot restart on node01: app will be tried on node02 (start not checked).",
     )
-    assert told in " ".join(audit(source, "--all").stdout.split())
+    assert expected in " ".join(audit(source, "--all").stdout.split())
     assert "If app fails" not in audit(source).stdout
 
 

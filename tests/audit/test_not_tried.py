@@ -12,7 +12,7 @@ from ha_report.commands.main import main
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.audit import FenceTrial, FenceTrialResult, PreconditionState
 from reports.audit import page, sentences
-from tests.audit.clusters import ban, bundle, cib, corosync_conf, device, rehearsed, told
+from tests.audit.clusters import ban, bundle, cib, corosync_conf, device, problem_texts, rehearsed
 
 pytestmark = pytest.mark.bulk
 
@@ -102,9 +102,9 @@ def test_a_move_has_the_age_of_the_last_run_on_the_spare(tmp_path):
 
 def test_kdump_fences_only_together_with_a_second_level(tmp_path):
     kdump = device("dump", pcmk_host_check="none").replace("fence_ipmilan", "fence_kdump")
-    [problem] = told(rehearsed(tmp_path / "alone", cib(devices=kdump)))
+    [problem] = problem_texts(rehearsed(tmp_path / "alone", cib(devices=kdump)))
     assert problem.startswith("will fail: If one of node01 and node02 is lost, it cannot be fenced")
-    assert told(rehearsed(tmp_path / "both", cib(devices=kdump + device(pcmk_host_check="none")))) == []
+    assert problem_texts(rehearsed(tmp_path / "both", cib(devices=kdump + device(pcmk_host_check="none")))) == []
 
 
 def test_sbd_slots_show_which_nodes_it_can_fence(tmp_path):

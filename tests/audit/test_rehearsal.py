@@ -14,11 +14,11 @@ from tests.audit.clusters import (
     corosync_conf,
     device,
     fates,
+    problem_texts,
     promoted,
     rehearsed,
     running,
     service,
-    told,
 )
 from tests.placement.cibs import OFFLINE, ONLINE, settings, started, state
 from tests.support.paths import ROOT
@@ -41,7 +41,7 @@ def level(devices, index=1):
 
 def test_a_healthy_cluster_moves_its_service_and_has_no_problem(tmp_path):
     found = rehearsed(tmp_path, cib(), {"node01/corosync.conf": corosync_conf()})
-    assert told(found) == []
+    assert problem_texts(found) == []
     assert (fates(found), fates(found, "node02")) == ({"app": "moves node02"}, {})
     assert fates(found, resource="app") == {"app": "moves node02"}
     assert {(row.quorum.holds, row.fencing.holds) for row in found.scenarios[:2]} == {
@@ -159,7 +159,7 @@ CASES = {
 @pytest.mark.parametrize("name", CASES)
 def test_each_cause_is_one_problem(name, tmp_path):
     text, expected = CASES[name]
-    assert told(rehearsed(tmp_path, text)) == expected
+    assert problem_texts(rehearsed(tmp_path, text)) == expected
 
 
 def test_a_problem_has_the_line_of_its_cause_and_the_command_that_removes_it(tmp_path):
@@ -201,7 +201,7 @@ def test_a_quorum_device_counts_with_the_votes_that_it_gives(votes, expected, tm
 def test_without_quorum_the_policy_decides_what_stops(policy, lost, tmp_path):
     found = rehearsed(tmp_path, cib(no_quorum_policy=policy), {"node01/corosync.conf": corosync_conf("")})
     sentence = f"will fail: If {lost} is lost, the cluster loses quorum, and app runs nowhere. "
-    assert told(found) == ([sentence + "1 of 2 votes remain, and quorum needs 2."] if lost else [])
+    assert problem_texts(found) == ([sentence + "1 of 2 votes remain, and quorum needs 2."] if lost else [])
 
 
 def test_a_promotion_needs_a_score_which_the_agent_may_still_set(tmp_path):
@@ -210,7 +210,9 @@ def test_a_promotion_needs_a_score_which_the_agent_may_still_set(tmp_path):
         tmp_path / "a", cib(PROMOTABLE, states=[primary, running("app", node="node02", **{"master-app": "5"})])
     )
     assert (fates(ready), fates(ready, "node02")) == ({"c": "is promoted elsewhere node02"}, {"c": "continues node01"})
-    [problem] = told(rehearsed(tmp_path / "b", cib(PROMOTABLE, states=[primary, running("app", node="node02")])))
+    [problem] = problem_texts(
+        rehearsed(tmp_path / "b", cib(PROMOTABLE, states=[primary, running("app", node="node02")]))
+    )
     assert problem.startswith(
         "at risk: If node01 is lost, c is promoted nowhere. The agent of app has not set a promotion"
     )
@@ -281,7 +283,7 @@ def test_the_shortcuts_for_large_clusters_change_no_ending(many_groups, tmp_path
     monkeypatch.setattr(resource_components, "_SMALL_CLUSTER_WORK", 0)
     in_parts = rehearsed(tmp_path, many_groups)
     assert endings(in_parts) == endings(whole)
-    assert told(in_parts) == told(whole) != []
+    assert problem_texts(in_parts) == problem_texts(whole) != []
 
 
 def test_failures_beyond_the_limit_of_work_are_counted(many_groups, tmp_path, monkeypatch):

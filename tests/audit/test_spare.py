@@ -7,7 +7,7 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from ha_report.results.audit import StartPrediction
-from tests.audit.clusters import addresses, cib, rehearsed, running, service, told
+from tests.audit.clusters import addresses, cib, problem_texts, rehearsed, running, service
 from tests.diagnosis.causes.two_nodes import mounts
 
 pytestmark = pytest.mark.bulk
@@ -73,7 +73,7 @@ def rehearsal_with(folder, *changes, home=HOME):
 @pytest.mark.parametrize("name", STALE)
 def test_what_is_stale_on_the_spare_is_named(name, tmp_path):
     changes, expected = STALE[name]
-    found = told(rehearsal_with(tmp_path, *changes))
+    found = problem_texts(rehearsal_with(tmp_path, *changes))
     assert [bool(re.match(expected, problem)) for problem in found] == [True], found
 
 
@@ -83,7 +83,7 @@ def test_a_route_that_the_cluster_sets_is_not_missing(tmp_path):
     files = {
         f"{node}/{name}": text for node, own in (("node01", HOME), ("node02", spare)) for name, text in own.items()
     }
-    assert told(rehearsed(tmp_path, cib(group, states=[running("fs", "ip", "way", "app")]), files)) == []
+    assert problem_texts(rehearsed(tmp_path, cib(group, states=[running("fs", "ip", "way", "app")]), files)) == []
 
 
 def test_what_differs_on_purpose_is_no_problem(tmp_path):
@@ -93,7 +93,7 @@ def test_what_differs_on_purpose_is_no_problem(tmp_path):
     other_profile = ("security.txt", "man (complain)", "man (enforce)")
     own_address = ("hosts", "198.51.100.9", "192.0.2.2")
     found = rehearsal_with(tmp_path, tuning, elsewhere, low_ports, other_profile, own_address)
-    assert (told(found), found.scenarios[0].impacts[0].start) == ([], StartPrediction.NOT_KNOWN)
+    assert (problem_texts(found), found.scenarios[0].impacts[0].start) == ([], StartPrediction.NOT_KNOWN)
 
 
 @pytest.mark.parametrize(("mode", "has_denials"), [("permissive", True), ("disabled", False)])

@@ -18,7 +18,7 @@ from ha_report.cluster.model.node_system import (
 )
 from ha_report.commands.main import main
 from ha_report.results.audit import StartPrediction
-from tests.audit.clusters import addresses, bundle, cib, fates, rehearsed, running, service, told
+from tests.audit.clusters import addresses, bundle, cib, fates, problem_texts, rehearsed, running, service
 
 pytestmark = pytest.mark.bulk
 
@@ -32,7 +32,7 @@ def address(**more):
 
 
 def test_an_address_fails_on_a_node_outside_its_network(tmp_path):
-    assert told(rehearsed(tmp_path, cib(address()), HOME | {"node02/ip_addr.txt": WITHOUT})) == [
+    assert problem_texts(rehearsed(tmp_path, cib(address()), HOME | {"node02/ip_addr.txt": WITHOUT})) == [
         (
             "will fail: If node01 is lost, app runs nowhere. node02 has no interface in 198.51.100.0/24. "
             'The start of app there fails with "unknown error".'
@@ -44,18 +44,20 @@ def test_after_a_failed_start_the_next_node_is_tried_unless_the_result_is_fatal(
     files = HOME | {"node02/ip_addr.txt": WITHOUT, "node03/ip_addr.txt": HOME["node01/ip_addr.txt"]}
     preferred = '<rsc_location id="l" rsc="app" node="node02" score="10"/>'
     retried = rehearsed(tmp_path / "a", cib(address(), preferred, count=3), files)
-    assert told(retried)[0].startswith(
+    assert problem_texts(retried)[0].startswith(
         "at risk: If node01 is lost, app fails to start on node02 before it goes to node03"
     )
     fatal = rehearsed(tmp_path / "b", cib(address(nic="eth1"), preferred, count=3), files)
     assert fates(fatal) == {"app": "runs nowhere"}
-    assert told(fatal)[0].endswith('"not configured". After that result, the cluster tries no other node.')
+    assert problem_texts(fatal)[0].endswith('"not configured". After that result, the cluster tries no other node.')
 
 
 def test_what_starts_before_an_address_may_bring_its_interface(tmp_path):
     group = f'<group id="g">{service("vlan", "iface-vlan")}{address(nic="eth1")}</group>'
     found = rehearsed(tmp_path, cib(group, states=[running("vlan", "app")]), HOME | {"node02/ip_addr.txt": WITHOUT})
-    assert told(found) == ["at risk: If node01 is lost, g may fail to start on node02. node02 has no interface eth1."]
+    assert problem_texts(found) == [
+        "at risk: If node01 is lost, g may fail to start on node02. node02 has no interface eth1."
+    ]
 
 
 @pytest.mark.parametrize(
@@ -64,7 +66,7 @@ def test_what_starts_before_an_address_may_bring_its_interface(tmp_path):
 )
 def test_a_start_is_not_known_without_facts(files, start, tmp_path):
     found = rehearsed(tmp_path, cib(address()), HOME | files)
-    assert (told(found), found.scenarios[0].impacts[0].start) == ([], start)
+    assert (problem_texts(found), found.scenarios[0].impacts[0].start) == ([], start)
 
 
 def file(path, mode=0o755, owner="root"):
@@ -103,7 +105,9 @@ SPARES = {
 @pytest.mark.parametrize("name", SPARES)
 def test_the_spare_is_compared_with_the_node_where_the_service_runs(name, tmp_path):
     changes, expected = SPARES[name]
-    found = told(rehearsed(tmp_path, cib(SHOP), systems={"node01": WORKING, "node02": WORKING._replace(**changes)}))
+    found = problem_texts(
+        rehearsed(tmp_path, cib(SHOP), systems={"node01": WORKING, "node02": WORKING._replace(**changes)})
+    )
     assert [bool(re.match(expected, problem)) for problem in found] == ([True] if expected else []), found
 
 
@@ -112,13 +116,13 @@ def test_without_its_agent_a_resource_does_not_stop_either_and_needs_fencing_to_
     text = cib(SHOP, '<rsc_location id="l" rsc="app" node="node02" score="10"/>', count=3, stonith_enabled=fencing)
     found = rehearsed(tmp_path, text, systems={"node02": WORKING._replace(**SPARES["no agent"][0])})
     assert fates(found) == {"app": fate}
-    assert "the cluster fences node02 or blocks app" in told(found)[0]
+    assert "the cluster fences node02 or blocks app" in problem_texts(found)[0]
 
 
 def test_a_file_may_come_with_a_file_system_that_starts_first(tmp_path):
     group = f'<group id="g">{service("fs", "Filesystem", directory="/srv/data")}{SHOP}</group>'
     systems = {"node01": WORKING, "node02": WORKING._replace(paths=(absent(CONFIG.path),))}
-    [problem] = told(rehearsed(tmp_path, cib(group, states=[running("fs", "app")]), systems=systems))
+    [problem] = problem_texts(rehearsed(tmp_path, cib(group, states=[running("fs", "app")]), systems=systems))
     assert problem.startswith("at risk")
 
 
@@ -126,7 +130,7 @@ def test_an_address_may_use_the_route_that_another_one_brings(tmp_path):
     first = service("first", "IPaddr2", ip="198.51.100.49", nic="eth0", cidr_netmask="24")
     text = cib(f'<group id="g">{first}{address()}</group>', states=[running("first", "app")])
     files = {"node01/ip_addr.txt": addresses(eth0="198.51.100.49/24"), "node02/ip_addr.txt": WITHOUT}
-    assert told(rehearsed(tmp_path, text, files)) == []
+    assert problem_texts(rehearsed(tmp_path, text, files)) == []
 
 
 def test_why_says_that_a_resource_may_run_where_its_start_would_fail(tmp_path):
@@ -143,7 +147,9 @@ def test_a_full_file_system_puts_the_start_at_risk(tmp_path):
     data = PathStatus("/srv/shop", True, LINE, "directory")
     disks = "Filesystem     1K-blocks  Used Available Use% Mounted on\n/dev/sda2  1000 1000 0 100% /srv\n"
     systems = dict.fromkeys(("node01", "node02"), SystemFacts(paths=(data,)))
-    [problem] = told(rehearsed(tmp_path, cib(service(datadir="/srv/shop")), {"node02/disks.txt": disks}, systems))
+    [problem] = problem_texts(
+        rehearsed(tmp_path, cib(service(datadir="/srv/shop")), {"node02/disks.txt": disks}, systems)
+    )
     assert problem.endswith("df shows that /srv is full on node02.")
 
 

@@ -12,7 +12,7 @@ FOLLOWS = controller(0, "red", "State transition S_PENDING -> S_NOT_DC")
 LEADS = controller(0, "red", "State transition S_ELECTION -> S_INTEGRATION")
 
 
-def told(data, *kinds):
+def fact_spans(data, *kinds):
     return [
         (fact.kind.value, seconds(fact.begin.latest_us), fact.end and seconds(fact.end.earliest_us))
         for fact in facts_of(data, *kinds)
@@ -26,12 +26,12 @@ def told(data, *kinds):
 )
 def test_one_log_shows_an_outage_only_if_no_other_node_can_have_run_the_resource(read, role, restart, kind):
     data = read(role, back(0, "blue"), start(1), stop(10), start(restart))
-    assert told(data, FactKind.DOWN, FactKind.UNSEEN) == [(kind, 10, restart)]
+    assert fact_spans(data, FactKind.DOWN, FactKind.UNSEEN) == [(kind, 10, restart)]
 
 
 def test_a_run_does_not_extend_through_hours_without_a_log(read):
     data = read(FOLLOWS, start(1), files={"crm_mon.txt": status(row("web", "Started red"), second=9000)})
-    assert told(data, FactKind.RAN) == [("ran", 1, 601), ("ran", 9000, None)]
+    assert fact_spans(data, FactKind.RAN) == [("ran", 1, 601), ("ran", 9000, None)]
 
 
 @pytest.mark.parametrize(("action", "count"), [("on", 0), ("off", 1)])
@@ -45,7 +45,7 @@ def test_unfencing_is_no_fencing(read, action, count):
 def test_a_remote_node_is_away_from_the_failure_of_its_connection(read):
     connects = back(1, "far"), start(1, "far"), lost(1.1, "far")
     data = read(LEADS, *connects, result(20, "monitor", 1, "far"), lost(30, "far"), back(40, "far"))
-    assert told(data, FactKind.ABSENT) == [("absent", 20, 40)]
+    assert fact_spans(data, FactKind.ABSENT) == [("absent", 20, 40)]
 
 
 @pytest.mark.parametrize(("fencing", "splits"), [([], 1), ([fenced(25, "blue", by="red")], 0)])
@@ -84,5 +84,5 @@ def test_the_fencer_alone_shows_how_a_fencing_ended(read, text, kind, error):
 def test_a_remote_node_that_asked_to_leave_is_away_from_the_stop_of_its_connection(read):
     asks = controller(20, "red", "far requested shutdown of its remote connection")
     data = read(LEADS, back(1, "far"), start(1, "far"), asks, stop(23, "far"))
-    assert told(data, FactKind.ABSENT) == [("absent", 23, None)]
+    assert fact_spans(data, FactKind.ABSENT) == [("absent", 23, None)]
     assert facts_of(data, FactKind.ABSENT)[0].onset is Onset.REQUEST

@@ -51,7 +51,7 @@ def read(folder, window=ALL_TIMES):
     return read_cluster_data([str(folder)], timezone.utc, lambda _line: None, window, jobs=1)
 
 
-def told_of(folder, window=ALL_TIMES):
+def causes_and_downtimes(folder, window=ALL_TIMES):
     """Return the cause and the downtime of each incident, by its period."""
     with read(folder, window) as (data, _):
         by_number, told = findings_by_number(data, findings_of(data)), {}
@@ -68,14 +68,14 @@ def test_an_incident_is_the_same_alone_and_in_a_history(tmp_path, seed):
         time += dice.choice(PAUSES)
         crashes.append((time, error, dice.randint(1, 20)))
     history = bundle_of(tmp_path / "history", crashes, health=dice.choice(PAUSES) * 3)
-    told = told_of(history)
+    told = causes_and_downtimes(history)
     assert len(told) == len(crashes)
     number = dice.randrange(len(crashes))
-    alone = told_of(bundle_of(tmp_path / "alone", [crashes[number]]))
+    alone = causes_and_downtimes(bundle_of(tmp_path / "alone", [crashes[number]]))
     [(span, (title, *_))] = alone.items()
     assert crashes[number][1] in title
     assert told[span] == alone[span]
-    assert told_of(history, Window(span[0] - dice.randint(0, 60) * SECOND, span[1] + SECOND)) == alone
+    assert causes_and_downtimes(history, Window(span[0] - dice.randint(0, 60) * SECOND, span[1] + SECOND)) == alone
 
 
 @pytest.mark.parametrize(("errors", "count"), [(ERRORS[:3], 3), (ERRORS[:1] * 3, 1)])
@@ -107,10 +107,10 @@ def test_each_tab_of_a_recurring_fault_has_its_own_lines(tmp_path):
 @pytest.mark.long
 def test_a_window_that_cuts_through_a_recorded_incident_does_not_change_it(tmp_path):
     folder = unpack(STORED / "history-10003", Form.WHOLE, tmp_path)
-    told = told_of(folder)
+    told = causes_and_downtimes(folder)
     assert len(told) == 4
     for span, answer in told.items():
-        assert told_of(folder, Window(sum(span) // 2, span[1] - SECOND)) == {span: answer}
+        assert causes_and_downtimes(folder, Window(sum(span) // 2, span[1] - SECOND)) == {span: answer}
 
 
 def test_a_report_leaves_out_what_is_outside_its_window(tmp_path):

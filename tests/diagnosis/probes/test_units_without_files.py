@@ -8,27 +8,29 @@ READ_ONLY = failed_start(
 WRITABLE = "Filesystem      Size  Used Avail Use% Mounted on\n/dev/sda1 9G 1G 8G 11% /\n\n$ cat /proc/mounts\n/dev/sda1 / ext4 rw 0 0\n"
 
 
-def told(folder, log, **files):
+def finding_text(folder, log, **files):
     finding = first_of(opener(folder)(log, **{"units_txt": "", **files}))
     return "\n".join((finding.title, *(part.sentence for part in finding.parts), *finding.remedy))
 
 
 def test_on_a_writable_file_system_only_the_sandbox_remains(tmp_path):
-    text = told(tmp_path, READ_ONLY, disks_txt=WRITABLE)
+    text = finding_text(tmp_path, READ_ONLY, disks_txt=WRITABLE)
     assert "sandbox (ProtectSystem= or the like) makes /var/lib/books read-only" in text
     assert "If it covers /var/lib/books, add that to ReadWritePaths=" in text
 
 
 def test_without_the_mounts_the_sandbox_is_an_open_question(tmp_path):
-    assert "The files have neither the unit's settings nor the mounts." in told(tmp_path, READ_ONLY)
+    assert "The files have neither the unit's settings nor the mounts." in finding_text(tmp_path, READ_ONLY)
 
 
 def test_a_setting_is_taken_from_the_properties(tmp_path):
     properties = "# ha-report: units\nId=books.service\nLoadState=loaded\nProtectSystem=strict\n"
-    assert "On node02, books.service has ProtectSystem=strict." in told(tmp_path, READ_ONLY, units_txt=properties)
+    assert "On node02, books.service has ProtectSystem=strict." in finding_text(
+        tmp_path, READ_ONLY, units_txt=properties
+    )
 
 
 def test_a_start_that_waited_for_another_unit_is_reported_with_its_time(tmp_path):
     log = line(28, "systemd[1]: Starting index.service - Index...") + result(30, "start", "not running (inactive)")
     log += line(33, "systemd[1]: Starting books.service - Cluster Controlled books...")
-    assert "systemd began to start it at 02:05:33." in told(tmp_path, log)
+    assert "systemd began to start it at 02:05:33." in finding_text(tmp_path, log)

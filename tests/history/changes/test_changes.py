@@ -32,7 +32,7 @@ PROPERTIES = "/cib/configuration/crm_config/cluster_property_set[@id='cib-bootst
 RUNS = start(0)
 
 
-def told(data):
+def change_texts(data):
     return [change.what for change in changes_of(data)]
 
 
@@ -84,7 +84,9 @@ def test_a_clock_that_is_ahead_repeats_no_change(read):
     ],
 )  # fmt: skip
 def test_each_edit_is_described_in_words(read, edits, expected):
-    assert told(read(RUNS, diff(10, 6, *edits), files=inputs(saved(1, 5, port=80, constraints=BAN)))) == expected
+    assert (
+        change_texts(read(RUNS, diff(10, 6, *edits), files=inputs(saved(1, 5, port=80, constraints=BAN)))) == expected
+    )
 
 
 @pytest.mark.parametrize(
@@ -105,7 +107,7 @@ def test_a_resource_that_moves_into_a_group_is_not_new_even_if_no_cib_has_it(rea
     moved = diff(
         10, 6, f"-- {WEB}", '++ /cib/configuration/resources:  <group id="g"/>', '++   <primitive id="web" type="x"/>'
     )
-    assert told(read(RUNS, moved)) == ["Someone added the group g"]
+    assert change_texts(read(RUNS, moved)) == ["Someone added the group g"]
 
 
 def test_elements_without_an_id_of_their_own_stay_with_their_resource(read):
@@ -116,14 +118,14 @@ def test_elements_without_an_id_of_their_own_stay_with_their_resource(read):
         )
 
     longer = diff(12, 12, f"+  {WEB}/operations/op[@id='web-m']:  @interval=20s")
-    assert told(read(RUNS, monitored(10, "web"), monitored(11, "db"), longer))[2:] == [
+    assert change_texts(read(RUNS, monitored(10, "web"), monitored(11, "db"), longer))[2:] == [
         "Someone set the operation monitor interval=20s for web (it was interval=9s)"
     ]
 
 
 def test_the_copy_that_a_joining_node_gets_is_no_change(read):
     copy = diff(10, 6, f"++ /cib/configuration/constraints:  {BAN}", origin="blue/crmd", operation="cib_replace")
-    assert told(read(RUNS, copy)) == []
+    assert change_texts(read(RUNS, copy)) == []
 
 
 def test_a_compressed_log_has_the_same_changes(tmp_path):
@@ -131,7 +133,7 @@ def test_a_compressed_log_has_the_same_changes(tmp_path):
     log = RUNS + filler + diff(10, 6, f"-- {PORT}") + filler + setting(20, 7, 82)
     (tmp_path / "messages.gz").write_bytes(gzip.compress(log.encode()))
     with data_of(tmp_path) as data:
-        assert told(data) == ["Someone removed port from web", "Someone set port=82 for web"]
+        assert change_texts(data) == ["Someone removed port from web", "Someone set port=82 for web"]
 
 
 def old_side(sign, epoch, pair):
@@ -157,7 +159,7 @@ OLD, NEW = '<nvpair value="80" id="web-instance_attributes-port" />', '<nvpair i
     ids=["1.0", "1.1.10"],
 )
 def test_old_versions_log_the_old_value(read, lines):
-    assert told(read(RUNS, based(10, *lines))) == ["Someone set port=81 for web (it was port=80)"]
+    assert change_texts(read(RUNS, based(10, *lines))) == ["Someone set port=81 for web (it was port=80)"]
 
 
 @pytest.mark.parametrize(("epoch", "since", "user"), [(6, None, "root"), (7, 5, None)])
@@ -170,14 +172,14 @@ def test_inputs_of_the_scheduler_show_time_and_author_only_of_the_next_epoch(rea
 
 def test_what_the_controller_writes_into_the_cib_is_no_change(read):
     later = saved(9, 6).replace("cibadmin", "crmd").replace("<nodes>", '<nodes><node id="3" uname="green"/>')
-    assert told(read(RUNS, files=inputs(saved(1, 5), later))) == []
-    assert told(read(RUNS, files=inputs(saved(1, 5), later.replace("crmd", "cibadmin")))) == [
+    assert change_texts(read(RUNS, files=inputs(saved(1, 5), later))) == []
+    assert change_texts(read(RUNS, files=inputs(saved(1, 5), later.replace("crmd", "cibadmin")))) == [
         "root added the node green"
     ]
 
 
 def test_a_secret_that_only_one_file_has_masked_has_not_changed(read):
-    assert told(read(RUNS, files=inputs(saved(1, 5, key="****"), saved(9, 6, key="hunter22")))) == []
+    assert change_texts(read(RUNS, files=inputs(saved(1, 5, key="****"), saved(9, 6, key="hunter22")))) == []
 
 
 @pytest.mark.parametrize(("epochs", "most_read"), [(1, 0), (2, 2), (450, 210)])
@@ -194,7 +196,7 @@ def test_a_cib_is_read_again_only_for_a_new_epoch_and_only_so_many(read, epochs,
 def test_the_set_up_of_a_new_cluster_is_left_out(read):
     elected = diff(1, 2, f'++ {PROPERTIES}:  <nvpair id="v" name="dc-version" value="2.1.5"/>', origin="red/crmd")
     added = diff(2, 3, '++ /cib/configuration/resources:  <primitive id="web" class="lsb" type="web"/>')
-    assert told(read(elected, added, setting(3, 4, 80), start(5), setting(9, 5, 81))) == [
+    assert change_texts(read(elected, added, setting(3, 4, 80), start(5), setting(9, 5, 81))) == [
         "Someone set port=81 for web (it was port=80)"
     ]
 
@@ -264,7 +266,7 @@ def test_only_files_that_people_changed_since_the_cluster_is_known_are_listed(re
         path("/var/lib/db/data", 9),
         path("/srv", 5, 20, "directory"),
     )
-    assert told(with_system(read(RUNS), paths=paths)) == [
+    assert change_texts(with_system(read(RUNS), paths=paths)) == [
         "/etc/a.conf was modified",
         "/srv was replaced, or its owner or mode was set (now root:root 0600)",
     ]

@@ -98,19 +98,19 @@ class AccountJudge:
             if not any(self.has_step(account, step) for account in accounts):
                 yield Verdict(Grade.MISSING, f"the link for {step}")
 
-    def told_by(self, link: Link) -> list[Step]:
+    def steps_matching(self, link: Link) -> list[Step]:
         moment = link.moment.widened(tolerances.LINE_S, tolerances.LINE_S + tolerances.ROUNDING_S + self.skew_s)
         return [step for step in self.steps if link.is_about(step) and step.moment.meets(moment)]
 
     def verdict_on(self, link: Link, account: Account) -> Verdict:
         if link.holds and link.kind != "unseen":
-            lasts = any(step.moment.latest == math.inf for step in self.told_by(link))
+            lasts = any(step.moment.latest == math.inf for step in self.steps_matching(link))
             if lasts and link.role == "aftermath":  # no obstacle, as a history ends with all services running
                 return Verdict(Grade.TRUE, str(link))
             return Verdict(Grade.FALSE, f"{link} holds at the end", "it held nothing up" if lasts else "it was over")
         if link.kind in UNJUDGED or not link.has_time:
             return Verdict(Grade.UNDECIDED, str(link))
-        steps = self.told_by(link)
+        steps = self.steps_matching(link)
         if not steps:
             return Verdict(Grade.FALSE, str(link), f"the recording has no such '{link.kind}' then")
         if not any(self.has_right_role(link, step, account) for step in steps):
@@ -130,11 +130,11 @@ class AccountJudge:
         """Yield each link whose step was over before that of an earlier link began."""
         latest: Step | None = None
         for link in account:
-            steps = self.told_by(link) if link.has_time else []
+            steps = self.steps_matching(link) if link.has_time else []
             if not steps:
                 continue
             if latest and all(step.moment.latest + tolerances.ROUNDING_S < latest.moment.earliest for step in steps):
-                yield Verdict(Grade.FALSE, f"{link} is told after {latest}", f"it was {steps[0]}")
+                yield Verdict(Grade.FALSE, f"{link} is listed after {latest}", f"it was {steps[0]}")
             first = min(steps, key=lambda step: step.moment)
             latest = max(latest or first, first, key=lambda step: step.moment)
 
@@ -150,11 +150,11 @@ class AccountJudge:
             return False
         # Without the monitors' intervals, an outage may reach back to the incident before, so that the two are one.
         if step.roles == FAULT and self.coverage is Coverage.WHOLE:
-            return step in self.told_by(fault)
+            return step in self.steps_matching(fault)
         moments = [link.moment for link in account if link.has_time]
         period = Moment(min(moments, default=fault.moment).earliest, max(moments, default=fault.moment).latest)
-        is_told = any(link.is_about(step) and link.role in step.roles for link in account)
-        return is_told and step.moment.meets(period, tolerances.ROUNDING_S)
+        is_reported = any(link.is_about(step) and link.role in step.roles for link in account)
+        return is_reported and step.moment.meets(period, tolerances.ROUNDING_S)
 
 
 def news_before_fencing(account: Account) -> Iterator[Verdict]:
@@ -162,7 +162,7 @@ def news_before_fencing(account: Account) -> Iterator[Verdict]:
     for news, fencing in combinations(account, 2):
         is_pair = (news.kind, fencing.kind) == ("fencing-notified", "fenced") and news.nodes == fencing.nodes
         if is_pair and news.moment.meets(fencing.moment, tolerances.RESULT_S):
-            yield Verdict(Grade.FALSE, f"{news} is told before {fencing}", "it came of that")
+            yield Verdict(Grade.FALSE, f"{news} is listed before {fencing}", "it came of that")
 
 
 def fault_of(account: Account) -> Link | None:

@@ -20,13 +20,13 @@ def seconds_of(bounds: Bounds) -> Moment:
     return Moment((bounds.earliest_us or 0) / 1e6, math.inf if bounds.latest_us is None else bounds.latest_us / 1e6)
 
 
-def first_trouble(told: Incident, action: Action, world: World) -> Verdict:
-    if not told.troubles:
-        return Verdict(Grade.MISSING, f"the trouble of incident {told.number}")
-    first = told.troubles[0]
+def first_trouble(reported: Incident, action: Action, world: World) -> Verdict:
+    if not reported.troubles:
+        return Verdict(Grade.MISSING, f"the trouble of incident {reported.number}")
+    first = reported.troubles[0]
     words = tuple(filter(None, (first.kind.value, first.node, first.resource)))
-    begin = seconds_of(told.begin)
-    said = f"incident {told.number} began with {' '.join(words)} {begin}"
+    begin = seconds_of(reported.begin)
+    said = f"incident {reported.number} began with {' '.join(words)} {begin}"
     notice_s = tolerances.MONITOR_S if first.resource else world.loss_s
     if words == action.words[1:] and begin.meets(action.moment.widened(tolerances.ROUNDING_S, notice_s)):
         return Verdict(Grade.TRUE, said)
@@ -37,21 +37,21 @@ def lengths(intervals: Intervals, period: Moment) -> list[float]:
     return [each.latest - each.earliest for each in intervals if period.earliest < each.latest <= period.latest]
 
 
-def downtimes(told: Incident, period: Moment, world: World) -> Iterator[Verdict]:
-    for stranger in told.downtimes.keys() - set(CLIENT_SERVICES):
-        yield Verdict(Grade.FALSE, f"incident {told.number}: {stranger} was down", "there is no such service")
+def downtimes(reported: Incident, period: Moment, world: World) -> Iterator[Verdict]:
+    for stranger in reported.downtimes.keys() - set(CLIENT_SERVICES):
+        yield Verdict(Grade.FALSE, f"incident {reported.number}: {stranger} was down", "there is no such service")
     for service in CLIENT_SERVICES:
         has_role = service == "db-clone" and world.recording.chosen["promotable"]
         down = world.down(service, PROMOTED if has_role else "")
         outages = lengths(down.possibly, period)
         real = Moment(sum(lengths(down.surely, period)), sum(outages))
         recorded = f"it was down for {real.earliest:.1f} to {real.latest:.1f} s"
-        if service not in told.downtimes:
+        if service not in reported.downtimes:
             if real.earliest:
-                yield Verdict(Grade.MISSING, f"incident {told.number}: the downtime of {service}", recorded)
+                yield Verdict(Grade.MISSING, f"incident {reported.number}: the downtime of {service}", recorded)
             continue
-        length = seconds_of(told.downtimes[service])
-        said = f"incident {told.number}: {service} was down for {length.earliest:.1f} to {length.latest:.1f} s"
+        length = seconds_of(reported.downtimes[service])
+        said = f"incident {reported.number}: {service} was down for {length.earliest:.1f} to {length.latest:.1f} s"
         if not outages or not length.meets(real, len(outages) * (tolerances.LINE_S + tolerances.ROUNDING_S)):
             yield Verdict(Grade.FALSE, said, recorded)
         elif length.latest - length.earliest > len(outages) * world.loss_s * tolerances.MUCH_WIDER:
@@ -60,19 +60,19 @@ def downtimes(told: Incident, period: Moment, world: World) -> Iterator[Verdict]
             yield Verdict(Grade.TRUE, said, recorded)
 
 
-def judge_incidents(told: Sequence[Incident], recording: Recording) -> Iterator[Verdict]:
+def judge_incidents(reported: Sequence[Incident], recording: Recording) -> Iterator[Verdict]:
     """Yield nothing for a run that is no history: its events overlap, so their grouping is a matter of taste."""
     real = recording.did("incident")
     if not real:
         return
     begins = [action.moment.earliest for action in real]
-    said = f"{len(told)} incidents, at {', '.join(str(seconds_of(each.begin)) for each in told)}"
-    if len(told) != len(real):
+    said = f"{len(reported)} incidents, at {', '.join(str(seconds_of(each.begin)) for each in reported)}"
+    if len(reported) != len(real):
         yield Verdict(Grade.FALSE, said, f"{len(real)}, at {', '.join(map(clock, begins))}")
         return
     yield Verdict(Grade.TRUE, said)
     world = World(recording)
     periods = map(Moment, begins, [*begins[1:], recording.collected.latest])  # planned work may follow the collection
-    for incident, action, period in zip(told, real, periods, strict=True):
+    for incident, action, period in zip(reported, real, periods, strict=True):
         yield first_trouble(incident, action, world)
         yield from downtimes(incident, period, world)

@@ -68,8 +68,8 @@ class StatusJudge:
     def absent(self, node: str) -> Timeline:
         return ~self.world.member(node)
 
-    def outages(self, told: list[Entry]) -> Iterator[Verdict]:
-        for outage in told:
+    def outages(self, reported: list[Entry]) -> Iterator[Verdict]:
+        for outage in reported:
             name, trouble = outage["resource"], outage["trouble"]
             truth = self.world.maintenance() if trouble == "not monitored" else self.down(name)
             if trouble == "down":
@@ -79,8 +79,8 @@ class StatusJudge:
                 truth = truth.doubted(before_s=tolerances.OPERATION_S)
             yield from self.period(f"{name} is {trouble}", outage["since"], truth)
         for service in SERVICES:
-            is_told = any(is_same_service(service, outage["resource"]) for outage in told)
-            if holds_throughout(self.down(service), self.noticed) and not is_told:
+            is_reported = any(is_same_service(service, outage["resource"]) for outage in reported)
+            if holds_throughout(self.down(service), self.noticed) and not is_reported:
                 yield Verdict(Grade.MISSING, f"{service} is down", self.down(service).near(self.asked))
 
     def nodes(self, state: Entry) -> Iterator[Verdict]:
@@ -89,9 +89,11 @@ class StatusJudge:
             # Only the node that was taken away; in a pair, the recording has doubts about the other one, too.
             truth = self.absent(name) | self.awaits_fencing(name) if name in self.outset.words else Timeline()
             yield from self.period(f"{name} is away", node["since"], truth)
-        told = {node["node"] for node in state["nodes_down"]} | {node for side in state["partitions"] for node in side}
+        reported = {node["node"] for node in state["nodes_down"]} | {
+            node for side in state["partitions"] for node in side
+        }
         for name in self.world.recording.nodes:
-            if holds_throughout(self.absent(name), self.noticed) and name not in told:
+            if holds_throughout(self.absent(name), self.noticed) and name not in reported:
                 yield Verdict(Grade.MISSING, f"{name} is away", self.absent(name).near(self.asked))
 
     def awaits_fencing(self, node: str) -> Timeline:
@@ -111,11 +113,11 @@ class StatusJudge:
         slack_s = self.world.loss_s + tolerances.RESULT_S
         sure = [each.earliest for each in truth.surely if each.meets(self.lagging)]
         begin = Moment(max(periods[0].earliest, self.outset.moment.earliest), max(sure, default=self.asked.latest))
-        told = seconds_of(since)
-        grade = Grade.TRUE if begin.meets(Moment(told, told), slack_s) else Grade.FALSE
-        yield Verdict(grade, f"{said} since {clock(told)}", f"since {begin}")
+        reported = seconds_of(since)
+        grade = Grade.TRUE if begin.meets(Moment(reported, reported), slack_s) else Grade.FALSE
+        yield Verdict(grade, f"{said} since {clock(reported)}", f"since {begin}")
 
-    def must_be_told(self) -> bool:
+    def must_be_reported(self) -> bool:
         """Say whether the incident lasted, or its failure was on record, all the while."""
         _, _, node, *service = self.outset.words
         if not service:
@@ -127,7 +129,7 @@ class StatusJudge:
         outset = self.outset
         recorded = f"it was asked at {self.asked}, after '{' '.join(outset.words)}' at {outset.moment}"
         if cause is None:
-            is_missing = self.occasion not in PLANNED and self.must_be_told()
+            is_missing = self.occasion not in PLANNED and self.must_be_reported()
             return Verdict(Grade.MISSING if is_missing else Grade.TRUE, "no incident", recorded)
         subject = [cause[field] for field in ("rule", "resource", "node") if cause[field]]
         said = " ".join([*subject, *([f"at {clock(seconds_of(cause['time']))}"] if cause["time"] else [])])

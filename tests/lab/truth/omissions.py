@@ -24,7 +24,7 @@ class Wanted:
     def __str__(self) -> str:
         return " ".join(filter(None, [self.kinds[0], self.resource, self.node, str(self.time)]))
 
-    def is_told_by(self, claim: Claim) -> bool:
+    def is_stated_by(self, claim: Claim) -> bool:
         return (
             claim.kind in self.kinds
             and self.resource in ("", claim.resource)
@@ -94,4 +94,4 @@ def bans(world: World, logged: set[str]) -> Iterator[Wanted]:
 def missing(claims: list[Claim], world: World, logged: set[str]) -> list[Wanted]:
     """Return what no fact tells.  `logged` are the nodes whose logs are in the bundle."""
     wanted = (each for find in (outages, absences, fencings, bans) for each in find(world, logged))
-    return [each for each in wanted if not any(map(each.is_told_by, claims))]
+    return [each for each in wanted if not any(map(each.is_stated_by, claims))]

@@ -15,7 +15,7 @@ from tests.lab.truth.recorder import Recorder
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.soundness import accidents
 from tests.lab.truth.stage import Stage
-from tests.lab.truth.telling import told
+from tests.lab.truth.summary import summary_of
 from tests.lab.truth.views import Views
 
 LAST_WORDS = {"crm_mon.xml": "crm_mon -1 -r -f --output-as=xml", "cib.xml": "cibadmin --query"}
@@ -102,7 +102,7 @@ def record(seed: int, runs: Path) -> Path:
     finally:
         lab.run("down")
     recording = Recording(part)
-    (part / "recording/truth.txt").write_text(told(recording))
+    (part / "recording/truth.txt").write_text(summary_of(recording))
     if accident := next(accidents(recording), None):
         raise LabBroke(accident)
     shutil.rmtree(whole, ignore_errors=True)

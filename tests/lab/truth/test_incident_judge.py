@@ -8,14 +8,14 @@ from tests.lab.truth.forms import Form, unpack
 from tests.lab.truth.of_incidents import judge_incidents
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.store import STORED
-from tests.lab.truth.trial import told_of
+from tests.lab.truth.trial import facts_and_incidents
 
 RUN = STORED / "history-10003"
 
 
 @pytest.mark.long
 def test_a_wrong_number_trouble_or_downtime_fails_the_run(tmp_path):
-    first, frozen, *later = told_of(unpack(RUN, Form.WHOLE, tmp_path))[1]
+    first, frozen, *later = facts_and_incidents(unpack(RUN, Form.WHOLE, tmp_path))[1]
 
     def failures(*second):
         return sum(verdict.is_failure for verdict in judge_incidents([first, *second, *later], Recording(RUN)))

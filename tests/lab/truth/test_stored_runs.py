@@ -8,7 +8,7 @@ from tests.lab.truth.plan import FIRST_HISTORY, HISTORY, STORIES
 from tests.lab.truth.questions import Occasion, notes_of, questions_of
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.store import STORED
-from tests.lab.truth.trial import told_of, verdicts_on, verdicts_on_accounts, verdicts_on_status
+from tests.lab.truth.trial import facts_and_incidents, verdicts_on, verdicts_on_accounts, verdicts_on_status
 from tests.support.long_cases import first_is_quick
 
 pytestmark = [pytest.mark.cases, pytest.mark.bulk]
@@ -36,7 +36,9 @@ def test_no_fact_is_false_or_missing(run, form):
 @pytest.mark.parametrize("run", HISTORIES, ids=lambda run: run.name)
 def test_no_fact_is_false_in_the_folder_of_any_node(run, tmp_path):
     folders = sorted(unpack(run, Form.WHOLE, tmp_path).glob("node*"))
-    verdicts = [(node.name, verdict) for node in folders for verdict in judge(told_of(node)[0], Recording(run))]
+    verdicts = [
+        (node.name, verdict) for node in folders for verdict in judge(facts_and_incidents(node)[0], Recording(run))
+    ]
     assert verdicts
     assert [f"{node}: {verdict}" for node, verdict in verdicts if verdict.is_failure] == []
 

@@ -73,9 +73,9 @@ class Timeline:
 
         least = min(map(distance, self.possibly), default=0)
         nearest = [each for each in self.possibly if distance(each) == least]
-        return " and ".join(map(self.told, nearest)) or "never"
+        return " and ".join(map(self.text_of, nearest)) or "never"
 
-    def told(self, hull: Moment) -> str:
+    def text_of(self, hull: Moment) -> str:
         cores = [core for core in self.surely if hull.meets(core)]
         if not cores:
             return f"at most from {clock(hull.earliest)} to {clock(hull.latest)}"

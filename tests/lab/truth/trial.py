@@ -28,7 +28,7 @@ from tests.lab.truth.steps import steps_of
 from tests.lab.truth.world import World
 
 
-def told_of(folder: Path) -> tuple[list[dict[str, Any]], list[Incident]]:
+def facts_and_incidents(folder: Path) -> tuple[list[dict[str, Any]], list[Incident]]:
     """Return `facts` of report.json and the incidents, without their sentences and without the cost of a diagnosis."""
     with read_cluster_data([str(folder)], timezone.utc, lambda _line: None, jobs=1) as (data, _problems):
         return [fact_entry(fact, "") for fact in facts_of(data)], incidents_of(data)
@@ -38,7 +38,7 @@ def verdicts_on(run: Path, form: Form) -> list[Verdict]:
     with tempfile.TemporaryDirectory() as scratch:
         folder = unpack(run, form, Path(scratch))
         logged = {path.parent.name for name in LOGS for path in folder.glob(f"*/{name}")}
-        facts, incidents = told_of(folder)
+        facts, incidents = facts_and_incidents(folder)
     recording = Recording(run)
     if form is not Form.WHOLE:
         return list(judge(facts, recording))

@@ -3,7 +3,7 @@
 A line of views.jsonl is {"time": T, "since": S, "node": NODE, SOURCE: VIEW}, written when that view has changed between
 S and T.  A view is null while the daemon does not answer.
 
-"corosync"  {"members": [NODE, ...], "quorate": true}, told by corosync at each change
+"corosync"  {"members": [NODE, ...], "quorate": true}, reported by corosync at each change
 "cib"       {"dc": NODE, "standby": [NODE, ...], "maintenance": false, "fail_counts": {RESOURCE: {NODE: COUNT}},
             "constraints": [ID, ...]}, asked for every two seconds
 """

@@ -1,4 +1,4 @@
-"""A recording, told for people."""
+"""A summary of a recording, for people."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -51,7 +51,7 @@ def views(recording: Recording) -> Iterator[Line]:
             yield line["time"], f"      as {node} sees it: {in_words(news)[1:-1]}"
 
 
-def told(recording: Recording) -> str:
+def summary_of(recording: Recording) -> str:
     chosen = recording.chosen
     heading = ", ".join(
         f"{name} {chosen[name]}" for name in ("seed", "story", "release", "links", "logs") if name in chosen
