@@ -102,6 +102,7 @@ def test_the_archive_has_the_files_and_the_page_and_gives_the_same_diagnosis(out
     shown = run("show", archive)
     assert (shown.exit_code, shown.stderr) == (0, "")
     assert "shop could not start on host2 after user1 ran chown" in shown.stdout
+    assert "skipped" not in shown.stdout
 
 
 def test_the_text_is_plain_and_short(outage):

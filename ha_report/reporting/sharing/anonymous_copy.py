@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 from pathlib import Path
 
-from collectors.redaction.clean_bundle import BundleCleaner
+from collectors.redaction.clean_bundle import RECORD, BundleCleaner
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, known_nodes
@@ -44,6 +44,7 @@ def write_anonymous_copy(cleaner: BundleCleaner, copy: Path, shortened: Iterable
         cleaner.learn_names(file.text, file.name)
         cleaner.learn_secrets(file.text, file.name)
     cleaner.clean(copy, into)
+    (into / RECORD).unlink()  # it would be one more file that a report cannot read
     note_changes(into)
 
 
