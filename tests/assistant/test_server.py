@@ -368,6 +368,6 @@ def test_no_program_is_run_and_no_connection_made(ask, place):
 def test_the_report_is_about_the_incident_chosen_by_number_or_time():
     with served(demo.path("morning")) as morning:
         for choice, cause, other in ((1, "went silent", "SIGSEGV"), ("13:55:35", "SIGSEGV", "went silent")):
-            told, listed = morning("report", incident=choice, brief=True).split("The files hold 2 incidents")
-            assert (cause in told, cause in listed, other in listed) == (True, False, True)
+            shown, listed = morning("report", incident=choice, brief=True).split("The files hold 2 incidents")
+            assert (cause in shown, cause in listed, other in listed) == (True, False, True)
         assert "no incident 3" in morning.error("report", incident=3)

@@ -263,7 +263,7 @@ def test_whatever_a_cib_holds_each_object_has_its_statement(root):
         assert not re.fullmatch(r"[\w.-]+", identifier, re.ASCII) or identifier in names
 
 
-TOLD_OTHERWISE = "id boolean-op score sequential require-all class provider xpath type".split()
+WRITTEN_OTHERWISE = "id boolean-op score sequential require-all class provider xpath type".split()
 
 
 def values_of(element):
@@ -271,7 +271,7 @@ def values_of(element):
     for child in element.iter():
         hidden = child.tag == "nvpair" and child.get("name", "").startswith("passw")
         for name, value in child.attrib.items():
-            if name not in TOLD_OTHERWISE and not (hidden and name == "value"):
+            if name not in WRITTEN_OTHERWISE and not (hidden and name == "value"):
                 yield value
 
 

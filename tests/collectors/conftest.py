@@ -100,7 +100,7 @@ def collect_in_process(collect, monkeypatch):
 
 @pytest.fixture
 def env(tmp_path):
-    """Return an environment that the processes of this test can be told by, with a place of their own to write to."""
+    """Return an environment that identifies the processes of this test, with a place of their own to write to."""
     (tmp_path / "work").mkdir()
     return os.environ | {"HA_REPORT_TEST": f"{os.getpid()}-{time.monotonic_ns()}", "TMPDIR": str(tmp_path / "work")}
 

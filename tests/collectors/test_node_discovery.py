@@ -6,7 +6,7 @@ from collectors import cluster_members
 from collectors.node import ssh
 from ha_report.errors import UserError
 
-TOLD = {
+OUTPUTS = {
     "crm_node of Pacemaker 2": (cluster_members.nodes_in_crm_node, "1 node01 member\n2 node02 lost\n"),
     "crm_node with a node of unknown state": (cluster_members.nodes_in_crm_node, "1 node01 member\n2 node02 \n"),
     "crm_node of Pacemaker 1.0": (cluster_members.nodes_in_crm_node, "3232235777 node01\n3232235778 node02\n"),
@@ -33,7 +33,7 @@ TOLD = {
 }
 
 
-@pytest.mark.parametrize(("reader", "text"), TOLD.values(), ids=TOLD)
+@pytest.mark.parametrize(("reader", "text"), OUTPUTS.values(), ids=OUTPUTS)
 def test_the_nodes_are_read(reader, text):
     assert list(cluster_members.unique(reader(text))) == ["node01", "node02"]
 

@@ -1,4 +1,4 @@
-"""The sample incidents: ordinary files, small, and telling what their README says."""
+"""The sample incidents: ordinary files, small, and showing what their README says."""
 
 import re
 

@@ -69,9 +69,9 @@ def test_without_pandas_only_the_totals_are_missing(monkeypatch):
 
 @pytest.mark.parametrize("choice", ["1", "13:52"])
 def test_an_incident_is_chosen_by_number_or_time(choice):
-    told, others = run("show", MORNING, "--incident", choice).stdout.split("Another incident")
-    assert "node01 went silent" in told
-    assert ("SIGSEGV" in told, "SIGSEGV" in others) == (False, True)
+    shown, others = run("show", MORNING, "--incident", choice).stdout.split("Another incident")
+    assert "node01 went silent" in shown
+    assert ("SIGSEGV" in shown, "SIGSEGV" in others) == (False, True)
 
 
 @pytest.mark.parametrize(("number", "cause", "time"), [(1, "node01 went silent", "13:51"), (2, "SIGSEGV", "13:55")])

@@ -88,6 +88,6 @@ def test_times_of_day_in_the_wrong_order_are_a_wrong_command_line(tmp_path):
 
 def test_reading_reports_its_progress_up_to_the_last_byte(tmp_path):
     sizes = [(tmp_path / name).write_text(log_of(TIMES)) for name in ("a.log", "b.log")]
-    told = []
-    with read_cluster_data([str(tmp_path)], None, lambda _: None, on_read=lambda *step: told.append(step)):
-        assert told == [(0, sum(sizes)), (sizes[0], sum(sizes)), (sum(sizes), sum(sizes))]
+    steps = []
+    with read_cluster_data([str(tmp_path)], None, lambda _: None, on_read=lambda *step: steps.append(step)):
+        assert steps == [(0, sum(sizes)), (sizes[0], sum(sizes)), (sum(sizes), sum(sizes))]

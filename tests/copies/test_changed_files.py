@@ -1,4 +1,4 @@
-"""How the files that changed around a failure are told."""
+"""How the files that changed around a failure are described."""
 
 from ha_report.cluster.model.changes import FILE, Change
 from ha_report.common.times import SECOND

@@ -165,8 +165,8 @@ def test_a_lost_node_is_judged_by_whether_fencing_was_on_then(tmp_path, then, no
         cluster.now += timedelta(minutes=1)
         cluster.log("node01", CONTROLLER, f" notice: Node node02 state is now {state}")
     cluster.repair(fencing(now))
-    told = " ".join(f"{finding.title} {finding.cause}" for finding in diagnosed(tmp_path))
-    assert ("resources may have run on two nodes" in told) == (then == "false")
+    shown = " ".join(f"{finding.title} {finding.cause}" for finding in diagnosed(tmp_path))
+    assert ("resources may have run on two nodes" in shown) == (then == "false")
 
 
 @pytest.mark.parametrize("is_deleted", [False, True])

@@ -1,4 +1,4 @@
-"""Inputs on which a plan could be told as a move, a request as a fencing, or one node's trouble as another's."""
+"""Inputs on which a plan could be reported as a move, a request as a fencing, or one node's trouble as another's."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Troubles that are over are not told as lasting, and those that last do not pass for calm."""
+"""Troubles that are over are not reported as lasting, and those that last do not pass for calm."""
 
 import pytest
 

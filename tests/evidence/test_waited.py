@@ -151,7 +151,7 @@ LOSSES = {
     "ended abruptly": [(112, "start uptime=5"), *ticks(114, 124)],
     "stood still or lost power": [(900, "start uptime=5")],
 }
-UNTOLD_LOSSES = {
+UNEXPLAINED_LOSSES = {
     "the record was gathered too early": [],
     "only the recorder restarted": [(200, "start uptime=9000")],
     "its disk was full": [(99, "stop reason=disk-full"), BOOT],
@@ -167,9 +167,9 @@ def test_the_kinds_of_loss_are_distinguished(show, words):
     assert "it crashed, froze" not in text
 
 
-@pytest.mark.parametrize("name", UNTOLD_LOSSES)
+@pytest.mark.parametrize("name", UNEXPLAINED_LOSSES)
 def test_a_doubtful_record_names_no_kind_of_loss(show, name):
-    assert "it crashed, froze" in show(record(*WELL, *UNTOLD_LOSSES[name]), [STARTED], **LOSS)
+    assert "it crashed, froze" in show(record(*WELL, *UNEXPLAINED_LOSSES[name]), [STARTED], **LOSS)
 
 
 def test_a_node_is_not_cut_off_if_the_one_that_missed_it_stood_still(show):
@@ -184,12 +184,12 @@ def test_samples_are_metrics(show, tmp_path):
     )
 
 
-@pytest.mark.parametrize(("usual_s", "begin_s", "is_told"), [(1, 95, True), (25, 95, False), (1, 110, False)])
-def test_a_job_counts_if_it_ran_throughout_and_far_longer_than_usual(show, usual_s, begin_s, is_told):
+@pytest.mark.parametrize(("usual_s", "begin_s", "is_named"), [(1, 95, True), (25, 95, False), (1, 110, False)])
+def test_a_job_counts_if_it_ran_throughout_and_far_longer_than_usual(show, usual_s, begin_s, is_named):
     runs = {10: "CMD", 10 + usual_s: "CMDEND", begin_s: "CMD", 125: "CMDEND"}
     jobs = [logged(second, f"CROND[{second}]: (root) {mark} (/opt/sweep)") for second, mark in runs.items()]
     text = show(log=sorted([STARTED, TIMED_OUT, *jobs]))
-    assert ("throughout the monitor" in text) is is_told
+    assert ("throughout the monitor" in text) is is_named
     assert "10:01:50 cron ran" not in text
 
 

@@ -88,7 +88,7 @@ def test_the_hash_is_of_names_and_contents_alone(tmp_path):
 
 
 def test_the_hash_of_an_archive_is_that_of_sha256sum(tmp_path):
-    """So that a bundle in the index can be told from any shell."""
+    """So that a bundle in the index can be named from any shell."""
     (tmp_path / "a.tar").write_bytes(b"abc")
     expected = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
     assert digest_of(tmp_path / "a.tar").sha256 == expected

@@ -90,9 +90,9 @@ def test_the_trend_goes_month_by_month(made):
 
 def test_by_version_gives_failures_per_bundle(made):
     rows = {(row["package"], row["version"]): row for row in ask(made / "index", "by-version")}
-    packaged, told_by_log = rows["pacemaker", "2.1.5-1+deb12u1"], rows["pacemaker", "2.1.5-a3f44794f94"]
+    packaged, from_log = rows["pacemaker", "2.1.5-1+deb12u1"], rows["pacemaker", "2.1.5-a3f44794f94"]
     assert (packaged["clusters"], packaged["bundles"], packaged["failures_a_bundle"]) == (2, 3, 1.0)
-    assert (told_by_log["clusters"], told_by_log["bundles"], told_by_log["failures_a_bundle"]) == (1, 1, 0.0)
+    assert (from_log["clusters"], from_log["bundles"], from_log["failures_a_bundle"]) == (1, 1, 0.0)
 
 
 def without_failures(bundle):

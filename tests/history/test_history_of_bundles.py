@@ -80,8 +80,8 @@ def turned_around(readings, whole, path):
 
 
 def turned_by_removals(readings, whole, seed):
-    telling = sorted({event.file for event in readings.events} | {status.file for status in readings.snapshots})
-    for path in random.Random(seed).sample(telling, min(REMOVALS, len(telling))):  # noqa: S311 - no secret
+    with_states = sorted({event.file for event in readings.events} | {status.file for status in readings.snapshots})
+    for path in random.Random(seed).sample(with_states, min(REMOVALS, len(with_states))):  # noqa: S311 - no secret
         yield from turned_around(readings, whole, path)
 
 

@@ -1,4 +1,4 @@
-"""What a file is, told by what stands in it."""
+"""The format of a file is recognised by its contents."""
 
 import inspect
 import re

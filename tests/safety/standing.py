@@ -37,7 +37,7 @@ def check(folder):
 
 
 def check_index(folder):
-    """Hold that each table can be read, and that all that is told to be there is."""
+    """Hold that each table can be read, and that all that it lists is there."""
     rows = {
         path: pq.ParquetFile(path).read(use_threads=False).to_pylist()
         for path in folder.rglob("*.parquet")

@@ -1,4 +1,4 @@
-"""An archive may reach each of its limits, and what the system refuses is told in its words."""
+"""An archive may reach each of its limits, and what the system refuses is reported in its words."""
 
 import gzip
 import io

@@ -1,4 +1,4 @@
-"""The program that runs on a node: it takes what it is told, ends in time, and leaves nothing, in every shell."""
+"""The program that runs on a node: it collects what is asked for, ends in time, and leaves nothing, in every shell."""
 
 import os
 import signal
@@ -126,7 +126,7 @@ def test_a_directory_s_files_in_the_window_are_sent_newest_first(shell, tmp_path
 @pytest.mark.long
 @pytest.mark.usefixtures("no_pcs")
 def test_all_items_run_on_a_machine_outside_any_cluster(shell, run):
-    """This one: whatever is not there is told as missing, and nothing breaks."""
+    """This one: whatever is not there is reported as missing, and nothing breaks."""
     came, _ = run(shell, program(window_of(NOW - 600, NOW, quick=True)))
     by_item = statuses(came)
     expected = {item.file for rows in collected_items.PHASES.values() for item in rows if not item.slow}

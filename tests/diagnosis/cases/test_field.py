@@ -35,10 +35,10 @@ def answer_explains_outages(data, report):
     down = {name for each in report.state.outages if each.trouble == "down" for name in primitives_in(data, each.name)}
     explained = {name for finding in report.findings for name in finding.claim.outages}
     shown = {finding.claim.links.number for finding in report.answer.findings}
-    told = (
+    in_answer = (
         each for each in report.findings if not shown.isdisjoint((each.claim.links.number, each.claim.links.caused_by))
     )
-    return down & explained <= {name for finding in told for name in finding.claim.outages}
+    return down & explained <= {name for finding in in_answer for name in finding.claim.outages}
 
 
 def report_data(case):

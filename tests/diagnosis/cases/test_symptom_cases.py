@@ -1,4 +1,4 @@
-"""Each symptom on files: what it must be told by, and what only looks like it."""
+"""Each symptom on files: what it must match, and what only looks like it."""
 
 import re
 
@@ -21,7 +21,7 @@ FAILED = (
     (r"(LRM operation \S+ \(call=\d+, rc=)\d+(.*\)) .*", r"\g<1>0\2 ok"),
     (r"(exited with (?:status|return code)) \d+(?: \([^(]*\)(?= \())?", r"\1 0"),
 )
-TOLD_AGAIN = re.compile(
+REPEATED = re.compile(
     r"Unexpected result|Preventing|could not be executed|Timed Out|timed out after|Setting fail-count"
 )
 # What a fencing that nobody's operation asked for, or the death of a node, tells.
@@ -203,7 +203,7 @@ def test_the_same_message_from_a_successful_operation_does_not_match(case):
     def succeeded(line):
         for failed, well in FAILED:
             line = re.sub(failed, well, line)
-        return None if TOLD_AGAIN.search(line) else line
+        return None if REPEATED.search(line) else line
 
     with copied(case) as folder:
         changed(folder, succeeded)

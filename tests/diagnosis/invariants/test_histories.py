@@ -54,11 +54,11 @@ def read(folder, window=ALL_TIMES):
 def causes_and_downtimes(folder, window=ALL_TIMES):
     """Return the cause and the downtime of each incident, by its period."""
     with read(folder, window) as (data, _):
-        by_number, told = findings_by_number(data, findings_of(data)), {}
+        by_number, answers = findings_by_number(data, findings_of(data)), {}
         for each in incidents_of(data):
             first = by_number[each.number][0]
-            told[each.span] = first.title, first.rule, first.time, each.downtimes
-        return told
+            answers[each.span] = first.title, first.rule, first.time, each.downtimes
+        return answers
 
 
 @pytest.mark.parametrize("seed", range(8))
@@ -68,13 +68,13 @@ def test_an_incident_is_the_same_alone_and_in_a_history(tmp_path, seed):
         time += dice.choice(PAUSES)
         crashes.append((time, error, dice.randint(1, 20)))
     history = bundle_of(tmp_path / "history", crashes, health=dice.choice(PAUSES) * 3)
-    told = causes_and_downtimes(history)
-    assert len(told) == len(crashes)
+    answers = causes_and_downtimes(history)
+    assert len(answers) == len(crashes)
     number = dice.randrange(len(crashes))
     alone = causes_and_downtimes(bundle_of(tmp_path / "alone", [crashes[number]]))
     [(span, (title, *_))] = alone.items()
     assert crashes[number][1] in title
-    assert told[span] == alone[span]
+    assert answers[span] == alone[span]
     assert causes_and_downtimes(history, Window(span[0] - dice.randint(0, 60) * SECOND, span[1] + SECOND)) == alone
 
 
@@ -107,9 +107,9 @@ def test_each_tab_of_a_recurring_fault_has_its_own_lines(tmp_path):
 @pytest.mark.long
 def test_a_window_that_cuts_through_a_recorded_incident_does_not_change_it(tmp_path):
     folder = unpack(STORED / "history-10003", Form.WHOLE, tmp_path)
-    told = causes_and_downtimes(folder)
-    assert len(told) == 4
-    for span, answer in told.items():
+    answers = causes_and_downtimes(folder)
+    assert len(answers) == 4
+    for span, answer in answers.items():
         assert causes_and_downtimes(folder, Window(sum(span) // 2, span[1] - SECOND)) == {span: answer}
 
 

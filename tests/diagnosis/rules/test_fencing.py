@@ -118,12 +118,12 @@ def test_a_timeout_is_named_as_one(first):
 
 SUCCEEDED = "Nov 23 02:05:04 alpha pacemaker-fenced[95]:  notice: Operation 'reboot' targeting alpha by beta for pacemaker-controld.97@beta: OK (Done)"
 ELIGIBLE = "Nov 23 02:05:03 alpha pacemaker-fenced[95]:  notice: {} is eligible to fence (reboot) alpha: static-list"
-TOLD = "Nov 23 02:05:05 alpha pacemaker-controld[99]:  crit: We were allegedly just fenced by beta for beta!"
+NOTIFIED = "Nov 23 02:05:05 alpha pacemaker-controld[99]:  crit: We were allegedly just fenced by beta for beta!"
 
 
 @pytest.mark.parametrize("device", ["st_scsi", "st_alpha"])
 def test_a_success_that_left_the_node_running_has_two_possible_reasons_whatever_the_device_is_called(first, device):
-    finding = first("\n".join([ELIGIBLE.format(device), SUCCEEDED, TOLD]))
+    finding = first("\n".join([ELIGIBLE.format(device), SUCCEEDED, NOTIFIED]))
     assert finding.rule == "fenced-alive"
     assert "not powered off: it kept running" in finding.title
     assert "plug belongs to another machine, or it only cuts a node off from the disks" in finding.cause

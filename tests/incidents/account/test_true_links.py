@@ -1,4 +1,4 @@
-"""Links that are easily told at the wrong time, in the wrong role or twice."""
+"""Links that are easily placed at the wrong time, in the wrong role or twice."""
 
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole

@@ -18,7 +18,7 @@ from tests.parsers.logs.generated_logs import make
 pytestmark = pytest.mark.long
 
 ASKED = "node02 crmd: [1]: info: do_lrm_rsc_op: Performing key=13:3:8:4863814a op=p:1_monitor_5000 )"
-TOLD = "node02 crmd: [1]: info: process_lrm_event: LRM operation p:1_monitor_5000 (call=8, rc={}, cib-update=7, confirmed=false) x"
+ANSWERED = "node02 crmd: [1]: info: process_lrm_event: LRM operation p:1_monitor_5000 (call=8, rc={}, cib-update=7, confirmed=false) x"
 NOON = LineTime(0, absolute=True, dated=True)
 NOISE = "node02 cron[7]: nothing\n"
 
@@ -60,7 +60,7 @@ def test_reading_in_parts_gives_the_same_result(tmp_path, layout, jobs):
 def test_requests_from_an_earlier_part_are_known(tmp_path, rc, expected):
     """A promoted instance answers 8; the target stands in a line that may be megabytes before."""
     path = tmp_path / "log"
-    asked, answered = ASKED.replace(":8:", f":{expected}:"), TOLD.format(rc)
+    asked, answered = ASKED.replace(":8:", f":{expected}:"), ANSWERED.format(rc)
     path.write_text("".join(f"Nov 23 03:04:01 {text}\n" for text in (asked, *[NOISE.strip()] * 3000, answered)))
     assert reading_of(path, 4).records == reading_of(path, 1).records
     assert bool(reading_of(path, 4).records) == (rc != expected)
@@ -70,7 +70,7 @@ def test_requests_from_an_earlier_part_are_known(tmp_path, rc, expected):
 def test_a_new_year_in_an_earlier_part_is_known(tmp_path, year):
     path = tmp_path / "log"
     days = ["Dec 30 10:00:00", "Dec 31 23:59:59", "Jan  1 00:00:01", "Jan  5 10:00:00"]
-    lines = [f"{day[:7]}{year}{day[7:]} {text}" for day in days for text in [NOISE] * 900 + [TOLD.format(1) + "\n"]]
+    lines = [f"{day[:7]}{year}{day[7:]} {text}" for day in days for text in [NOISE] * 900 + [ANSWERED.format(1) + "\n"]]
     path.write_text("".join(lines))
     alone, in_parts = reading_of(path, 1), reading_of(path, 6)
     assert content(in_parts) == content(alone)

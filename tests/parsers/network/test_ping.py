@@ -1,4 +1,4 @@
-"""Lost and late pings, told by whole outputs of ping and by parts of them."""
+"""Lost and late pings, read from whole outputs of ping and from parts of them."""
 
 import pytest
 

@@ -258,8 +258,8 @@ def test_a_service_that_failed_to_start_everywhere_is_still_banned_from_each_nod
         for clock in ("10:06", "25:06")
         for node in ("node01", "node02")
     ]
-    told = sections([result("00:00", "start", "node01"), *failed, *starts, *bans])
-    assert "web is banned from node01 and node02" in told["Last known state"]
+    shown = sections([result("00:00", "start", "node01"), *failed, *starts, *bans])
+    assert "web is banned from node01 and node02" in shown["Last known state"]
 
 
 def test_a_home_directory_does_not_give_a_name_away(sections):
