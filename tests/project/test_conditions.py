@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.paths import ROOT
 
-CORE = ("ha_report/incidents", "ha_report/answer")
+CORE = ("ha_report/incidents", "ha_report/answer", "ha_report/diagnosis/claims")
 MAX_PARTS = 2
 
 

@@ -19,9 +19,7 @@ _NEEDS_CONNECTION = ("remote-offline", "guest-offline")
 def with_outages(data: ClusterData, finding: Finding) -> Finding:
     """Record the outages that a claim explains: of its own resources, and of resources that are waiting because of it."""
     claim, down = finding.claim, unintended_outages(data)
-    if not down or claim.over_us is not None or claim.depth >= Depth.QUOTATION or claim.is_about_future:
-        return finding
-    if claim.topic != Topic.HELD_BACK and (finding.severity == "notice" or _has_run_since(data, finding)):
+    if not down or not _may_keep_down(data, finding):
         return finding
     names = set(affected_resources(data, finding))
     subjects: set[str | None] = (
@@ -37,6 +35,16 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
     )
     stated = (fact.id for fact in last if fact.lasts and claim.topic == Topic.HELD_BACK)  # their titles name the outage
     return finding._replace(claim=claim._replace(outages=outages, stated=(*claim.stated, *stated)))
+
+
+def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a claim is about something that can still keep a resource from running."""
+    claim = finding.claim
+    if claim.over_us is not None or claim.depth >= Depth.QUOTATION:
+        return False
+    if claim.topic == Topic.HELD_BACK:  # even a notice, as of a resource that somebody disabled
+        return True
+    return finding.severity != "notice" and not _has_run_since(data, finding)
 
 
 def _resources_queued_behind(data: ClusterData, names: set[str]) -> set[str]:

@@ -140,9 +140,9 @@ def _finish_finding(data: ClusterData, finding: Finding) -> Finding:
     """Assemble a finding's explanation, remove duplicate evidence, and adapt its commands to the cluster."""
     distinct: list[Part] = []
     for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
-        if part not in distinct and not (
-            part.words and is_mentioned(part.words, *filter(None, (earlier.words for earlier in distinct)))
-        ):
+        earlier_words = filter(None, (earlier.words for earlier in distinct))
+        is_quoted_already = part.words and is_mentioned(part.words, *earlier_words)
+        if part not in distinct and not is_quoted_already:
             distinct.append(part)
     parts = tuple(part for aspect in Aspect for part in distinct if part.aspect is aspect and part.sentence)
     failed = (failed_facts(data)[failure] for failure in explained_failures(data, finding))
@@ -159,7 +159,7 @@ def _finish_finding(data: ClusterData, finding: Finding) -> Finding:
 
 def _with_monitor(data: ClusterData, start: Finding, monitor: Finding | None) -> Finding:
     """Add to a failed start the failed monitor that made the cluster restart the resource."""
-    if monitor is None or monitor.time is None or not monitor.claim.facts:
+    if monitor is None or not monitor.claim.facts:
         return start
     failed = fact_with_id(data, monitor.claim.facts[0])
     sentence = Phrase("{failure}, for the same reason.", failure=describe_start([failed]).text)
@@ -189,6 +189,7 @@ def _with_mention_of(cause: Finding, effect: Finding, rule: Rule) -> Finding:
 def _with_card_fault(data: ClusterData, finding: Finding) -> Finding | None:
     """Add a network card fault from a pasted excerpt to a finding about lost nodes or quorum; None if not applicable."""
     topic = finding.claim.topic
+    # A node with a dead card loses quorum, and its status may show no more than that nothing starts.
     concerns_network = topic in _NETWORK_TOPICS or (topic == Topic.HELD_BACK and is_blocked_by_lost_quorum(data))
     card = pasted_card_fault(data) if concerns_network else None
     if card is None:
@@ -207,7 +208,8 @@ def _with_fence_race(data: ClusterData, finding: Finding) -> Finding | None:
     if finding.claim.topic != Topic.NETWORK or fencings(data):
         return None
     planned = {(event.writer, event.node): event for event in events_of(data, "fencing-scheduled")}
-    rivals = [node for writer, node in planned if node and node != writer and (node, writer) in planned]
+    mutual = (node for writer, node in planned if node != writer and (node, writer) in planned)  # a DC may fence itself
+    rivals = list(filter(None, mutual))
     sentence = Phrase(
         "{nodes} decided to fence each other. In such a fence race both can be powered off, unless one has a delay.",
         nodes=listed(rivals),
@@ -238,7 +240,9 @@ def with_misspelt_node(data: ClusterData, finding: Finding) -> Finding:
         return finding
     for constraint in configuration.constraints:
         is_preference = constraint.kind == "location" and not (constraint.score or "-").startswith("-")
-        if not is_preference or constraint.node is None or names.isdisjoint(constraint.resources):
+        # A misspelt ban keeps nothing down.  A misspelt preference does, in a cluster that is not symmetric.
+        is_own_preference = is_preference and not names.isdisjoint(constraint.resources)
+        if not is_own_preference or constraint.node is None:
             continue
         if len(similar := similar_names(constraint.node, known_nodes(data))) == 1:
             words = {"constraint": constraint.id or constraint.text, "name": constraint.node, "node": similar[0]}

@@ -19,6 +19,7 @@ from ha_report.common.times import SECOND
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
+from ha_report.history.operations.cron_and_timer_jobs import is_recurring_monitor
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.claim_order import are_of_different_incidents, can_follow, quoted_messages, seconds_between
 from ha_report.incidents.claim_subjects import (
@@ -26,7 +27,7 @@ from ha_report.incidents.claim_subjects import (
 )
 from ha_report.knowledge.base import daemon_symptoms
 from ha_report.knowledge.confidence import finding_rank
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.finding import Finding, Tested, Topic
 
 Claims = Mapping[int, Finding]
 
@@ -87,7 +88,8 @@ def rival_obstacle_edges(claims: Claims) -> Iterator[Edge]:
     }
     for target, finding in held_back.items():
         names = finding.claim.resources
-        if finding.severity == "warning" and names and all(name in errors for name in names):
+        is_proved = bool(names) and all(name in errors for name in names)
+        if finding.severity == "warning" and is_proved:
             yield Edge(errors[names[0]], Relation.RIVAL, target)
 
 
@@ -128,27 +130,36 @@ def preceding_monitor_edges(data: ClusterData, claims: Claims) -> Iterator[Edge]
     explained = {number: explained_failures(data, finding) for number, finding in claims.items()}
     monitors: dict[tuple[str | None, str | None], list[int]] = defaultdict(list)
     for number, failed in explained.items():
-        if failed and (first := failed[0]).operation == "monitor" and not first.is_probe:
-            monitors[first.resource, first.node].append(number)
+        if failed and is_recurring_monitor(failed[0]):
+            monitors[failed[0].resource, failed[0].node].append(number)
     for source, failed in explained.items():
         if {failure.operation for failure in failed} in ({"start"}, {"stop"}):
             earlier = monitors[failed[0].resource, claims[source].node]
             for target in earlier:
-                if len(set(explained[target]).difference(failed)) == 1 and _precedes_with_same_cause(
-                    data, claims[target], claims[source]
-                ):
+                # A claim on several failures stays, since the sentence that replaces it names only one.
+                is_on_one_failure = len(set(explained[target]).difference(failed)) == 1
+                if is_on_one_failure and _precedes_with_same_cause(data, claims[target], claims[source]):
                     earlier.remove(target)
                     yield Edge(source, Relation.PRECEDING_MONITOR, target)
                     break
 
 
 def _precedes_with_same_cause(data: ClusterData, monitor: Finding, later: Finding) -> bool:
-    is_inherited = any(
-        tested.is_chosen and tested.kind == CauseKind.EARLIER.value for tested in later.claim.reasoning.tested
-    )
-    is_same = _cause_of(data, monitor) is not None and _cause_of(data, monitor) == _cause_of(data, later)
+    """Say whether a start or stop failed for the reason that had just made a monitor fail.  Both then have times."""
+    is_inherited = _chosen_cause(later, CauseKind.EARLIER) is not None
+    cause = _cause_of(data, monitor)
+    is_same = cause is not None and cause == _cause_of(data, later)
+    if not (is_inherited or is_same):
+        return False
+    # A failed start may open an incident of its own, or come much later in the same one, as after a slow stop.
     is_soon = 0 <= seconds_between(monitor, later) <= CAUSE_TO_EFFECT // SECOND
-    return (is_inherited or is_same) and (is_soon or can_follow(monitor, later))
+    return is_soon or can_follow(monitor, later)
+
+
+def _chosen_cause(finding: Finding, kind: CauseKind) -> Tested | None:
+    """Return the cause that was chosen for a finding, if it is of this kind."""
+    chosen = (tested for tested in finding.claim.reasoning.tested if tested.is_chosen)
+    return next((tested for tested in chosen if tested.kind == kind.value), None)
 
 
 def _cause_of(data: ClusterData, finding: Finding) -> str | None:
@@ -156,8 +167,9 @@ def _cause_of(data: ClusterData, finding: Finding) -> str | None:
 
     Messages are ignored before Pacemaker 1.1.18, which can repeat a stale exit reason.
     """
-    for tested in finding.claim.reasoning.tested:
-        if tested.is_chosen and tested.kind == CauseKind.INSTANCE.value and finding.basis.names_cause:
-            return tested.clause  # the agent's message is the same, whatever ended the instance
+    ending = _chosen_cause(finding, CauseKind.INSTANCE)
+    if ending and finding.basis.names_cause:
+        return ending.clause  # the agent's message is the same, whatever ended the instance
     messages = quoted_messages(finding) if has_pacemaker(data, 1, 1, 18) else []
-    return finding.claim.reasoning.faulty_object or finding.symptom or next(iter(messages), None)
+    keys = finding.claim.reasoning.faulty_object, finding.symptom, *messages  # the most specific first
+    return next(filter(None, keys), None)

@@ -98,13 +98,13 @@ def ranks_of(data: ClusterData, claims: Mapping[int, Finding], rules: Mapping[st
     }
     ranks = {}
     for number, finding in claims.items():
-        rule, failed = rules[finding.rule], explained_failures(data, finding)
+        rule = rules[finding.rule]
         outage = _outage_relevance(data, finding, rule, restarted, held_back)
-        if finding.resource and failed and all(is_cleaned_up(data, failure) for failure in failed):
-            outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
-        if _is_past_of_a_lasting_outage(data, finding):
+        if _is_free_to_retry(data, finding) or _is_past_of_a_lasting_outage(data, finding):
             outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)
-        if outage is OutageRelevance.OVER and later_incident_counts.get(id(finding)) == 0 and _left_ban(data, finding):
+        # The service has moved, but the failure of the latest incident still keeps it off its node.
+        is_latest_and_over = outage is OutageRelevance.OVER and later_incident_counts.get(id(finding)) == 0
+        if is_latest_and_over and _left_ban(data, finding):
             outage = OutageRelevance.INSTANCE_IS_MISSING
         is_old = is_outdated(data, finding) or _is_stale_monitor_failure(data, finding, latest)
         ranks[number] = Rank(
@@ -134,6 +134,12 @@ def _sequels(data: ClusterData, claims: Mapping[int, Finding]) -> set[int]:
     return {number for number, incident_number in later.items() if incident_number in explained}
 
 
+def _is_free_to_retry(data: ClusterData, finding: Finding) -> bool:
+    """Say whether all failures of a claim on a resource were cleaned up, so that they no longer keep it down."""
+    failed = explained_failures(data, finding) if finding.resource else []
+    return bool(failed) and all(is_cleaned_up(data, failure) for failure in failed)
+
+
 def _is_past_of_a_lasting_outage(data: ClusterData, finding: Finding) -> bool:
     """Say whether the incidents of a claim were over before the one began that is still going on."""
     own = incidents_about(data, finding)
@@ -146,7 +152,7 @@ def _latest_lasting_begin_us(data: ClusterData) -> int:
 
 
 def _left_ban(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a claim explains why a resource is still barred from a node."""
+    """Say whether a claim explains why a resource is still banned from a node."""
     if finding.basis is Basis.NONE or finding.resource is None:
         return False
     bans = facts_of_resource(data, base_name(finding.resource), FactKind.BANNED)
@@ -173,12 +179,18 @@ def _urgency(data: ClusterData, finding: Finding, rule: Rule, outage: OutageRele
     if claim.at_end.lacks_redundancy:
         return Urgency.NODE_OR_QUORUM_IS_LOST
     is_node_down = finding.node is not None and is_node_up(data, finding.node) is False
+    # It says what happened to a node that is still away, and not merely that the node is offline.
+    explains_absence = is_node_down and rule.until_node_returns and claim.depth < Depth.STATE
+    # Only a status shows that quorum is still lost; a log may end before it was regained.
     lacks_quorum = claim.scope.includes_quorum and bool(data.snapshots) and is_blocked_by_lost_quorum(data)
-    if is_warning and ((is_node_down and rule.until_node_returns and claim.depth < Depth.STATE) or lacks_quorum):
+    is_membership_short = explains_absence or lacks_quorum
+    if is_warning and is_membership_short:
         return Urgency.NODE_OR_QUORUM_IS_LOST
     if explains_outage:
         return Urgency.EXPLAINS_OUTAGE
-    if is_node_down or (is_warning and (outage < OutageRelevance.NONE or claim.topic == Topic.HELD_BACK)):
+    # A warning on a resource that is down, or on a setting such as maintenance mode that would keep one down.
+    warns_of_outage = is_warning and (outage < OutageRelevance.NONE or claim.topic == Topic.HELD_BACK)
+    if is_node_down or warns_of_outage:
         return Urgency.EXPLAINS_WHAT_IS_DOWN
     return Urgency.NONE
 
@@ -204,25 +216,28 @@ def _outage_relevance(
     name = "" if _is_failed_fencing(data, finding) else base_name(finding.resource or "")
     node_is_up = is_node_up(data, finding.node) if rule.until_node_returns and finding.node else None
     impaired = affected_resources(data, finding).union(finding.claim.outages) & unintended_outages(data)
-    has_untried_starts = (
-        finding.claim.topic == Topic.LOST_NODE and impaired and not impaired <= _resources_down_after_failed_start(data)
-    )
+    has_untried_starts = finding.claim.topic == Topic.LOST_NODE and impaired - _resources_down_after_failed_start(data)
+    # A claim on a node alone ends with its return, unless its resources are down and no failed start explains that.
     is_node_back = not name and node_is_up and not has_untried_starts
     has_recovered = is_superseded(data, name, microseconds(finding.time)) if name and finding.time else is_node_back
-    if has_recovered and not (finding.claim.topic == Topic.HELD_BACK and finding.claim.outages):
+    # A resource may have run since the time of the claim, and be held back again.
+    still_holds_back = finding.claim.topic == Topic.HELD_BACK and finding.claim.outages
+    if has_recovered and not still_holds_back:
         return OutageRelevance.OVER
     if impaired and name not in restarted:
         is_held_anyway = name in held_back and finding.claim.topic != Topic.HELD_BACK
-        # The cluster does not wait for a node that is known to be down, but it may still be recovering from its loss.
         is_recovering = any(start.base_resource in impaired for start, _ in starts_under_way(data))
-        is_sure_cause = (
-            (node_is_up is not False or is_recovering) and not is_held_anyway and not may_all_be_recovered(data, name)
-        )
+        # The cluster does not wait for a node that is known to be down, but it may still be recovering from its loss.
+        is_awaited = node_is_up is not False or is_recovering
+        # Nothing else keeps the resource down, and its failures are not just old records of a status.
+        is_sure_cause = is_awaited and not is_held_anyway and not may_all_be_recovered(data, name)
         if is_sure_cause and impaired & down_resources(data):
             return OutageRelevance.KEEPS_ONE_DOWN
         return OutageRelevance.MAY_KEEP_ONE_DOWN
     location = resource_location(data, name)
-    if impaired or not location.running or finding.node in location.possibly:
+    # It is down but likely being restarted, or nothing shows it running, or its state on the claim's node is unknown.
+    is_recovery_unproved = impaired or not location.running or finding.node in location.possibly
+    if is_recovery_unproved:
         return OutageRelevance.NONE
     is_missing = name in multi_node_resources(data) and finding.node in location.stopped
     return OutageRelevance.INSTANCE_IS_MISSING if is_missing else OutageRelevance.OVER
@@ -249,12 +264,8 @@ def _resources_down_after_failed_start(data: ClusterData) -> set[str]:
 
 def _is_stale_monitor_failure(data: ClusterData, finding: Finding, latest: datetime | None) -> bool:
     """Say whether a claim is a stale monitor failure: days before the latest error, of a resource that no status shows."""
-    if (
-        finding.resource is None
-        or finding.time is None
-        or latest is None
-        or latest - finding.time < timedelta(microseconds=RECENT_PAST)
-    ):
+    age = latest - finding.time if latest and finding.time else timedelta()
+    if finding.resource is None or age < timedelta(microseconds=RECENT_PAST):
         return False
     name = base_name(finding.resource)
     is_in_status = name in _resources_in_status(data)
@@ -269,6 +280,7 @@ def _resources_in_status(data: ClusterData) -> set[str]:
 def _likely_restarted_resources(data: ClusterData) -> frozenset[str]:
     """Return the resources with only monitor failures, if the input is just a failure list that also has worse failures."""
     lasting = {failure.resource for failure in failures(data) if failure.operation in ("start", "stop", "promote")}
-    if not lasting or any(snapshot.resources for snapshot in data.snapshots) or cluster_events(data):
+    shows_state = any(snapshot.resources for snapshot in data.snapshots) or cluster_events(data)
+    if not lasting or shows_state:
         return frozenset()
     return frozenset(failure.resource for failure in failures(data) if not failure.is_probe) - lasting

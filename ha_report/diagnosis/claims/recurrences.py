@@ -77,7 +77,8 @@ def _fault_key(data: ClusterData, finding: Finding, failed: Sequence[Failure], r
     message = finding.evidence[0].text.rpartition(": ")[2] if finding.evidence else ""
     if finding.claim.topic is Topic.MESSAGE and finding.node:
         return subject, lasts, message, tuple(filter(is_command, finding.remedy))
-    if not (rule.repeats and (finding.node or finding.claim.facts)):
+    has_identity = finding.node or finding.claim.facts  # a split has facts, but no node
+    if not (rule.repeats and has_identity):
         return None
     if not finding.claim.facts:
         return subject, lasts, finding.node, message
@@ -89,9 +90,8 @@ def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
     """Add the facts of the earlier claims to the latest, so that its impact shows how often the fault occurred."""
     claim = joined_claims(latest.claim, *(finding.claim for finding in earlier))
     facts = claim.facts
-    nodes = [
-        finding.node for finding in reversed(earlier) if finding.node and finding.node != latest.node and not facts
-    ]
+    other_nodes = [finding.node for finding in reversed(earlier) if finding.node and finding.node != latest.node]
+    nodes = [] if facts else other_nodes  # facts name their nodes in the impact
     if nodes:
         note = Phrase("The same was reported on {nodes}, so the steps apply there too.", nodes=listed(nodes))
     elif not facts:

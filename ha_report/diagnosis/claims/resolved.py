@@ -54,8 +54,9 @@ def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
     if finding.claim.over_us and all(fact.operation in (Operation.START, Operation.PROBE) for fact in facts):
         return finding._replace(remedy=(), workaround=(), verify=())
     if all(_is_lapse_of_fence_device(data, fact) for fact in facts):
-        has_failed_once = len(facts_of_resource(data, str(facts[0].resource), FactKind.FAILED)) == 1
-        if has_failed_once and facts[0].occurrences == 1 and finding.remedy[:1] == (CLEAN_UP,):
+        device_failures = facts_of_resource(data, str(facts[0].resource), FactKind.FAILED)
+        has_failed_once = sum(fact.occurrences for fact in device_failures) == 1
+        if has_failed_once and finding.remedy[:1] == (CLEAN_UP,):
             finding = finding._replace(remedy=(CLEAN_UP_ONLY, *finding.remedy[1:]))
         return finding._replace(
             cause=Phrase("The device worked again within seconds, so the fault was temporary."),
@@ -70,7 +71,8 @@ def _is_lapse_of_fence_device(data: ClusterData, failed: Fact) -> bool:
     if failed.operation is not Operation.MONITOR or not failures_of_resource(data, name)[0].is_fence_device:
         return False
     start = next_start(data, name, failed.node, failed_us)
-    return bool(start and start.begin_us and start.begin_us - failed_us <= SETTLED)
+    started_us = start.begin_us if start else None
+    return started_us is not None and started_us - failed_us <= SETTLED
 
 
 def _is_repaired_probe(data: ClusterData, finding: Finding) -> bool:
@@ -95,8 +97,10 @@ def _is_noise(data: ClusterData, finding: Finding) -> bool:
     if not all(line.file in data.gathered for line in finding.evidence):
         return False
     state = present_state(data)
-    has_recovered = bool(state.stopped_as_configured) or cluster_recovered_after_finding(data, finding)
-    return state.has_status and not state.has_trouble and has_recovered
+    if not state.has_status or state.has_trouble:
+        return False
+    # A cluster whose services are meant to be stopped starts nothing that would show a recovery.
+    return bool(state.stopped_as_configured) or cluster_recovered_after_finding(data, finding)
 
 
 def _recovery_us(data: ClusterData, problem: DaemonProblem) -> int | None:
