@@ -59,7 +59,7 @@ class Activity:
 def activities_before(data: ClusterData, node: str, end_us: int, since_us: int = START_OF_TIME) -> list[Activity]:
     """Return what was done on a node up to a time, in order.  What began before `since_us` may be missing."""
     edits = (change for change in changes_on_node(data, node) if change.time_us <= end_us)
-    activities = [*map(_activity_of_change, edits), *_logged_activities(data, node, end_us, since_us)]
+    activities = [*map(activity_of_change, edits), *_logged_activities(data, node, end_us, since_us)]
     scripts = gathered_sections(data, node, "culprits.txt")
     for activity in activities:
         activity.texts += [
@@ -98,9 +98,12 @@ def was_running(activity: Activity, time_us: int) -> bool:
     return activity.begin_us // SECOND <= time_us // SECOND <= end_us // SECOND
 
 
-def _activity_of_change(change: Change) -> Activity:
+def activity_of_change(change: Change) -> Activity:
+    """Return a change as an activity."""
     name = posixpath.basename(change.subject)
-    if change.kind == PACKAGE:
+    if change.kind not in (COMMAND, FILE, PACKAGE):
+        clause = change.what
+    elif change.kind == PACKAGE:
         clause = Phrase("the package {package} was changed", package=name)
         if change.effect == "installed":
             clause = Phrase("the package {package} was installed", package=name)

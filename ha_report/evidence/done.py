@@ -51,7 +51,7 @@ def done_before(
     messages: Iterable[LogMessage],
 ) -> tuple[Clue, ...]:
     """Return what was done on the node or to the cluster.  What names the service counts since its last good start."""
-    changed = list(_changes(data, trouble, period, used, changes))
+    changed = [_clue_of(data, period, used, change) for change in changes]
     cited = {line for clue in changed for line in clue.proof}
     jobs = [clue for clue in _jobs(data, trouble, period, used, messages) if cited.isdisjoint(clue.proof)]
     last_of_each = {clue.text: clue for clue in sorted((*changed, *jobs), key=attrgetter("time"))}
@@ -77,23 +77,30 @@ def _has_lasted(run: RunInterval, until_us: int) -> bool:
     return min(run.end_us or until_us, until_us) - run.begin_us > SERVICE_STARTUP
 
 
-def _changes(
+def concerning(
     data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, changes: Sequence[Change]
-) -> Iterator[Clue]:
+) -> Iterator[Change]:
+    """Yield the changes that name something which the service uses, and the recent ones that may bear on it."""
     for change in changes[-_MAX_CHANGES:]:
         if not _can_concern(change, trouble):
             continue
-        words = " ".join(filter(None, (change.subject, change.command, *change.resources)))
-        is_about_it = used.is_named_in(words)
-        if not is_about_it and trouble.resource and _is_of_other_failure(data, words, period):
+        is_about_it = used.is_named_in(_words_of(change))
+        if not is_about_it and trouble.resource and _is_of_other_failure(data, _words_of(change), period):
             continue
-        is_on_node = change.kind in NODE_KINDS
-        look_back_us = CAUSE_TO_EFFECT if is_on_node else 0
+        look_back_us = CAUSE_TO_EFFECT if change.kind in NODE_KINDS else 0
         if is_about_it or change.time_us >= period.begin_us - look_back_us:
-            is_telling = is_about_it or (is_on_node and change.time_us >= period.begin_us)
-            proof = tuple(map(data.quotes.evidence, change.sources[:2]))
-            is_by_person = change.user is not None
-            yield Clue(change.what, proof, instant(change.time_us), is_minor=not is_telling, is_by_person=is_by_person)
+            yield change
+
+
+def _clue_of(data: ClusterData, period: TimeRange, used: UsedThings, change: Change) -> Clue:
+    is_on_node_in_period = change.kind in NODE_KINDS and change.time_us >= period.begin_us
+    is_minor = not (is_on_node_in_period or used.is_named_in(_words_of(change)))
+    proof = tuple(map(data.quotes.evidence, change.sources[:2]))
+    return Clue(change.what, proof, instant(change.time_us), is_minor=is_minor, is_by_person=change.user is not None)
+
+
+def _words_of(change: Change) -> str:
+    return " ".join(filter(None, (change.subject, change.command, *change.resources)))
 
 
 def _is_of_other_failure(data: ClusterData, words: str, period: TimeRange) -> bool:

@@ -21,7 +21,7 @@ from ha_report.common.times import end_of_moment, instant
 from ha_report.evidence.activities import Activity, activities_before
 from ha_report.evidence.clues import passage_clues, unusual_clues
 from ha_report.evidence.differs import differences_for, differing_lines_by_path
-from ha_report.evidence.done import done_before, is_activity, since_last_start
+from ha_report.evidence.done import concerning, done_before, is_activity, since_last_start
 from ha_report.evidence.peers import with_peer_clues
 from ha_report.evidence.recent_changes import RecentChanges, recent_changes_before
 from ha_report.evidence.said import said_in, since_known_well, undated_log_ends
@@ -111,10 +111,14 @@ class LazyEvidence:
         """For each of a monitor's first failures, the cron jobs and timers since its previous run."""
         return jobs_before(self._data, self._trouble.failure) if self._trouble.failure else ()
 
+    def changes_concerning(self, period: TimeRange, used: UsedThings) -> list[Change]:
+        """Return the changes since the service's last good start that may bear on a trouble in `period`."""
+        changes = self.changes_in(period._replace(begin_us=since_last_start(self._data, self._trouble, period)))
+        return list(concerning(self._data, self._trouble, period, used, changes))
+
     def done(self, period: TimeRange, used: UsedThings, messages: Sequence[LogMessage] = ()) -> tuple[Clue, ...]:
         """Return the changes, and the jobs among `messages`, as ranked clues."""
-        changes = self.changes_in(period._replace(begin_us=since_last_start(self._data, self._trouble, period)))
-        return done_before(self._data, self._trouble, period, used, changes, messages)
+        return done_before(self._data, self._trouble, period, used, self.changes_concerning(period, used), messages)
 
     def differing_lines(self, node: str, peer: str) -> Mapping[str, Sequence[LineDifference]]:
         """Return the lines in which the configuration files of two nodes differ, by path."""

@@ -85,6 +85,7 @@ class Reasoning(NamedTuple):
     tested: tuple[Tested, ...] = ()
     faulty_object: str | None = None  # the path, port or other thing that the files show to be the cause
     quoted_messages: tuple[str, ...] = ()  # those that the cause contains, and that the explanation need not repeat
+    triggers: tuple[str, ...] = ()  # ids of the changes that the files connect with the fault
 
 
 class StateAtEnd(NamedTuple):

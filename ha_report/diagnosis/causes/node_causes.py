@@ -1,25 +1,17 @@
-"""Why a node left: a request, a panic, the watchdog, a freeze or its network card; and what was done just before."""
+"""Why a node left: a request, a panic, the watchdog, a freeze or its network card."""
 
-from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.configured_tolerances import longest_detection_us, loss_detection_us
-from ha_report.cluster.event_lookups import between, events_of, quotes, timed_between
-from ha_report.cluster.model.changes import COMMAND, PACKAGE
+from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Panic
 from ha_report.cluster.nodes.token_timeout import token_timeout_at
-from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
-from ha_report.common.phrases import format_time
-from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import cluster_daemons, networking, system
+from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.advice.absent_nodes import stall_steps
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
-from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.episodes import Episode
@@ -28,8 +20,6 @@ from ha_report.facts.of_stalls import stall_seconds
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind, panic_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.knowledge.model import CLUSTER_DAEMONS
-from ha_report.logs.lines.message_form import without_header
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.wording.node_sentences import stall_duration_phrase
 
@@ -40,14 +30,6 @@ _WATCHDOG_REASONS = {
     "quorum": Phrase("it had lost its quorum"),
     "corosync": Phrase("corosync did not respond"),
 }
-_NETWORK_WORDS = lazy_compile(
-    r"\b(?:eth|en[ospx]\w*|em|bond|team|br|vlan|ib)\d+\b|\b(?:iptables|nftables|firewalld?)\b"
-)
-_FIREWALL = lazy_compile(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")
-_DISRUPTIVE_PROGRAM = lazy_compile(
-    r"ip|if(?:down|up|config)|nmcli|netplan|networkctl|ethtool|ip6?tables\S*|nft|firewall-cmd|ufw|tc|modprobe|rmmod|sysctl"
-    r"|systemctl|service|p?kill(?:all)?|dpkg|apt(?:-get)?|dnf|yum|rpm|zypper|ansible\S*|puppet|salt\S*|\S+\.(?:sh|py)"
-)
 
 
 def node_causes(data: ClusterData, trouble: Trouble, *, has_symptom: bool) -> list[Cause]:
@@ -189,65 +171,3 @@ def _steps_after_watchdog_reset(end: BootEnd) -> Iterator[str]:
         yield Phrase("Find out why {node} lost the other nodes. The reset itself worked as intended.", node=node)
     else:
         yield Phrase("Find out why the cluster hung on {node}. The reset itself worked as intended.", node=node)
-
-
-class Suspect(NamedTuple):
-    """A command or package change that is suspected only because of its timing."""
-
-    clause: Phrase  # the end of a title
-    parts: tuple[Part, ...]
-    steps: tuple[str, ...]
-    is_firewall: bool
-
-
-def links_down_us(data: ClusterData, time_us: int) -> int:
-    """Return when the links went down, given when the cluster reported the loss after its token and consensus timeouts."""
-    events = timed_between(events_of(data, "link-lost"), time_us - longest_detection_us(data), time_us)
-    if not events:
-        return time_us
-    last_us = events[-1].time_us
-    return between(events, last_us - NEW_MEMBERSHIP, last_us)[0].time_us
-
-
-def suspect_of_loss(data: ClusterData, trouble: Trouble, nodes: Iterable[str], time_us: int) -> Suspect | None:
-    """Return the last package change or disruptive command on one of the nodes, shortly before the links went down."""
-    down_us, names = links_down_us(data, time_us), set(nodes)
-    evidence = evidence_on(data, trouble)
-    recent = reversed(evidence.changes_in(TimeRange(down_us - loss_detection_us(data), down_us)))
-    node_changes = (change for change in recent if change.node in names and change.kind in (COMMAND, PACKAGE))
-    change = next(
-        (change for change in node_changes if change.kind == PACKAGE or _DISRUPTIVE_PROGRAM.fullmatch(change.subject)),
-        None,
-    )
-    if change is None:
-        return None
-    sentence = Phrase(
-        "{change} {when}", change=change.sentence, when=Phrase("at {time}", time=format_time(change.time_us))
-    )
-    parts = [Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(data, change.sources))]
-    for message in evidence.logged(TimeRange(change.time_us, down_us), _NETWORK_WORDS.search, change.node):
-        line, text = message.line_texts[0]
-        if message.program not in (*CLUSTER_DAEMONS, "sudo") and _NETWORK_WORDS.search(text) and len(parts) == 1:
-            parts.append(
-                Part(
-                    Aspect.CAUSE, Phrase("After that change the log says: {line}.", line=without_header(line)), (line,)
-                )
-            )
-    is_firewall = _FIREWALL.search(change.command or change.subject) is not None
-    steps = tuple(_steps_to_check_change(change.node, is_firewall=is_firewall))
-    return Suspect(Phrase("; just before, {change}", change=change.sentence), tuple(parts), steps, is_firewall)
-
-
-def _steps_to_check_change(node: str | None, *, is_firewall: bool) -> Iterator[str]:
-    if is_firewall:
-        yield Phrase(
-            "The firewall on {node} must let corosync through (by default UDP 5404 to 5412), also with the rules that"
-            " it loads at boot. List its rules:",
-            node=node,
-        )
-        yield from (networking.NFTABLES_RULES.on(node), networking.IPTABLES_RULES.on(node))
-    else:
-        yield Phrase(
-            "Check what that change does to {node} and its network. Before the next such change, stop the cluster there.",
-            node=node,
-        )

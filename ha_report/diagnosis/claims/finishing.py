@@ -15,6 +15,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cleanup, for_this_cluster
 from ha_report.diagnosis.causes.network_cards import pasted_card_fault
+from ha_report.diagnosis.causes.triggers.in_proof import with_trigger_ids
 from ha_report.diagnosis.claims.graph import Edge, Relation
 from ha_report.diagnosis.claims.recurrences import joined_claims
 from ha_report.diagnosis.findings.from_cause import also_relevant
@@ -146,7 +147,7 @@ def _finish_finding(data: ClusterData, finding: Finding) -> Finding:
             distinct.append(part)
     parts = tuple(part for aspect in Aspect for part in distinct if part.aspect is aspect and part.sentence)
     failed = (failed_facts(data)[failure] for failure in explained_failures(data, finding))
-    return with_shown_confidence(with_explained_facts(finding, failed))._replace(
+    finished = with_shown_confidence(with_explained_facts(finding, failed))._replace(
         cause=Phrase.joined(
             part.sentence for part in parts if part.words not in finding.claim.reasoning.quoted_messages
         ),
@@ -155,6 +156,7 @@ def _finish_finding(data: ClusterData, finding: Finding) -> Finding:
         remedy=for_this_cluster(data, finding.remedy),
         verify=for_this_cluster(data, finding.verify),
     )
+    return with_trigger_ids(data, finished)
 
 
 def _with_monitor(data: ClusterData, start: Finding, monitor: Finding | None) -> Finding:

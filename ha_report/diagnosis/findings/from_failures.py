@@ -19,7 +19,8 @@ from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
 from ha_report.diagnosis.cause import Cause, CauseKind, Decision
 from ha_report.diagnosis.causes.decide import decide, precedence_of
-from ha_report.diagnosis.causes.trigger import trigger_clause, trigger_of, trigger_parts, with_trigger_step
+from ha_report.diagnosis.causes.triggers.search import triggers_of
+from ha_report.diagnosis.causes.triggers.wording import trigger_clause, trigger_parts, with_trigger_step
 from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, series_ends_by_failure
 from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_support
 from ha_report.diagnosis.findings.remedy import FindingFrame
@@ -206,7 +207,7 @@ def _finding_of(
     earlier: Sequence[Failure] = (),
 ) -> Finding:
     """Word the decision on failures that have one cause."""
-    trigger = trigger_of(data, decision)
+    trigger = next(iter(triggers_of(data, decision)), None)
     title = title_of_failures(data, failures, decision, trigger)
     finding = completed(data, draft, decision, _frame(data, failures, decision.cause), title, peers)
     if trigger:

@@ -1,4 +1,7 @@
-"""Chooses among a trouble's recent changes those to the cluster's own set-up that bear on its finding."""
+"""Chooses among a trouble's recent changes those to the cluster's own set-up that bear on its finding.
+
+They are only listed under "What changed".  What set a trouble off is found in `causes/triggers/`.
+"""
 
 from collections.abc import Iterator, Sequence
 from operator import attrgetter
@@ -45,7 +48,11 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
         return finding
     names = [base_name(name) for name in (finding.resource, *finding.claim.resources[:_MAX_RESOURCES]) if name]
     resources = {*names, *(parent.id for name in names for parent in parents_of(data, name))}
-    related = [change for change in recent if _concerns(finding, resources, change, end_us)]
+    # Without a resource, a finding is about the nodes and their cluster software, unless it is about data.
+    is_about_stack = not resources and trouble.kind is not TroubleKind.REPLICATION
+    related = [
+        change for change in recent if _concerns(finding, resources, change, end_us, is_about_stack=is_about_stack)
+    ]
     if finding.claim.topic is Topic.NETWORK and not resources:
         related = [change for change in related if not _is_to_other_card(data, change)]
     if finding.resource and finding.claim.topic is not Topic.FAULT:  # nothing failed, so it has no evidence
@@ -62,17 +69,15 @@ def _can_follow_change(finding: Finding, trouble: Trouble) -> bool:
     claim = finding.claim
     if claim.depth is Depth.ADVICE or claim.topic is Topic.OLD_RECORD:
         return False
-    if trouble.kind is TroubleKind.REPLICATION and not finding.resource:  # it tells a promotion, and nothing failed
-        return False
     if claim.topic is Topic.HELD_BACK:  # its chain of reasons may have the change, and none costs quorum
         return not (claim.scope.includes_quorum or any(part.aspect is Aspect.CHANGED for part in finding.parts))
     return trouble.time_us is not None
 
 
-def _concerns(finding: Finding, resources: set[str], change: Change, end_us: int) -> bool:
+def _concerns(finding: Finding, resources: set[str], change: Change, end_us: int, *, is_about_stack: bool) -> bool:
     claim, nodes = finding.claim, (finding.node, *finding.claim.nodes)
     if change.kind in NODE_KINDS:
-        is_to_stack = not resources and change.node in nodes and _affects_stack(change, end_us)
+        is_to_stack = is_about_stack and change.node in nodes and _affects_stack(change, end_us)
         return is_to_stack and (change.kind not in (COMMAND, FILE) or _fits_fault(finding, change))
     if not resources.isdisjoint(change.resources):
         return _fits_fault(finding, change)
@@ -81,7 +86,7 @@ def _concerns(finding: Finding, resources: set[str], change: Change, end_us: int
     if change.kind == SETTING:
         return claim.topic is Topic.FENCING and bool(change.name and _FENCING_PROPERTY.match(change.name))
     was_rejected = claim.topic is Topic.MESSAGE and end_us - change.time_us <= SLOW_COMMAND
-    return not resources and (was_rejected or change.subject in nodes)
+    return is_about_stack and (was_rejected or change.subject in nodes)
 
 
 def _stop_commands(data: ClusterData, finding: Finding, resource: str, changes: Sequence[Change]) -> Iterator[Change]:

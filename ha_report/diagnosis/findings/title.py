@@ -7,7 +7,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.trigger import Trigger, trigger_clause
+from ha_report.diagnosis.causes.triggers.model import Trigger
+from ha_report.diagnosis.causes.triggers.wording import trigger_clause
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.evidence.stated_waits import says_it_waits

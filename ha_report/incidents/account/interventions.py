@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, CONSTRAINT, FILE, NODE_KINDS, TICKET
-from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import ROUNDING, SETTLED, SLOW_COMMAND
 from ha_report.common.phrases import listed
@@ -31,7 +30,7 @@ from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.incidents.nowhere_to_run import change_at
-from ha_report.results.finding import Aspect, Finding
+from ha_report.results.finding import Finding
 from ha_report.wording.statements import describe_start, group_similar, statement_of
 
 _SEPARATIONS = (FactKind.LINK_DOWN, FactKind.SPLIT, FactKind.ABSENT)
@@ -42,7 +41,7 @@ def trigger_links(data: ClusterData, incident: Incident, fault: Finding | None) 
     """Yield the changes that the fault's finding connects with it, and the request that the cluster was carrying out."""
     if fault:
         begin_us = order_of(incident.troubles[0] if incident.troubles else incident.outages[0].facts[0])
-        earlier = [fact for fact in _causing_changes(data, incident, fault) if fact.span[0] <= begin_us + ROUNDING]
+        earlier = [fact for fact in _fitting_triggers(data, incident, fault) if fact.span[0] <= begin_us + ROUNDING]
         for fact in earlier[-_MAX_TRIGGERS:]:
             yield _action_link(data, LinkRole.TRIGGER, [fact])._replace(tie=Tie.OBJECT)
     if incident.request and was_carrying_out(incident):
@@ -87,35 +86,20 @@ def _is_failed_action(trouble: Fact) -> bool:
     return trouble.kind is FactKind.FAILED and trouble.operation is not Operation.MONITOR
 
 
-def _causing_changes(data: ClusterData, incident: Incident, finding: Finding) -> list[Fact]:
-    """Return the changes that are part of the proof, or name the faulty thing."""
-    faulty = finding.claim.reasoning.faulty_object
-    lines = [line for part in finding.parts if part.is_trigger or part.aspect is Aspect.CAUSE for line in part.proof]
-    changed = [line for part in finding.parts if part.aspect is Aspect.CHANGED for line in part.proof]
-    lines += [line for line in changed if faulty and faulty in line.text]
-    if not changed:
-        lines += finding.evidence
-    causing = _changes_in(data, lines)
+def _fitting_triggers(data: ClusterData, incident: Incident, finding: Finding) -> list[Fact]:
+    """Return those of a finding's triggers that can have caused the first trouble of the incident."""
+    causing = [fact_with_id(data, fact_id) for fact_id in finding.claim.reasoning.triggers]
     if incident.troubles and incident.troubles[0].kind is FactKind.ABSENT:  # no setting makes a node vanish
         causing = [fact for fact in causing if fact.change_kind not in CONFIGURATION_KINDS]
     # Nor does a standby make a service die.
     if incident.troubles and incident.troubles[0].operation is Operation.MONITOR:
         causing = [fact for fact in causing if fact.change_kind not in CONFIGURATION_KINDS or _is_of_resource(fact)]
-    return sorted(dict.fromkeys(causing), key=order_of)
+    return sorted(causing, key=order_of)
 
 
 def _is_of_resource(change: Fact) -> bool:
     """Say whether a change is to a resource itself, rather than to where it may run."""
     return change.resource is not None and change.change_kind != CONSTRAINT
-
-
-def _changes_in(data: ClusterData, lines: Sequence[Evidence]) -> list[Fact]:
-    return list(filter(None, (_changes_by_source(data).get(Source(line.file, line.line)) for line in lines)))
-
-
-@per_cluster
-def _changes_by_source(data: ClusterData) -> dict[Source, Fact]:
-    return {source: fact for fact in facts_of(data, FactKind.CHANGED) for source in fact.sources[:1]}
 
 
 def _request_link(data: ClusterData, incident: Incident, request: Fact) -> AccountLink:

@@ -12,9 +12,12 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.probed_causes import probed_causes
 from ha_report.diagnosis.causes.row_causes import row_cause
+from ha_report.diagnosis.causes.triggers.model import Complaint
+from ha_report.diagnosis.causes.triggers.search import triggers_of
+from ha_report.diagnosis.causes.triggers.wording import complaint_part
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
-from ha_report.diagnosis.findings.lasting_complaints import changes_before, jobs_under_way, still_paused_sentence
+from ha_report.diagnosis.findings.lasting_complaints import still_paused_sentence
 from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.messages.program_messages import statements_of
 from ha_report.diagnosis.rule_definition import rule
@@ -107,12 +110,13 @@ def _repair(data: ClusterData, run: RunInterval, error: LogMessage) -> tuple[str
 def _finding(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage], *causes: Cause) -> Finding:
     first, last = clue_of(repeats[0]), clue_of(repeats[-1])
     trouble = trouble_of_state(TroubleKind.MESSAGE, resource=run.resource, node=run.node, time_us=repeats[0].time_us)
+    triggers = triggers_of(data, Complaint(trouble, repeats[0]))
     draft = Finding(
         severity="warning",
         node=run.node,  # and no resource, as it explains none of its failures or outages
         time=utc(repeats[0].time_us),
         evidence=tuple(dict.fromkeys((*first.proof, *last.proof))),
-        parts=tuple(changes_before(data, trouble, repeats[0]) or jobs_under_way(data, trouble)),
+        parts=tuple(complaint_part(data, trigger, trouble) for trigger in triggers),
         remedy=(
             Phrase("Check whether clients can use {resource}; its monitor may not notice.", resource=run.resource),
         ),

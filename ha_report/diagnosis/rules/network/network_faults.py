@@ -18,7 +18,10 @@ from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, networkin
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
-from ha_report.diagnosis.causes.node_causes import WHY_FROZEN, suspect_of_loss, token_timeout_parts
+from ha_report.diagnosis.causes.node_causes import WHY_FROZEN, token_timeout_parts
+from ha_report.diagnosis.causes.triggers.model import Loss
+from ha_report.diagnosis.causes.triggers.search import triggers_of
+from ha_report.diagnosis.causes.triggers.wording import changes_firewall, loss_clause, loss_parts, loss_steps
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, state_headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
@@ -117,13 +120,13 @@ def _partition_causes(data: ClusterData, trouble: Trouble, partition: Partition,
         title = headline(fact, describe_start(stalls, None).text)
         steps = tuple(stall_steps(data, frozen, stall_seconds(stalls[0])))
         yield state_cause(title, confidence, WHY_FROZEN)._replace(parts=token_timeout_parts(data, frozen), fix=steps)
-    suspect = suspect_of_loss(data, trouble, _nodes(partition), partition.begin_us)
-    if suspect is None:
+    triggers = triggers_of(data, Loss(trouble, frozenset(_nodes(partition)), partition.begin_us))
+    if not triggers:
         yield from _network_causes(data, trouble, partition, fact, confidence)
         return
-    for cause in _network_causes(data, trouble, partition, fact, confidence, suspect.clause):
-        steps = () if suspect.is_firewall and not cause.evidence else cause.fix
-        yield cause._replace(parts=suspect.parts, fix=(*suspect.steps, *steps))
+    for cause in _network_causes(data, trouble, partition, fact, confidence, loss_clause(triggers)):
+        steps = () if changes_firewall(triggers) and not cause.evidence else cause.fix
+        yield cause._replace(parts=tuple(loss_parts(data, triggers)), fix=(*loss_steps(triggers), *steps))
 
 
 def _network_causes(

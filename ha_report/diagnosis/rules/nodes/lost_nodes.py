@@ -23,7 +23,9 @@ from ha_report.diagnosis.advice import journal, lost_node_steps, watch
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
 from ha_report.diagnosis.advice.logs_and_checks import recorder_steps
 from ha_report.diagnosis.cause import WHO_STOPPED_IT, Cause, CauseKind
-from ha_report.diagnosis.causes.node_causes import Suspect, suspect_of_loss
+from ha_report.diagnosis.causes.triggers.model import Loss, Trigger
+from ha_report.diagnosis.causes.triggers.search import triggers_of
+from ha_report.diagnosis.causes.triggers.wording import loss_clause, loss_parts, loss_steps
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import merge_evidence
@@ -124,17 +126,15 @@ def _common_finding(data: ClusterData, first: Episode, others: Sequence[Episode]
     together, noticed_us = (first, *others), first.departure.time_us
     draft = _common_draft(data, together)
     trouble = trouble_of_episode(data, first)
-    suspect = suspect_of_loss(data, trouble, [episode.node for episode in together], noticed_us)
-    why = None if suspect else Phrase("they crashed, froze, or lost power or their network")
+    triggers = triggers_of(data, Loss(trouble, frozenset(episode.node for episode in together), noticed_us))
+    why = None if triggers else Phrase("they crashed, froze, or lost power or their network")
     clause = headline(first.fact, why, [episode.fact for episode in others])
-    offer = _offer(data, first, has_suspect=False)._replace(clause=clause)
+    offer = _offer(data, first, has_trigger=False)._replace(clause=clause)
     if quorum := None if first.fenced else quorum_lost_in(data, first):
         clause = headline(first.fact, None, [episode.fact for episode in others])
         offer = offer._replace(clause=_with_lost_quorum(data, clause, quorum))
-    finding = decided_finding(
-        data, trouble, draft, offer, frame=FindingFrame(occasion=suspect.clause if suspect else "")
-    )
-    return _with_suspect(finding, suspect)
+    finding = decided_finding(data, trouble, draft, offer, frame=FindingFrame(occasion=loss_clause(triggers)))
+    return _with_triggers(data, finding, triggers)
 
 
 def _common_draft(data: ClusterData, together: Sequence[Episode]) -> Finding:
@@ -172,23 +172,22 @@ def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
     trouble = trouble_of_episode(data, episode)
     if not trouble.facts:  # the node is known only by its number
         trouble = replace(trouble, context=fault_of_network(data, noticed_us))
-    suspect = None if is_machine_fault else suspect_of_loss(data, trouble, [node], noticed_us)
-    if suspect:
-        frame = frame._replace(occasion=suspect.clause)
-    offer = _offer(data, episode, has_suspect=suspect is not None)
-    return _with_suspect(decided_finding(data, trouble, draft, offer, frame=frame), suspect)
+    triggers = [] if is_machine_fault else triggers_of(data, Loss(trouble, frozenset({node}), noticed_us))
+    frame = frame._replace(occasion=loss_clause(triggers))
+    offer = _offer(data, episode, has_trigger=bool(triggers))
+    return _with_triggers(data, decided_finding(data, trouble, draft, offer, frame=frame), triggers)
 
 
-def _with_suspect(finding: Finding, suspect: Suspect | None) -> Finding:
-    if suspect is None:
-        return finding
-    return finding._replace(parts=(*finding.parts, *suspect.parts), remedy=(*suspect.steps, *finding.remedy))
+def _with_triggers(data: ClusterData, finding: Finding, triggers: Sequence[Trigger]) -> Finding:
+    return finding._replace(
+        parts=(*finding.parts, *loss_parts(data, triggers)), remedy=(*loss_steps(triggers), *finding.remedy)
+    )
 
 
-def _offer(data: ClusterData, episode: Episode, *, has_suspect: bool) -> Cause:
+def _offer(data: ClusterData, episode: Episode, *, has_trigger: bool) -> Cause:
     """Return what the way in which a node left says by itself."""
     has_left = episode.departure.kind == "left"
-    if has_suspect and not has_left:  # what was done says more than the list of usual causes
+    if has_trigger and not has_left:  # what was done says more than the list of usual causes
         clause = loss_headline(episode.fact, None)
     else:
         clause = _title(data, episode, None if episode.fenced else quorum_lost_in(data, episode))

@@ -21,7 +21,7 @@ from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.cause import WHO_STOPPED_IT, WHY_IT_CRASHED, Cause, CauseKind
 from ha_report.diagnosis.causes.address_attempts import attempt_of, start_without_nic
-from ha_report.diagnosis.causes.trigger import triggering_change_part
+from ha_report.diagnosis.causes.triggers.wording import triggering_change_part
 from ha_report.diagnosis.findings.from_cause import quotation_part
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.messages.service_endings import shutdown_request_line

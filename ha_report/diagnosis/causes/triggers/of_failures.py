@@ -1,4 +1,4 @@
-"""Finds and words what triggered a failure: the command, package, unit or job that changed the object named in the error.
+"""The criteria for the trigger of a failure: the command, package, unit or job that changed the object named in the error.
 
 Only activity between the last success and the first failure counts. If two activities fit equally well, neither is
 named.
@@ -10,28 +10,21 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import START_OF_TIME, quotes
-from ha_report.cluster.model.changes import FILE, PACKAGE, Change
-from ha_report.cluster.model.core import OcfRc, Source, has_name
+from ha_report.cluster.event_lookups import START_OF_TIME
+from ha_report.cluster.model.changes import PACKAGE
+from ha_report.cluster.model.core import OcfRc, has_name
 from ha_report.cluster.nodes.node_lookups import listener_on
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.cluster.service_names import VENDOR_AGENTS
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, PROCESS_REACTION
-from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
-from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.cause import CauseKind, Decision
+from ha_report.diagnosis.causes.triggers.model import Trigger
 from ha_report.diagnosis.messages.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.probes.paths import missing_link_target
 from ha_report.diagnosis.symptom_match import classify_message, error_class_symptom, subjects_of
-from ha_report.evidence.activities import (
-    Activity,
-    edits_accounts,
-    is_file_change,
-    was_running,
-)
+from ha_report.evidence.activities import Activity, edits_accounts, is_file_change, was_running
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
@@ -44,7 +37,6 @@ from ha_report.history.time_bounds import is_same_or_later
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_form import is_complaint
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.results.finding import Aspect, Part
 
 _STOP_WORDS = lazy_compile(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
 _SYSTEM_DIRECTORY = lazy_compile(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")
@@ -54,16 +46,6 @@ _WRITES = lazy_compile(
 )
 _HARMLESS_RUNS = 2  # a job that ran more often than this is not blamed for its timing alone
 _MAX_SEARCHES = 40  # only the latest failures, as the search reads the system log
-
-
-class Trigger(NamedTuple):
-    """An activity, and the text that connects it with a failure if the time alone does not."""
-
-    activity: Activity
-    words: str = ""
-    source: Source | None = None
-    parent: Activity | None = None  # the job or package that was under way at that time
-    touched_object: bool = True  # False if it is only typical of the error
 
 
 class _Search(NamedTuple):
@@ -76,15 +58,15 @@ class _Search(NamedTuple):
     symptom: Symptom | None  # the row that may list the changes which are typical of the error
 
 
-def trigger_of(data: ClusterData, decision: Decision) -> Trigger | None:
-    """Return what touched the object of a failed operation's cause, or stopped its service."""
+def by_criterion(data: ClusterData, decision: Decision) -> Iterator[list[Trigger]]:
+    """Yield what touched the object of a failed operation's cause, or stopped its service."""
     trouble, cause = decision.trouble, decision.cause
     if (
         trouble.node is None
         or cause.kind in (CauseKind.JOB, CauseKind.INSTANCE, CauseKind.STATE, CauseKind.WAIT)
         or trouble.failure not in _searched_failures(data)
     ):
-        return None
+        return
     message = _deciding_message(decision)
     symptom = error_class_symptom(message.words)
     if cause.symptom and cause.symptom.changed_by and not cause.symptom.error_class:
@@ -97,7 +79,7 @@ def trigger_of(data: ClusterData, decision: Decision) -> Trigger | None:
     looks_far_back = bool(subjects or message.errors or symptom or service_end(data, trouble))
     activities = _activities_since_last_success(data, trouble, looks_far_back=looks_far_back)
     if not activities:
-        return None
+        return
     search = _Search(data, trouble, trouble.node, activities, message=message, subjects=subjects, symptom=symptom)
     finders = [_find_port_holders, _find_mentions_of_subject, _find_edits_of_subject, _find_typical_changes]
     if was_ended_from_outside(data, trouble) and not culprit.startswith("/"):
@@ -107,8 +89,7 @@ def trigger_of(data: ClusterData, decision: Decision) -> Trigger | None:
     for find in finders:
         triggers = {trigger.activity.name: trigger for trigger in find(search)}
         if len(triggers) == 1:
-            return _with_parent(search, triggers.popitem()[1])
-    return None
+            yield [_with_parent(search, triggers.popitem()[1])]
 
 
 def _deciding_message(decision: Decision) -> Message:
@@ -315,68 +296,3 @@ def _with_parent(search: _Search, trigger: Trigger) -> Trigger:
     if is_package or not activity.is_job:
         return trigger._replace(parent=parent)
     return trigger
-
-
-def trigger_clause(trigger: Trigger | None, decision: Decision) -> str | None:
-    """Return the clause for the title, if the trigger touched the object and says more than that it changed."""
-    if trigger is None or not trigger.touched_object:
-        return None
-    change, culprit = trigger.activity.change, (decision.fact or decision.cause).culprit
-    if change and change.user and change.kind == FILE:
-        return trigger.activity.clause
-    subject = change.subject if change else trigger.activity.name
-    return None if subject == culprit else trigger.activity.clause
-
-
-def trigger_parts(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Iterator[Part]:
-    """Yield what the trigger did and when, after the job or package that was under way."""
-    if trigger.parent:
-        yield _trigger_part(data, Trigger(trigger.parent), trouble)
-    yield _trigger_part(data, trigger, trouble)
-
-
-def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part:
-    activity = trigger.activity
-    words = {"node": trouble.node, "time": format_time(activity.begin_us)}
-    if activity.change:
-        sentence = Phrase("{change} at {time}.", change=activity.change.sentence, **words)
-        if is_file_change(activity) and activity.change.command:  # sed -i, for one, replaces a link with a file
-            program = activity.change.command.partition(" ")[0]
-            sentence = Phrase(
-                "{change} at {time}, with {program}.", change=activity.change.sentence, program=program, **words
-            )
-        return Part(Aspect.CHANGED, sentence, quotes(data, activity.change.sources), is_trigger=True)
-    first = activity.texts[0][1]
-    sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
-    if trigger.words and (trigger.source != first or edits_accounts(activity)):
-        sentence = Phrase(
-            "On {node}, {occasion} at {time}: {words}.",
-            occasion=activity.clause,
-            words=trigger.words,
-            **words,
-        )
-    return Part(Aspect.CHANGED, sentence, quotes(data, (first, trigger.source)), is_trigger=True)
-
-
-def triggering_change_part(data: ClusterData, change: Change) -> Part:
-    """Return the part that tells a change which a rule has found to be the trigger."""
-    sentence = Phrase("{change} at {time}.", change=change.sentence, time=format_time(change.time_us))
-    return Part(Aspect.CHANGED, sentence, quotes(data, change.sources), is_trigger=True)
-
-
-def with_trigger_step(
-    data: ClusterData, steps: tuple[str, ...], trigger: Trigger, decision: Decision
-) -> tuple[str, ...]:
-    """Add a step about a job or a tool before the clean-up, since it would do the same again."""
-    actor, trouble, culprit = trigger.activity, decision.trouble, decision.cause.culprit or ""
-    if actor.change or edits_accounts(actor) or culprit.isdecimal() or not trigger.touched_object:
-        return steps  # it does not recur, or the step that frees the port disables it
-    words = {"name": actor.name, "resource": trouble.resource, "node": trouble.node}
-    index = steps.index(CLEAN_UP) if CLEAN_UP in steps else len(steps)
-    if was_ended_from_outside(data, trouble) and not culprit.startswith("/"):
-        step = Phrase(
-            "Check where {name} stops or signals the service of {resource}, and change that on all nodes.", **words
-        )
-        return step, *steps[index:]
-    step = Phrase("Review what {name} did on {node}. Correct or disable it on all nodes before it runs again.", **words)
-    return *steps[:index], step, *steps[index:]

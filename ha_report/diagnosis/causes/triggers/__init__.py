@@ -1,0 +1,1 @@
+"""What set a trouble off: `search.py` finds it, by the criteria in `of_*.py`, and `wording.py` words it."""

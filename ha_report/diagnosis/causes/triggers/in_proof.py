@@ -1,0 +1,29 @@
+"""Records in a claim which changes its finding connects with the fault, so that nobody has to search again."""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
+from ha_report.results.finding import Aspect, Finding
+
+
+def with_trigger_ids(data: ClusterData, finding: Finding) -> Finding:
+    """Add to a finished finding the changes that are its triggers, prove its cause, or name the faulty thing."""
+    ids = (_change_ids(data).get(Source(line.file, line.line)) for line in _connected_lines(finding))
+    reasoning = finding.claim.reasoning._replace(triggers=tuple(dict.fromkeys(filter(None, ids))))
+    return finding._replace(claim=finding.claim._replace(reasoning=reasoning))
+
+
+def _connected_lines(finding: Finding) -> list[Evidence]:
+    """Return the proof of a finding without the changes that it only mentions."""
+    faulty = finding.claim.reasoning.faulty_object
+    lines = [line for part in finding.parts if part.is_trigger or part.aspect is Aspect.CAUSE for line in part.proof]
+    changed = [line for part in finding.parts if part.aspect is Aspect.CHANGED for line in part.proof]
+    if not changed:
+        return [*lines, *finding.evidence]
+    return [*lines, *(line for line in changed if faulty and faulty in line.text)]
+
+
+@per_cluster
+def _change_ids(data: ClusterData) -> dict[Source, str]:
+    return {source: fact.id for fact in facts_of(data, FactKind.CHANGED) for source in fact.sources[:1]}

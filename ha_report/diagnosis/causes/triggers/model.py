@@ -1,0 +1,34 @@
+"""What the search for triggers is asked about, and what it returns."""
+
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.evidence.activities import Activity
+from ha_report.evidence.troubles.model import Trouble
+from ha_report.logs.reader.message import LogMessage
+
+
+class Loss(NamedTuple):
+    """Nodes that were lost, or that lost contact with each other."""
+
+    trouble: Trouble
+    nodes: frozenset[str]
+    noticed_us: int
+
+
+class Complaint(NamedTuple):
+    """An error that a running service keeps repeating."""
+
+    trouble: Trouble
+    first: LogMessage
+
+
+class Trigger(NamedTuple):
+    """An activity, and the text that connects it with a trouble if the time alone does not."""
+
+    activity: Activity
+    words: str = ""
+    source: Source | None = None
+    parent: Activity | None = None  # the job or package that was under way at that time
+    touched_object: bool = True  # False if it is only typical of the error, or only near in time
+    sequel: Evidence | None = None  # a later line that may show what it did

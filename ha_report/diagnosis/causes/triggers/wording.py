@@ -1,0 +1,137 @@
+"""Words triggers: their clause in a title, their parts of an explanation, and the steps against them."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.changes import FILE, Change
+from ha_report.common.phrases import format_time
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice import CLEAN_UP, networking
+from ha_report.diagnosis.cause import Decision
+from ha_report.diagnosis.causes.triggers.model import Trigger
+from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
+from ha_report.evidence.activities import edits_accounts, is_file_change
+from ha_report.evidence.troubles.model import Trouble
+from ha_report.logs.lines.message_form import without_header
+from ha_report.results.finding import Aspect, Part
+
+_FIREWALL = lazy_compile(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")
+
+
+def trigger_clause(trigger: Trigger | None, decision: Decision) -> str | None:
+    """Return the clause for the title, if the trigger touched the object and says more than that it changed."""
+    if trigger is None or not trigger.touched_object:
+        return None
+    change, culprit = trigger.activity.change, (decision.fact or decision.cause).culprit
+    if change and change.user and change.kind == FILE:
+        return trigger.activity.clause
+    subject = change.subject if change else trigger.activity.name
+    return None if subject == culprit else trigger.activity.clause
+
+
+def trigger_parts(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Iterator[Part]:
+    """Yield what the trigger did and when, after the job or package that was under way."""
+    if trigger.parent:
+        yield _trigger_part(data, Trigger(trigger.parent), trouble)
+    yield _trigger_part(data, trigger, trouble)
+
+
+def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part:
+    activity = trigger.activity
+    words = {"node": trouble.node, "time": format_time(activity.begin_us)}
+    if activity.change:
+        sentence = Phrase("{change} at {time}.", change=activity.change.sentence, **words)
+        if is_file_change(activity) and activity.change.command:  # sed -i, for one, replaces a link with a file
+            program = activity.change.command.partition(" ")[0]
+            sentence = Phrase(
+                "{change} at {time}, with {program}.", change=activity.change.sentence, program=program, **words
+            )
+        return Part(Aspect.CHANGED, sentence, quotes(data, activity.change.sources), is_trigger=True)
+    first = activity.texts[0][1]
+    sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
+    if trigger.words and (trigger.source != first or edits_accounts(activity)):
+        sentence = Phrase(
+            "On {node}, {occasion} at {time}: {words}.", occasion=activity.clause, words=trigger.words, **words
+        )
+    return Part(Aspect.CHANGED, sentence, quotes(data, (first, trigger.source)), is_trigger=True)
+
+
+def triggering_change_part(data: ClusterData, change: Change) -> Part:
+    """Return the part that tells a change which a rule has found to be the trigger."""
+    sentence = Phrase("{change} at {time}.", change=change.sentence, time=format_time(change.time_us))
+    return Part(Aspect.CHANGED, sentence, quotes(data, change.sources), is_trigger=True)
+
+
+def with_trigger_step(
+    data: ClusterData, steps: tuple[str, ...], trigger: Trigger, decision: Decision
+) -> tuple[str, ...]:
+    """Add a step about a job or a tool before the clean-up, since it would do the same again."""
+    actor, trouble, culprit = trigger.activity, decision.trouble, decision.cause.culprit or ""
+    if actor.change or edits_accounts(actor) or culprit.isdecimal() or not trigger.touched_object:
+        return steps  # it does not recur, or the step that frees the port disables it
+    words = {"name": actor.name, "resource": trouble.resource, "node": trouble.node}
+    index = steps.index(CLEAN_UP) if CLEAN_UP in steps else len(steps)
+    if was_ended_from_outside(data, trouble) and not culprit.startswith("/"):
+        step = Phrase(
+            "Check where {name} stops or signals the service of {resource}, and change that on all nodes.", **words
+        )
+        return step, *steps[index:]
+    step = Phrase("Review what {name} did on {node}. Correct or disable it on all nodes before it runs again.", **words)
+    return *steps[:index], step, *steps[index:]
+
+
+def complaint_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part:
+    """Return the part on what happened just before a running service began to complain."""
+    activity, time = trigger.activity, format_time(trigger.activity.begin_us)
+    if trigger.touched_object and (change := activity.change):
+        sentence = Phrase("{change} at {time}.", change=change.what, time=time)
+        return Part(Aspect.CHANGED, sentence, tuple(map(data.quotes.evidence, change.sources[:2])))
+    sentence = Phrase("On {node}, {occasion} at {time}.", node=trouble.node, occasion=activity.clause, time=time)
+    return Part(Aspect.CHANGED, sentence, quotes(data, (source for _, source in activity.texts[:1])))
+
+
+def loss_clause(triggers: Sequence[Trigger]) -> str:
+    """Return the end of the title of a loss; empty if it has no trigger."""
+    return next((Phrase("; just before, {change}", change=change.sentence) for change in _changes(triggers)), "")
+
+
+def loss_parts(data: ClusterData, triggers: Sequence[Trigger]) -> Iterator[Part]:
+    """Yield what was changed before a loss, and what the log says after that."""
+    for change in _changes(triggers):
+        when = Phrase("at {time}", time=format_time(change.time_us))
+        sentence = Phrase("{change} {when}", change=change.sentence, when=when)
+        yield Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(data, change.sources))
+    for line in filter(None, (trigger.sequel for trigger in triggers)):
+        yield Part(Aspect.CAUSE, Phrase("After that change the log says: {line}.", line=without_header(line)), (line,))
+
+
+def loss_steps(triggers: Sequence[Trigger]) -> Iterator[str]:
+    """Yield the steps that check what was changed before a loss."""
+    for change in _changes(triggers):
+        yield from _steps_to_check_change(change.node, is_firewall=changes_firewall(triggers))
+
+
+def changes_firewall(triggers: Sequence[Trigger]) -> bool:
+    """Say whether a trigger is a command or a package of a firewall."""
+    return any(_FIREWALL.search(change.command or change.subject) for change in _changes(triggers))
+
+
+def _changes(triggers: Sequence[Trigger]) -> Iterator[Change]:
+    return (trigger.activity.change for trigger in triggers if trigger.activity.change)
+
+
+def _steps_to_check_change(node: str | None, *, is_firewall: bool) -> Iterator[str]:
+    if is_firewall:
+        yield Phrase(
+            "The firewall on {node} must let corosync through (by default UDP 5404 to 5412), also with the rules that"
+            " it loads at boot. List its rules:",
+            node=node,
+        )
+        yield from (networking.NFTABLES_RULES.on(node), networking.IPTABLES_RULES.on(node))
+    else:
+        yield Phrase(
+            "Check what that change does to {node} and its network. Before the next such change, stop the cluster there.",
+            node=node,
+        )
