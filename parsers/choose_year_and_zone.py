@@ -31,7 +31,7 @@ _LOG_OVERHANG = 30 * DAY  # how long other logs may continue after a log whose y
 _SAMPLED_EVENTS = 500  # of each log; they usually show that all nodes agree
 
 
-@dataclass(eq=False)
+@dataclass(eq=False, repr=False)
 class DatedFile:
     """A file with its time zone and, for a log, its year."""
 

@@ -59,7 +59,7 @@ _MAX_KEY_BYTES = 1 << 16
 _PER_HOST_FORMATS = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}
 
 
-@dataclass(eq=False)
+@dataclass(eq=False, repr=False)
 class BundleFile:
     """The state of a file while it is being read."""
 

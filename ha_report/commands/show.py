@@ -27,7 +27,6 @@ from ha_report.masking.mask import Mask
 from ha_report.reading.open_sources import STDIN
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.views.build_summary import build_summary
-from reports.exports import nagios_and_prometheus
 from reports.summary.summary_data import Summary
 from reports.text.control_characters import visible
 
@@ -148,7 +147,9 @@ def answer_on(
         )
         text = _short_report(summary, view.form, view.language)
         if view.form == "nagios":
-            status = nagios_and_prometheus.status_of(summary.state).value
+            from reports.exports.nagios_and_prometheus import status_of  # noqa: PLC0415
+
+            status = status_of(summary.state).value
     elif view.everything:
         text = _full_report(data, diagnosis, question, mask, view.language)
     else:
@@ -178,6 +179,8 @@ def _short_report(summary: Summary, form: str, language: str) -> str:
         from reports.terminal import brief_view  # noqa: PLC0415
 
         return "\n".join(brief_view.lines(summary, options.terminal(language)))
+    from reports.exports import nagios_and_prometheus  # noqa: PLC0415
+
     if form == "nagios":
         return nagios_and_prometheus.nagios(summary)
     return nagios_and_prometheus.prometheus(summary)

@@ -25,7 +25,7 @@ _ROTATION = lazy_compile(r"(?:[.-]\d{1,10}){1,4}(?:\.[gx]z)?$")
 _HELPERS = frozenset(("systemd", "sudo", "su", "runuser"))  # they write for any unit
 
 
-@dataclass(eq=False)
+@dataclass(eq=False, repr=False)
 class Voice:
     """The names under which a resource logs."""
 

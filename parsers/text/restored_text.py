@@ -61,7 +61,7 @@ _LEADING_NULS = b"\0\0"  # two NULs, since UTF-16 can start with one
 _BLOCK = 1 << 18
 
 
-@dataclass(eq=False)
+@dataclass(eq=False, repr=False)
 class ReadProgress:
     """How much of a file was read."""
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timezone
 from functools import cached_property
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.core import (
@@ -21,17 +21,19 @@ from ha_report.cluster.model.core import (
 )
 from ha_report.cluster.nodes.node_differences import NodeDifference
 from ha_report.facts.model import Fact
-from ha_report.results.downtime_row import DowntimeRow
 from ha_report.results.finding import Finding, Topic
-from ha_report.results.placement_answers import ClusterAnswers
 from ha_report.wording.statements import WordedFact
 from reports.content.event_table import EventRow, EventTable
-from reports.content.metric_charts import NodeCharts
 from reports.content.node_cards import NodeCard
-from reports.content.replication_data import CopyPeriod, GapEntry
 from reports.incident_list.model import IncidentEntry
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import FailureGroup, Summary
+
+if TYPE_CHECKING:  # only the written files have these
+    from ha_report.results.downtime_row import DowntimeRow
+    from ha_report.results.placement_answers import ClusterAnswers
+    from reports.content.metric_charts import NodeCharts
+    from reports.content.replication_data import CopyPeriod, GapEntry
 
 PARENT_KINDS = ("group", "clone", "master", "bundle")  # of the rows of the configuration that list members
 
@@ -258,14 +260,14 @@ class Report(Summary):
     quoted_rows: tuple[EventRow, ...] = ()  # quoted lines and changes; their numbers follow those of the events
     facts: tuple[WordedFact, ...] = ()
     placement: tuple[Placement, ...] = ()
-    charts: tuple[NodeCharts, ...] = ()
-    copies: tuple[CopyPeriod, ...] = ()
-    replication_gaps: tuple[GapEntry, ...] = ()
+    charts: tuple["NodeCharts", ...] = ()
+    copies: tuple["CopyPeriod", ...] = ()
+    replication_gaps: tuple["GapEntry", ...] = ()
     hana_periods: tuple[HanaPeriod, ...] = ()
-    downtime: tuple[DowntimeRow, ...] = ()
+    downtime: tuple["DowntimeRow", ...] = ()
     settings: tuple[ConfigurationRow, ...] = ()
     changes: tuple[Change, ...] = ()
-    placement_answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
+    placement_answers: "ClusterAnswers | None" = None  # None: no CIB shows the state of the nodes
     stale_nodes: tuple[NodeState, ...] = ()  # listed by the status, but not nodes of the cluster
     differences: tuple[NodeDifference, ...] = ()  # between the nodes, the relevant first
     postmortem: Postmortem | None = None

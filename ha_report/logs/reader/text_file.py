@@ -51,7 +51,7 @@ class TextPage(NamedTuple):
         return range(self.first, self.first + self.length)
 
 
-@dataclass(eq=False)
+@dataclass(eq=False, repr=False)
 class TextFile:
     """An input, or its masked copy.  The pages may cover only parts of it."""
 
