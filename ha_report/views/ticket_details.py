@@ -51,25 +51,27 @@ def _agents_by_resource(report: Report) -> dict[str, str]:
     return agents | {base_name(failed.resource): failed.agent for failed in failures if failed.agent}
 
 
-def _failed_resources(data: ClusterData, report: Report, told_facts: set[str]) -> Iterator[str | None]:
-    """Yield the resources and fence devices that failed in the told incident or are still failing.
+def _failed_resources(data: ClusterData, report: Report, headline_facts: set[str]) -> Iterator[str | None]:
+    """Yield the resources and fence devices that failed in the headline's incident or are still failing.
 
-    If no incident is told, all that failed count.
+    If the headline is about no incident, all that failed count.
     """
     for finding in report.findings:
         incidents = incidents_about(data, finding)
-        is_told = report.answer.incident is None or any(each.number == report.answer.incident for each in incidents)
+        is_of_headline = report.answer.incident is None or any(
+            each.number == report.answer.incident for each in incidents
+        )
         lasts = finding.claim.over_us is None and (not incidents or incidents[-1].lasts)
-        if finding.severity == "error" and (is_told or lasts):
+        if finding.severity == "error" and (is_of_headline or lasts):
             yield finding.resource
     for fact in facts_of(data, FactKind.DEVICE_TRIED):
         answer = fact.specifics_as(DeviceAnswer)
         if not answer.has_succeeded and (
-            report.answer.incident is None or not told_facts.isdisjoint((fact.id, fact.follows))
+            report.answer.incident is None or not headline_facts.isdisjoint((fact.id, fact.follows))
         ):
             yield answer.device
-    if told := report.main_incident:
-        facts = (fact_with_id(data, fact_id) for fact_id in told.facts)
+    if headline_incident := report.main_incident:
+        facts = (fact_with_id(data, fact_id) for fact_id in headline_incident.facts)
         yield from (fact.resource for fact in facts if fact.kind is FactKind.FAILED)
     else:
         yield from (group.first.resource for group in report.failure_groups)

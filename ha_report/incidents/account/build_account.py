@@ -106,7 +106,7 @@ def _with_new_facts(links: Iterable[AccountLink], listed: Iterable[AccountLink])
     facts = {fact for link in listed for fact in link.statement.facts}
     for link in links:
         # A known fact can still bring news: the end of a standby, or one more of the scheduler's reasons for an outage.
-        is_news = link.kind in OUTAGES or link.tells_end or not facts.issuperset(link.statement.facts)
+        is_news = link.kind in OUTAGES or link.is_about_end or not facts.issuperset(link.statement.facts)
         if is_news:
             facts.update(link.statement.facts)
             yield link
@@ -117,7 +117,7 @@ def _repeats_fault_or_repair(consequence: AccountLink, fault: AccountLink, repai
     first = consequence.statement.facts[0]
     if consequence.kind in (FactKind.FENCED, FactKind.FENCING_REQUESTED):
         return set(consequence.statement.facts).issubset(fault.statement.facts)
-    if consequence.kind is FactKind.BANNED and consequence.tells_end:
+    if consequence.kind is FactKind.BANNED and consequence.is_about_end:
         ending = (link for link in repairs if link.is_decisive and link.role is LinkRole.REPAIR)
         if any(link.time.is_near(consequence.time, CLOCK_SKEW) for link in ending):
             return True

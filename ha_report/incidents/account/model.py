@@ -65,7 +65,7 @@ class AccountLink(NamedTuple):
     tie: Tie = Tie.RECORD
     holds: bool = False  # it is still wrong when the files end
     states_time: bool = False  # the statement has its own times
-    tells_end: bool = False  # it is about the end of its facts, such as the return of an absent node
+    is_about_end: bool = False  # it is about the end of its facts, such as the return of an absent node
     is_restated: bool = False  # a state at the end of the files that an earlier link already shows
     is_decisive: bool = False  # it let the service start again
     weight: int = 0  # in a shortened account; the lowest stays longest
@@ -133,7 +133,7 @@ def end_link(role: LinkRole, facts: Sequence[Fact]) -> AccountLink | None:
     statement, end = describe_end(facts, None), facts[0].end
     if statement is None or end is None:
         return None
-    return link_of(role, end, statement, facts)._replace(tells_end=True)
+    return link_of(role, end, statement, facts)._replace(is_about_end=True)
 
 
 def in_vain(repair: AccountLink, resources: Sequence[str]) -> AccountLink:

@@ -45,10 +45,10 @@ def ordered_boundaries(data: ClusterData, accounts: Iterable[Sequence[AccountLin
 
 def _boundaries_of(data: ClusterData, link: AccountLink) -> list[FactBoundary]:
     """Return the events of a link.  A state that was merely found is none, and changes get their steps later."""
-    if link.time.earliest_us is None or link.kind not in (END_STEP_KINDS if link.tells_end else _KIND_ORDER):
+    if link.time.earliest_us is None or link.kind not in (END_STEP_KINDS if link.is_about_end else _KIND_ORDER):
         return []
     facts = (fact_with_id(data, fact_id) for fact_id in link.statement.facts)
-    boundaries = (FactBoundary(fact, link.tells_end) for fact in facts if fact.kind is link.kind)
+    boundaries = (FactBoundary(fact, link.is_about_end) for fact in facts if fact.kind is link.kind)
     return [boundary for boundary in boundaries if boundary.time == link.time]
 
 

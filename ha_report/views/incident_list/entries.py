@@ -28,9 +28,9 @@ MAX_COURSES = 100  # only the latest incidents are split into phases, and the on
 
 
 def incident_entries(
-    data: ClusterData, findings: Sequence[Finding], told: int | None = None, *, latest: int | None = None
+    data: ClusterData, findings: Sequence[Finding], headline_number: int | None = None, *, latest: int | None = None
 ) -> tuple[IncidentEntry, ...]:
-    """Return all incidents; with `latest`, only number `told` and, without their courses, so many of the last."""
+    """Return all incidents; with `latest`, only that of the headline and, without their courses, so many of the last."""
     incidents, by_number = incidents_of(data), findings_by_number(data, findings)
     positions = {
         id(each): position
@@ -39,16 +39,16 @@ def incident_entries(
     }
     entries = []
     for age, incident in enumerate(reversed(incidents)):
-        is_told = incident.number == told
-        if latest is not None and age >= latest and not is_told:
+        is_in_headline = incident.number == headline_number
+        if latest is not None and age >= latest and not is_in_headline:
             continue
-        has_course = is_told or not incident.troubles or (latest is None and age < MAX_COURSES)
+        has_course = is_in_headline or not incident.troubles or (latest is None and age < MAX_COURSES)
         course = course_of(data, incident) if has_course else RecoveryCourse()
         own_findings = by_number.get(incident.number, ())
         account = account_of(data, incident, own_findings, course)
         leading = next((finding for _, finding in account.explained_links if finding), None)
         entry = _incident_entry(data, incident, account)._replace(finding=positions.get(id(leading)))
-        if is_told:
+        if is_in_headline:
             entry = entry._replace(other_courses=other_courses_of(data, incident))
         entries.append(entry)
     return tuple(reversed(entries))
@@ -112,9 +112,9 @@ def _planned_entry(data: ClusterData, work: Incident, sequels: Mapping[str, int 
 def _response(data: ClusterData, account: IncidentAccount) -> str:
     """Say in a few words whom the cluster fenced, and where it brought the main service back."""
     ids = (fact for link in account.links if link.kind in _FENCING_KINDS for fact in link.statement.facts)
-    told = [fact_with_id(data, fact_id) for fact_id in ids]
-    fenced = [str(fact.node) for fact in told if fact.kind is FactKind.FENCED]
-    unfenced = [str(fact.node) for fact in told if fact.kind is FactKind.FENCING_FAILED]
+    facts = [fact_with_id(data, fact_id) for fact_id in ids]
+    fenced = [str(fact.node) for fact in facts if fact.kind is FactKind.FENCED]
+    unfenced = [str(fact.node) for fact in facts if fact.kind is FactKind.FENCING_FAILED]
     words = []
     if fenced:
         words.append(Phrase("fenced {nodes}", nodes=listed(fenced)))

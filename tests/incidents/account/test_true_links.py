@@ -84,7 +84,7 @@ def test_running_twice_is_no_response(case):
 @each_case(["field/clusters/two-links-two-levels"])
 def test_a_trouble_whose_end_set_a_move_off_is_not_its_cause(case):
     trigger, fault, *_ = case.report.incidents[-1].account
-    assert (trigger.kind, trigger.tells_end) == (FactKind.PING_LOST, True)
+    assert (trigger.kind, trigger.is_about_end) == (FactKind.PING_LOST, True)
     assert fault.title.startswith("The fencing of node01 failed")  # which is why it cannot start again
 
 
@@ -116,7 +116,7 @@ def test_a_repair_is_credited_only_with_a_start_that_the_files_show():
 
 
 def test_a_split_after_the_return_of_a_node_has_its_own_end():
-    assert [link.kind for link in recorded_account("absent-at-start-2063") if link.tells_end] == [
+    assert [link.kind for link in recorded_account("absent-at-start-2063") if link.is_about_end] == [
         FactKind.ABSENT,
         FactKind.SPLIT,
     ]
