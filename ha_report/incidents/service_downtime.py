@@ -86,13 +86,13 @@ def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
 
 def _is_counted_as_unpromoted(data: ClusterData, outage: Fact) -> bool:
     """Say whether a clone was disabled between an orderly demotion and its next promotion, which is one outage."""
-    if outage.kind is not FactKind.DOWN or outage.stop_cause is not StopCause.DISABLED:
+    if outage.stop_cause is not StopCause.DISABLED or outage.lasts:
         return False
     unpromoted = (
         fact for fact in facts_during(data, outage.span, FactKind.NOT_PROMOTED) if fact.resource == outage.resource
     )
     around = (fact for fact in unpromoted if fact.span[0] <= outage.span[0] and outage.span[1] <= fact.span[1])
-    return not outage.lasts and any(_is_orderly_switch(data, fact) for fact in around)
+    return any(_is_orderly_switch(data, fact) for fact in around)
 
 
 def _is_orderly_switch(data: ClusterData, unpromoted: Fact) -> bool:

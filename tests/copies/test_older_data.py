@@ -200,6 +200,7 @@ def test_a_loss_is_stated_once_by_the_warning_and_the_finding_together():
     assert finding.cause == "Its data was from 01:05:59."
     assert text_beside(Finding(title=finding.title), warning) == warning.text
     assert text_beside(finding, warning._replace(time_us=warning.time_us - 1)) == warning.text
+    assert text_beside(finding, warning._replace(nodes=())) == warning.text
 
 
 def test_a_copy_without_a_directory_is_to_be_backed_up(tmp_path):

@@ -1,0 +1,102 @@
+"""What keeps an answer from giving the all-clear, and what earns a further trouble its place in it."""
+
+import pytest
+
+from ha_report.answer.headline import sequels_of
+from ha_report.answer.healthy_headline import is_healthy, no_failure_headline
+from ha_report.answer.plan import restores_service
+from ha_report.answer.remaining_risks import remaining_risk_lines
+from ha_report.answer.subject import Question, Subject, choose_subject
+from ha_report.common.times import utc
+from ha_report.history.service_state_model import Degraded, FailingDaemon
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.present_state import present_state
+from ha_report.results.finding import Claim, Finding, Scope, StateAtEnd, Topic
+from tests.incidents.pacemaker_lines import idle, result, said
+from tests.support.timed_logs import at, line, logs
+
+END = 20 * 3600
+
+
+def cluster(folder, *lines, shop="Started blue"):
+    status = [
+        "Cluster Summary:",
+        "  * Current DC: blue (version 2.1.5) - partition with quorum",
+        "  * Last updated: Mon Nov 23 20:00:00 2026",
+        "Node List:",
+        "  * Online: [ blue red ]",
+        "Full List of Resources:",
+        f"  * shop\t(ocf:heartbeat:Dummy):\t {shop}",
+    ]
+    return logs(folder, {"messages": [result(0, "start"), *lines, idle(END)], "crm_mon.txt": status})
+
+
+@pytest.fixture(scope="module")
+def calm(tmp_path_factory):
+    with cluster(tmp_path_factory.mktemp("calm")) as data:
+        yield data
+
+
+def test_a_cluster_whose_daemon_keeps_failing_is_not_healthy(calm):
+    state = present_state(calm)
+    assert is_healthy(state, [])
+    assert not is_healthy(state._replace(failing_daemons=(FailingDaemon("sbd", "blue"),)), [])
+
+
+def test_nothing_is_called_still_running_while_drbd_blocks_writes(calm):
+    degraded = present_state(calm)._replace(degraded=(Degraded("ping-clone", 1, 2),))
+    assert [line.text for line in remaining_risk_lines(calm, degraded, None)] == ["shop"]
+    assert remaining_risk_lines(calm, degraded._replace(drbd_blocked=("r0",)), None) == ()
+
+
+def test_the_record_of_a_repaired_failure_rules_out_that_nothing_failed(calm):
+    state, record = present_state(calm), Finding(severity="notice", claim=Claim(Topic.OLD_RECORD, over_us=at(10)))
+    assert "Nothing failed" in no_failure_headline(calm, [], [], state).sentence
+    assert "no problem now" in no_failure_headline(calm, [record], [record], state).sentence
+
+
+@pytest.mark.parametrize(("severity", "leads"), [("warning", True), ("notice", False)])
+def test_a_mere_notice_on_replicas_is_no_headline(calm, severity, leads):
+    finding = Finding(severity=severity, claim=Claim(scope=Scope(is_about_replicas=True)))
+    assert bool(choose_subject(calm, [finding], present_state(calm), Question()).subject.findings) is leads
+
+
+@pytest.mark.parametrize(("second", "leads"), [(END - 60, True), (-30 * 24 * 3600, False)])
+def test_without_a_status_an_old_notice_on_a_running_node_is_no_headline(tmp_path, second, leads):
+    notice = Finding(severity="notice", node="blue", time=utc(at(second)))
+    log = [idle(second), said(END - 10, "Node blue state is now member"), idle(END)]
+    with logs(tmp_path, {"messages": log}) as data:
+        assert bool(choose_subject(data, [notice], present_state(data), Question()).subject.findings) is leads
+
+
+def test_for_the_present_an_outage_counts_although_no_failure_is_on_record(tmp_path):
+    with cluster(tmp_path, result(600, "stop"), shop="Stopped") as data:
+        assert choose_subject(data, [], present_state(data), Question(asked_us=at(END))).subject.incident.lasts
+
+
+def test_for_the_present_a_lost_node_counts_until_it_is_back(tmp_path):
+    loss = [
+        line(600, "corosync[5]: [TOTEM ] Failed to receive the leave message. failed: 2", "blue"),
+        said(600, "Node red state is now lost"),
+        said(5000, "Node red state is now member"),
+    ]
+    with cluster(tmp_path, *loss) as data:
+        away, back = (
+            choose_subject(data, [], present_state(data), Question(asked_us=at(each))) for each in (4000, 6000)
+        )
+    assert away.subject.incident
+    assert not back.subject.incident
+
+
+@pytest.mark.parametrize("is_live", [True, False])
+def test_a_warning_follows_the_headline_only_if_the_service_still_repeats_it(tmp_path, is_live):
+    warning = Finding(severity="warning", resource="shop", claim=Claim(at_end=StateAtEnd(is_live_warning=is_live)))
+    with cluster(tmp_path, result(600, "monitor", "error"), result(601, "stop"), result(602, "start")) as data:
+        sequels = sequels_of(data, Subject(incidents_of(data)[0], [warning]), None)
+        assert [sequel.finding for sequel in sequels] == ([warning] if is_live else [])
+
+
+def test_a_workaround_restores_a_service_but_starting_a_spare_node_does_not():
+    start = Finding(restore=("$ crm cluster start",), restores_only_nodes=True)
+    assert not restores_service(start)
+    assert restores_service(start._replace(workaround=("$ crm resource move shop",)))

@@ -1,0 +1,186 @@
+"""Logs that resemble a well-known course of events, and differ in one point that matters."""
+
+from itertools import pairwise
+
+import pytest
+
+from ha_report.common.times import SECOND, utc
+from ha_report.diagnosis.engine import findings_of
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.course import course_of
+from ha_report.incidents.course_model import PhaseKind
+from ha_report.incidents.fence_races import race_statements
+from ha_report.incidents.service_downtime import service_outages
+from ha_report.incidents.their_findings import findings_by_number
+from ha_report.incidents.unseen_time import unseen_us
+from ha_report.results.finding import Finding
+from tests.incidents.pacemaker_lines import idle, plan, result, said
+from tests.support.timed_logs import at, line, logs
+
+pytestmark = pytest.mark.bulk
+
+CONFIGURATION = [
+    "node 1: blue",
+    "node 2: red",
+    *(f"primitive {name} ocf:heartbeat:Dummy op monitor interval=15s timeout=25s" for name in ("disk", "shop", "mail")),
+    "group store disk shop",
+]
+
+
+def cluster(folder, *lines, settings=()):
+    running = (result(0, "start", name=name) for name in ("disk", "shop", "mail"))
+    return logs(folder, {"messages": sorted([*running, *lines]), "crm_configure.txt": [*CONFIGURATION, *settings]})
+
+
+def links_of(data):
+    [incident] = incidents_of(data)
+    findings = findings_by_number(data, findings_of(data)).get(incident.number, [])
+    return account_of(data, incident, findings, course_of(data, incident)).links
+
+
+def lost(second, node, seen_by):
+    return [
+        line(second, "corosync[5]: [TOTEM ] Failed to receive the leave message. failed: 2", seen_by),
+        said(second, f"Node {node} state is now lost", node=seen_by),
+    ]
+
+
+def fenced(second, node, by):
+    return said(second, f"Peer {node} was terminated (reboot) by {by} on behalf of pacemaker-controld.9: OK", node=by)
+
+
+@pytest.mark.parametrize(("action", "is_race"), [("reboot", True), ("on", False)])
+def test_nodes_that_unfence_each_other_are_in_no_race(tmp_path, action, is_race):
+    log = [
+        *lost(600, "red", "blue"),
+        said(601, "Requesting fencing (reboot) of node red"),
+        said(601, f"Requesting fencing ({action}) of node blue", node="red"),
+        fenced(605, "red", "blue"),
+    ]
+    with cluster(tmp_path, *log) as data:
+        [incident] = incidents_of(data)
+        assert bool([*race_statements(data, incident)]) is is_race
+
+
+@pytest.mark.parametrize(("is_enabled", "role"), [("true", LinkRole.RESPONSE), ("false", LinkRole.FAULT)])
+def test_a_node_lost_after_a_failed_stop_was_reset_by_the_cluster_only_if_fencing_is_on(tmp_path, is_enabled, role):
+    log = [result(600, "monitor", "error"), result(602, "stop", "error"), *lost(608, "blue", "red")]
+    with cluster(tmp_path, *log, settings=[f"property stonith-enabled={is_enabled}"]) as data:
+        assert [link.role for link in links_of(data) if link.kind is FactKind.ABSENT][:1] == [role]
+
+
+def test_the_silence_of_a_node_that_is_fenced_for_a_failed_stop_is_no_further_trouble(tmp_path):
+    log = [result(600, "monitor", "error"), result(602, "stop", "error"), *lost(608, "blue", "red")]
+    with cluster(tmp_path, *log, fenced(620, "blue", "red")) as data:
+        assert FactKind.ABSENT in {fact.kind for fact in incidents_of(data)[0].troubles}
+        kinds = [link.kind for link in links_of(data) if link.time.time_us]
+    assert FactKind.FENCED in kinds
+    assert FactKind.ABSENT not in kinds
+
+
+@pytest.mark.parametrize(
+    ("failure", "counts"),
+    [
+        pytest.param(result(595, "monitor", "Timed Out", "disk"), True, id="its disk"),
+        pytest.param(result(595, "monitor", "Timed Out", "mail"), False, id="another service"),
+        pytest.param(result(595, "monitor", "Timed Out", "disk", "red"), False, id="another node"),
+        pytest.param(result(595, "reload", "Timed Out", "disk"), False, id="no health check"),
+    ],
+)
+def test_an_outage_reaches_back_only_to_a_failed_check_of_a_part_on_its_node(tmp_path, failure, counts):
+    log = [
+        failure,
+        plan(600, "Restart    shop ( blue )  due to required disk start"),
+        said(600, "Requesting local execution of stop operation for shop on blue"),
+        result(660, "monitor", name="disk"),
+        result(661, "stop"),
+        result(662, "start"),
+    ]
+    with cluster(tmp_path, *log) as data:
+        [outage] = [each for incident in incidents_of(data) for each in incident.outages if each.service == "store"]
+    assert (outage.begin.latest_us == at(595)) is counts
+
+
+def test_a_hang_of_another_part_casts_no_doubt_on_the_next_restart(tmp_path):
+    def hang(second, name):
+        steps = (0, "monitor", "Timed Out"), (2, "stop", "ok"), (3, "start", "ok")
+        return [result(second + delay, operation, outcome, name) for delay, operation, outcome in steps]
+
+    with cluster(tmp_path, *hang(600, "disk"), *hang(643, "shop"), idle(2000)) as data:
+        assert incidents_of(data)[-1].end_us == at(646)
+
+
+@pytest.mark.parametrize(
+    ("message", "seconds"),
+    [
+        ("corosync[5]: [MAIN  ] Corosync main process was not scheduled for 40000.0 ms (threshold is 800.0 ms).", 40),
+        ("kernel: watchdog: BUG: soft lockup - CPU#1 stuck for 40s! [backup:77]", 0),
+    ],
+)
+def test_a_paused_machine_served_nobody_but_one_with_a_stuck_cpu_may_have(tmp_path, message, seconds):
+    with cluster(tmp_path, line(600, message, "blue"), idle(900)) as data:
+        assert unseen_us(data, service_of(data, "mail"), (at(100), at(800)), ()) == seconds * SECOND
+
+
+@pytest.mark.parametrize(("end", "is_starting"), [(610, True), (5000, False)])
+def test_a_start_without_a_result_is_still_running_only_if_the_logs_end_soon(tmp_path, end, is_starting):
+    log = [result(600, "monitor", "error", "mail"), result(602, "stop", name="mail")]
+    log += [said(603, "Requesting local execution of start operation for mail on blue"), idle(end)]
+    with cluster(tmp_path, *log) as data:
+        phases = dict(course_of(data, incidents_of(data)[0]).phases)
+    assert (PhaseKind.STARTING in phases) is is_starting
+
+
+@pytest.mark.parametrize(
+    ("between", "outages"),
+    [
+        pytest.param([], 1, id="orderly"),
+        pytest.param([result(700.5, "start", "error", "db", "red")], 2, id="with a failure"),
+    ],
+)
+def test_a_database_that_is_demoted_disabled_and_promoted_again_has_one_outage(tmp_path, between, outages):
+    def role(second, value):
+        path = "/cib/configuration/resources/clone[@id='db-clone']/meta_attributes[@id='db-clone-meta_attributes']"
+        edit = f"+  {path}/nvpair[@id='db-clone-meta_attributes-target-role']:  @value={value}"
+        texts = f"Diff: --- 0.{second}.0 2", f"Diff: +++ 0.{second + 1}.0 (null)", edit
+        return [
+            line(second + turn / 1000, f"pacemaker-based[7]:  info: {text}", "blue") for turn, text in enumerate(texts)
+        ]
+
+    settings = ["primitive db ocf:heartbeat:pgsql", "clone db-clone db meta promotable=true"]
+    log = [result(0, "start", name="db"), result(1, "promote", name="db"), idle(2), *role(599, "Stopped")]
+    log += [result(600, "demote", name="db"), result(601, "stop", name="db"), *between, *role(699, "Started")]
+    log += [result(1, "start", name="db", node="red"), result(601, "stop", name="db", node="red")]
+    log += [result(700, "start", name="db"), result(701, "promote", name="db"), idle(900)]
+    with cluster(tmp_path, *log, settings=settings) as data:
+        assert any(fact.is_intended for fact in facts_of(data, FactKind.DOWN))
+        assert len([each for each in service_outages(data) if each.facts[0].resource == "db"]) == outages
+
+
+@pytest.mark.parametrize(("first_move", "brief"), [("red", "moved it to red and back"), ("green", "moved it to blue")])
+def test_a_service_went_to_a_node_and_back_only_if_that_was_its_only_detour(tmp_path, first_move, brief):
+    route = ["blue", *dict.fromkeys([first_move, "red"]), "blue"]
+    log = []
+    for second, (old, new) in zip(range(600, 700, 20), pairwise(route), strict=False):
+        log += [result(second, "monitor", "error", "mail", old), result(second + 1, "stop", name="mail", node=old)]
+        log += [result(second + 2, "start", name="mail", node=new)]
+    with cluster(tmp_path, *log, settings=["node 3: green"]) as data:
+        assert [link.brief for link in links_of(data) if link.brief] == [brief]
+
+
+def test_an_error_from_before_an_incident_gives_its_link_no_time(tmp_path):
+    log = [result(600, "monitor", "error", "mail"), result(601, "stop", name="mail"), result(602, "start", name="mail")]
+    with cluster(tmp_path, *log) as data:
+        [incident] = incidents_of(data)
+
+        def time_of_link(second):
+            error = Finding(title="The disk is full", time=utc(at(second)))
+            links = account_of(data, incident, [error], course_of(data, incident)).links
+            return next(link.time.time_us for link in links if link.title == error.title)
+
+        assert (time_of_link(100), time_of_link(601)) == (None, at(601))
