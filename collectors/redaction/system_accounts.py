@@ -1,4 +1,4 @@
-"""Tells the accounts of services from those of people, by their IDs and by what they do.
+"""Distinguishes the accounts of services from those of people, by their IDs and by what they do.
 
 useradd(8) gives system accounts IDs below 1000; see login.defs(5).  Older systems began the IDs of people at 500, so a
 sign of a person outweighs a low ID.
@@ -16,9 +16,9 @@ _NAME = rb"(?P<name>" + USER + rb")"
 _IDS = tuple(
     lazy_compile(pattern)
     for pattern in (
-        rb"id=(?<=\b[ug]id=)" + _ID + rb"\(" + _NAME + rb"\)",  # id(1)
+        rb"uid=(?<=\buid=)" + _ID + rb"\(" + _NAME + rb"\)",  # id(1)
         rb"for user " + _NAME + rb"\(uid=" + _ID + rb"\)",  # pam_unix(8)
-        rb"\n" + _NAME + rb":[x*!]:" + _ID + rb":",  # passwd(5) and group(5)
+        rb"\n" + _NAME + rb":[x*!]:" + _ID + rb":\d",  # passwd(5)
     )
 )
 _SIGNS_OF_PEOPLE = tuple(
@@ -26,7 +26,7 @@ _SIGNS_OF_PEOPLE = tuple(
     for pattern in (
         rb"/home/" + _NAME,
         rb"Accepted \S{1,40} for " + _NAME + rb" from ",
-        rb"sudo(?:-rs)?(?:\[\d+\])?:\s+" + _NAME + rb" : [^\n]{0,80}TTY=(?!unknown)",
+        rb"sudo(?:-rs)?(?:\[\d+\])?:\s+" + _NAME + rb" :",
         rb"Requested-By: " + _NAME,
     )
 )
@@ -34,7 +34,7 @@ _SIGNS_OF_PEOPLE = tuple(
 
 @dataclass
 class SystemAccounts:
-    """The users and groups that the files show to belong to the system or to a service."""
+    """The accounts that the files show to belong to the system or to a service."""
 
     _with_low_id: set[bytes] = field(default_factory=set)
     _people: set[bytes] = field(default_factory=set)

@@ -45,8 +45,8 @@ def collect(**options: Any) -> None:
     """Gather a bundle from the nodes of a cluster, and report on it.
 
     DEST is the directory for the bundle [default: ha-report-YYYYMMDD-HHMMSS]. DEST.tar.xz, written beside
-    it, is the file to attach to a bug report. Nodes need only sh, tar and coreutils, and nothing is left
-    on them.
+    it, is the file to send to support; for a public tracker, run share on it. Nodes need only sh, tar and
+    coreutils, and nothing is left on them.
 
     \b
     ha-report collect -f 2pm                         from a node of the cluster

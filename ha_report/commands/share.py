@@ -17,8 +17,8 @@ from ha_report.commands import options
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
-from ha_report.commands.share_destination import DEFAULT_NAME, check_destination, shared_files, write_shared_files
-from ha_report.commands.share_summary import Contents, summary_lines
+from ha_report.commands.share_destination import DEFAULT_NAME, check_destination, result_paths, write_shared_files
+from ha_report.commands.share_summary import ArchiveContents, summary_lines
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import first_names
 from ha_report.files.destination import temporary_folder
@@ -30,7 +30,7 @@ from ha_report.reporting.masked_report import report_on
 from ha_report.reporting.sharing.anonymous_copy import names_that_stay, pseudonyms_for, write_anonymous_copy
 from ha_report.reporting.sharing.chosen_files import FileChoice, NamedRoots, chosen_files
 from ha_report.reporting.sharing.shortest_copy import (
-    Subject,
+    ReportSubject,
     incident_in_copy,
     periods_to_try,
     shortest_copy,
@@ -49,7 +49,7 @@ _SHARED_REPORT_FILES = ("index.html", "report.md")  # the others are large, and 
 class _Anonymised(NamedTuple):
     """What is known of the copy once it is written."""
 
-    subject: Subject
+    subject: ReportSubject
     pseudonym_map: str
     kept_names: list[str]
     is_shortened: bool
@@ -96,7 +96,7 @@ def share(
     ha-report share pacemaker.log cib.xml --from 14:00 -o failed-start
     """  # noqa: D301 - click needs a literal backspace
     asked = options.window_of(begin, end, zone)
-    files = shared_files(output)
+    files = result_paths(output)
     check_destination(files, sources, force=force)
     roots: list[tuple[Path, str]] = []
     with progress_bar(quiet=quiet) as progress, temporary_folder() as scratch:
@@ -179,7 +179,7 @@ def _left_out_notes(files: FileChoice) -> Iterator[str]:
 
 
 def _add_report(
-    bundle: Path, subject: Subject, zone: tzinfo | None, language: str, logs: str, scratch: Path
+    bundle: Path, subject: ReportSubject, zone: tzinfo | None, language: str, logs: str, scratch: Path
 ) -> tuple[Report, int | None]:
     """Write the report on the copy into it; return it with the number of its incident, if that must be asked for."""
     written = scratch / "report"
@@ -203,8 +203,8 @@ def _show_command(archive: Path, incident: int | None) -> str:
     return shlex.join(words)
 
 
-def _contents(report: Report, copy: _Anonymised) -> Contents:
-    return Contents(
+def _contents(report: Report, copy: _Anonymised) -> ArchiveContents:
+    return ArchiveContents(
         file_count=len(report.inputs),
         period=bug_report.logs_period(report.in_local_time),
         kept_names=copy.kept_names,

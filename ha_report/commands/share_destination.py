@@ -19,7 +19,7 @@ DEFAULT_NAME = "bug-report"  # says nothing of the site
 _SUFFIX = ".tar.gz"  # GitHub refuses .xz, .zst and .bz2
 
 
-class SharedFiles(NamedTuple):
+class ResultPaths(NamedTuple):
     """The paths of the results."""
 
     archive: Path
@@ -32,7 +32,7 @@ class SharedFiles(NamedTuple):
         return self.text.stem
 
 
-def shared_files(output: Path | None) -> SharedFiles:
+def result_paths(output: Path | None) -> ResultPaths:
     """Return the paths for the value of -o."""
     base = output or Path(DEFAULT_NAME)
     if output and output.is_dir():
@@ -40,10 +40,10 @@ def shared_files(output: Path | None) -> SharedFiles:
     name = base.name.removesuffix(_SUFFIX)
     if not name or not name.isprintable() or name.lower().endswith(ARCHIVE_SUFFIXES):
         raise click.BadParameter(f"give a name without a suffix, or with {_SUFFIX}.", param_hint="-o")
-    return SharedFiles(*(base.with_name(name + suffix) for suffix in (_SUFFIX, ".txt", MAP_SUFFIX)))
+    return ResultPaths(*(base.with_name(name + suffix) for suffix in (_SUFFIX, ".txt", MAP_SUFFIX)))
 
 
-def check_destination(files: SharedFiles, sources: Sequence[str], *, force: bool) -> None:
+def check_destination(files: ResultPaths, sources: Sequence[str], *, force: bool) -> None:
     """Raise DestinationExists unless all three files may be written."""
     refuse_links(*files)
     for path in filter(Path.exists, files):
@@ -57,7 +57,7 @@ def check_destination(files: SharedFiles, sources: Sequence[str], *, force: bool
             )
 
 
-def write_shared_files(files: SharedFiles, bundle: Path, text: str, pseudonym_map: str) -> None:
+def write_shared_files(files: ResultPaths, bundle: Path, text: str, pseudonym_map: str) -> None:
     """Pack `bundle` and write the two texts, all readable only by their owner."""
     with staging(files.archive) as folder:
         pack.pack(bundle, folder / files.archive.name)
@@ -67,7 +67,7 @@ def write_shared_files(files: SharedFiles, bundle: Path, text: str, pseudonym_ma
             _move_all(files, folder)
 
 
-def _move_all(files: SharedFiles, folder: Path) -> None:
+def _move_all(files: ResultPaths, folder: Path) -> None:
     """Rename the files into place; after an error, put back what was there.  An old map would not fit a new archive."""
     moves = [(path, folder / f"old-{number}") for number, path in enumerate(files) if path.exists()]
     moves += [(folder / path.name, path) for path in files]

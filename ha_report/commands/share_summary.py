@@ -1,10 +1,10 @@
-"""Tells the user what `share` has written, where it fits, and what to check."""
+"""Says what `share` has written, where it fits, and what to check."""
 
 import shlex
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.commands.share_destination import SharedFiles
+from ha_report.commands.share_destination import ResultPaths
 from ha_report.files.bundle_format import first_names
 from reports.terminal.style import Terminal
 from reports.text.formatting import count_text, size_text
@@ -28,7 +28,7 @@ TRACKERS = (
 )
 
 
-class Contents(NamedTuple):
+class ArchiveContents(NamedTuple):
     """What the archive has."""
 
     file_count: int
@@ -38,7 +38,7 @@ class Contents(NamedTuple):
     is_shortened: bool
 
 
-def summary_lines(files: SharedFiles, contents: Contents, terminal: Terminal) -> Iterator[str]:
+def summary_lines(files: ResultPaths, contents: ArchiveContents, terminal: Terminal) -> Iterator[str]:
     """Yield the lines for the user."""
     size = files.archive.stat().st_size
     logs = f", with the logs of {contents.period}" if contents.period else ""
@@ -72,7 +72,7 @@ def _limit_lines(size: int, *, is_shortened: bool) -> Iterator[str]:
         yield f"To make it smaller, add {options}."
 
 
-def _checks(files: SharedFiles, contents: Contents) -> Iterator[str]:
+def _checks(files: ResultPaths, contents: ArchiveContents) -> Iterator[str]:
     yield f"Describe the problem at the top of {files.text}, and read the rest."
     if contents.kept_names:
         yield f"These names stay: {first_names(contents.kept_names, _MAX_NAMES)}."

@@ -140,6 +140,7 @@ def test_an_incident_makes_the_logs_shorter_and_keeps_its_diagnosis():
         expected = expected.replace(name, pseudonym)
     assert json.dumps(headline(*command[2:])) == expected
     assert len(members()["host1/journal.log"]) < 0.9 * (demo.path("morning") / "node01/journal.log").stat().st_size
+    assert 0 < sum("pe-input" in name for name in members()) < len([*demo.path("morning").rglob("pe-input-*")])
 
 
 EARLY = "2026-05-04T02:00:00+00:00 kyoto7 app[7]: early password=Zq8x7Lm2pW user=mreyes\n  at its second line\n"

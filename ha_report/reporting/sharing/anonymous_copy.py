@@ -11,7 +11,7 @@ from ha_report.cluster.config.lookups import configurations, known_nodes
 from ha_report.cluster.model.core import base_name
 from ha_report.masking.names import learn_names
 from ha_report.reporting.sharing.chosen_files import SharedFile
-from ha_report.reporting.sharing.manifests import note_changes
+from ha_report.reporting.sharing.manifest_updates import note_changes
 
 _STOCK_AGENT = r"ocf:+(?:heartbeat|pacemaker|linbit|suse):.*|(?:systemd|service|lsb):+\w+"
 # Words in the names of stock fence agents.  Those of a site's own agents get the pseudonym.

@@ -15,7 +15,7 @@ from ha_report.logs.reader.input_logs import input_logs, line_times_of
 from ha_report.logs.reader.input_texts import text_of
 from ha_report.logs.reader.line_times import MAX_CONTINUATION_LINES, LineTimes
 from ha_report.reporting.sharing.chosen_files import FileChoice, SharedFile
-from ha_report.reporting.sharing.manifests import note_changes
+from ha_report.reporting.sharing.manifest_updates import note_changes
 
 _SCHEDULER_INPUT = r"pe-(?:input|warn|error)-\d+"
 _RECORDER = "system-recorder"

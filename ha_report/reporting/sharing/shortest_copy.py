@@ -27,7 +27,7 @@ from ha_report.views.build_summary import build_summary
 _MARGINS_S = (0, 120, 600, 3600, 6 * 3600, 24 * 3600)  # an incident starts with the second
 
 
-class Verdict(NamedTuple):
+class KeptVerdict(NamedTuple):
     """The part of a diagnosis that a copy must keep."""
 
     sentence: str
@@ -35,33 +35,35 @@ class Verdict(NamedTuple):
     rule: str | None
 
 
-class Subject(NamedTuple):
+class ReportSubject(NamedTuple):
     """What the report on the sources is about."""
 
-    verdict: Verdict
+    verdict: KeptVerdict
     time: str | None  # of its incident, as --incident takes it; the number may be another in the copy
 
 
-class Copy(NamedTuple):
+class PeriodCopy(NamedTuple):
     """A copy of the chosen files."""
 
     period: Window
     shortened: list[SharedFile]  # of which it has a part, or nothing
 
 
-def subject_of(data: ClusterData, chosen: Incident | None) -> Subject:
+def subject_of(data: ClusterData, chosen: Incident | None) -> ReportSubject:
     """Return the subject of the report on an incident, or of the default report."""
     findings = findings_of(data, chosen)
     answer = build_summary(data, findings, version=__version__, is_short=True, question=Question(chosen)).answer
     headline = answer.headline
-    verdict = Verdict(str(headline.sentence), headline.confidence, headline.finding.rule if headline.finding else None)
+    verdict = KeptVerdict(
+        str(headline.sentence), headline.confidence, headline.finding.rule if headline.finding else None
+    )
     incident = next((each for each in incidents_of(data) if each.number == answer.incident), None)
     if incident is None or not incident.begin.time_us:
-        return Subject(verdict, None)
-    return Subject(verdict, instant(incident.span[0]).isoformat())
+        return ReportSubject(verdict, None)
+    return ReportSubject(verdict, instant(incident.span[0]).isoformat())
 
 
-def incident_in_copy(data: ClusterData, subject: Subject) -> Incident | None:
+def incident_in_copy(data: ClusterData, subject: ReportSubject) -> Incident | None:
     """Return the incident that must be asked for in a copy; None if the default report is about it, or it is missing."""
     if subject.time is None:
         return None
@@ -97,7 +99,7 @@ def shortest_copy(
     data: ClusterData,
     choice: FileChoice,
     periods: Iterable[Window],
-    subject: Subject,
+    subject: ReportSubject,
     zone: tzinfo | None,
     folder: Path,
 ) -> Copy:
@@ -105,12 +107,12 @@ def shortest_copy(
     for period in periods:
         shortened = copy_period(data, choice, period, folder)
         if _verdict_on(folder, subject, zone) == subject.verdict:
-            return Copy(period, shortened)
+            return PeriodCopy(period, shortened)
         remove_folder(folder)
-    return Copy(ALL_TIMES, copy_period(data, choice, ALL_TIMES, folder))
+    return PeriodCopy(ALL_TIMES, copy_period(data, choice, ALL_TIMES, folder))
 
 
-def _verdict_on(folder: Path, subject: Subject, zone: tzinfo | None) -> Verdict | None:
+def _verdict_on(folder: Path, subject: ReportSubject, zone: tzinfo | None) -> KeptVerdict | None:
     try:
         with read_cluster_data([str(folder)], zone, lambda _: None) as (data, _):
             return subject_of(data, incident_in_copy(data, subject)).verdict
