@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.diagnosis.causes.cause import CauseKind
+from ha_report.diagnosis.cause import CauseKind
 from ha_report.diagnosis.claims.graph import covered_message_edges, preceding_monitor_edges
 from ha_report.facts.of_failures import failure_ids
 from ha_report.history.operations.folded_failures import failures

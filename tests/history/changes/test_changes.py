@@ -3,7 +3,14 @@
 import gzip
 
 import pytest
-from tests.cluster.changes.logged_changes import (
+
+from ha_report.cluster.model.changes import CHANGED, FILE, SETTING, Change
+from ha_report.history.changes import limits
+from ha_report.history.changes.all_changes import changes_of
+from ha_report.incidents.story.build_story import fact_steps
+from ha_report.incidents.story.changes import with_change_steps
+from ha_report.views.build_report import build_report
+from tests.history.changes.logged_changes import (
     PORT,
     WEB,
     based,
@@ -17,13 +24,6 @@ from tests.cluster.changes.logged_changes import (
     sudo,
     with_system,
 )
-
-from ha_report.cluster.model.changes import CHANGED, FILE, SETTING, Change
-from ha_report.history.changes import limits
-from ha_report.history.changes.all_changes import changes_of
-from ha_report.incidents.story.build_story import fact_steps
-from ha_report.incidents.story.changes import with_change_steps
-from ha_report.views.build_report import build_report
 from tests.support.cluster_data import data_of
 from tests.support.excerpts import line, seconds, start, stop
 

@@ -4,7 +4,12 @@ import json
 
 import pytest
 from click.testing import CliRunner
-from tests.cluster.changes.logged_changes import (
+
+import ha_report
+from ha_report.commands.main import main
+from ha_report.diagnosis.engine import findings_of
+from ha_report.results.finding import Aspect
+from tests.history.changes.logged_changes import (
     PORT,
     WEB,
     inputs,
@@ -16,11 +21,6 @@ from tests.cluster.changes.logged_changes import (
     sudo,
     with_system,
 )
-
-import ha_report
-from ha_report.commands.main import main
-from ha_report.diagnosis.engine import findings_of
-from ha_report.results.finding import Aspect
 from tests.support.cluster_data import clues
 from tests.support.excerpts import agent, lost, result, start, stop
 

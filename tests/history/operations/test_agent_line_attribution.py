@@ -1,7 +1,8 @@
 """Agents' lines and the operations that they belong to."""
 
 import pytest
-from tests.cluster.operations.agent_lines import ERROR, SECOND, of_agent, run
+
+from tests.history.operations.agent_lines import ERROR, SECOND, of_agent, run
 
 
 def test_the_pid_identifies_the_operation():

@@ -1,11 +1,10 @@
 """Many reports, one failure: how operation records become failed operations."""
 
-from tests.cluster.operations.records import BASE, LATER, SNAPSHOT, SYSLOG, operations
-
 from ha_report.cluster.model.core import TIMED_OUT, OperationRecord, Source
 from ha_report.common.times import SECOND
 from ha_report.history.operations.execution import RecoveryTimes
 from ha_report.history.operations.merge_records import failed_operations
+from tests.history.operations.records import BASE, LATER, SNAPSHOT, SYSLOG, operations
 
 
 def test_reports_from_two_logs_a_snapshot_and_the_scheduler_merge_into_one_failure():

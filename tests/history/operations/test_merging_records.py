@@ -1,13 +1,13 @@
 """Which records are of one execution, which reporter gives each field, and to which run a line of an agent belongs."""
 
 import pytest
-from tests.cluster.operations import agent_lines as lines
-from tests.cluster.operations.records import BASE, LATER, SNAPSHOT, SYSLOG, operations
 
 from ha_report.cluster.model.core import COMPLETE, TIMED_OUT, Event, OperationRecord, Source
 from ha_report.common.times import SECOND, microseconds
 from ha_report.history.operations.assign_agent_lines import attribute_agent_lines
 from ha_report.history.operations.execution import RecoveryTimes
+from tests.history.operations import agent_lines as lines
+from tests.history.operations.records import BASE, LATER, SNAPSHOT, SYSLOG, operations
 
 
 def at(second, line=None):
