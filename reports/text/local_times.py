@@ -12,6 +12,7 @@ T = TypeVar("T")
 
 # These fields of a report are large, and their times are not displayed.
 _UNCONVERTED_FIELDS = ("events", "copies", "placement", "downtime")
+_TYPES_WITHOUT_TIMES = frozenset({type(None), bool, int, float, str})  # not their subclasses, such as Phrase
 
 
 def in_zone(data: T, zone: tzinfo) -> T:
@@ -21,9 +22,16 @@ def in_zone(data: T, zone: tzinfo) -> T:
     """
     rows: dict[int, Any] = {}  # by the identity of the original, which `data` keeps alive
 
+    def converted_word(word: str) -> str:
+        return word.in_zone(zone) if isinstance(word, TimeWord) else word
+
     def converted(value: Any) -> Any:
+        if type(value) in _TYPES_WITHOUT_TIMES:
+            return value
+        if isinstance(value, datetime):
+            return _with_fixed_offset(value.astimezone(zone))
         if isinstance(value, str):
-            return with_words(value, lambda word: word.in_zone(zone) if isinstance(word, TimeWord) else word)
+            return with_words(value, converted_word)
         if isinstance(value, tuple):
             if id(value) not in rows:
                 is_row = hasattr(value, "_fields")
@@ -34,7 +42,7 @@ def in_zone(data: T, zone: tzinfo) -> T:
         if is_dataclass(value) and not isinstance(value, type):
             names = [field.name for field in fields(value) if field.init and field.name not in _UNCONVERTED_FIELDS]
             return replace(value, **{name: converted(getattr(value, name)) for name in names})
-        return _with_fixed_offset(value.astimezone(zone)) if isinstance(value, datetime) else value
+        return value
 
     return data if zone is timezone.utc else converted(data)
 

@@ -112,6 +112,7 @@ def severe_lines(text: str) -> list[str]:
     return [line for line in lines if level_of(line) is not LogLevel.LOW] or lines
 
 
+@lru_cache(maxsize=256)  # the lines before a failure are also those before the next
 def clause_of(text: str) -> str:
     """Return a message without its time and tags; if it has several lines, the first severe one."""
     lines = _NEXT_LINE.split(
