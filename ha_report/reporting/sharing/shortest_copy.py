@@ -102,7 +102,7 @@ def shortest_copy(
     subject: ReportSubject,
     zone: tzinfo | None,
     folder: Path,
-) -> Copy:
+) -> PeriodCopy:
     """Write the first of the `periods` that keeps the verdict into a new directory, or else all times."""
     for period in periods:
         shortened = copy_period(data, choice, period, folder)
