@@ -52,11 +52,16 @@ def involves_node_loss(data: ClusterData, finding: Finding) -> bool:
     """Say whether a claim is about the loss of a node, or a fencing followed from the facts that it explains."""
     claim = finding.claim
     context = () if claim.topic is Topic.MESSAGE else claim.links.placed_by  # a daemon may only complain of the loss
-    if any(_is_node_loss(fact_with_id(data, fact_id)) for fact_id in (*claim.facts, *context)):
+    return _involve_node_loss(data, claim.facts, context)
+
+
+@per_cluster  # a claim on a recurring fault has the facts of all its incidents, and each incident asks
+def _involve_node_loss(data: ClusterData, fact_ids: tuple[str, ...], context: tuple[str, ...]) -> bool:
+    if any(_is_node_loss(fact_with_id(data, fact_id)) for fact_id in (*fact_ids, *context)):
         return True
     if not fencings(data):
         return False
-    causes = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
+    causes = [fact_with_id(data, fact_id) for fact_id in fact_ids]
     return any(fact.kind is FactKind.FENCED for fact in with_effects(data, causes))
 
 

@@ -137,8 +137,7 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
         return False
     if incident.number is None or not _shows_what_came_first(onset):
         return True
-    claimed = set(finding.claim.facts)
-    explained = [troubles[fact_id] for fact_id in claimed if fact_id in troubles]
+    explained = [troubles[fact_id] for fact_id in troubles.keys() & finding.claim.facts]
     named = [fact for fact in explained if fact.id in signs]
     is_after_fencing = any(fact.kind is FactKind.FENCING_NOTIFIED and fact is not onset[0] for fact in explained)
     if is_after_fencing or not any(can_explain(finding, fact) for fact in (onset[0], onset[-1], *named)):
