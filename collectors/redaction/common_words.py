@@ -62,7 +62,8 @@ SYSTEM_USERS = frozenset(
     b" adm halt shutdown operator ftp postfix systemd-coredump unbound abrt cockpit-ws setroubleshoot tcpdump qemu libvirt nfsnobody"
     b" wheel sudo staff nogroup tty utmp kmem dialout cdrom floppy tape audio video render kvm lock crontab ssl-cert postdrop"
     b" redis rabbitmq memcached memcache mongodb ldap openldap dovecot dovenull wwwrun www coroqnetd statd tftp sssd nagios"
-    b" zabbix prometheus pcp libvirt-qemu plugdev dip netdev maildrop ssh saslauth vmail mariadb etcd ceph gluster sapsys".split()
+    b" zabbix prometheus pcp libvirt-qemu plugdev dip netdev maildrop ssh saslauth vmail mariadb etcd ceph gluster sapsys"
+    b" dnsmasq haproxy squid bind tomcat syslog uuidd".split()
 )
 ALL_WORDS = COMMON | MESSAGE_WORDS | ARCHITECTURES | SERVICE_DEFAULTS
 PUNCTUATION = b".,:;"

@@ -185,6 +185,8 @@ class Pseudonyms:
 
     def pseudonymise(self, text: bytes) -> bytes:
         """Replace all known names and addresses, and mask the fingerprints of keys and the bodies of certificates."""
+        if b"SHA256:" in text:
+            text = FINGERPRINT.sub(b"SHA256:******", text)
         pieces, copied_to = [], 0
         for begin, end, pseudonym in sorted(
             _outside_markup(text, self._names_in(text)), key=lambda span: (span[0], -span[1])
@@ -195,8 +197,6 @@ class Pseudonyms:
         text = b"".join((*pieces, text[copied_to:]))
         if self.domains and b".example" in text:
             text = QUALIFIED.sub(self._replace_qualified_host, text)
-        if b"SHA256:" in text:
-            text = FINGERPRINT.sub(b"SHA256:******", text)
         return self.addresses.pseudonymise(CERTIFICATE.sub(rb"\1******\2", text))
 
     def certificates_in(self, text: bytes) -> Iterator[Secret]:

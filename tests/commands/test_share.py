@@ -2,12 +2,16 @@
 
 import gzip
 import json
+import os
 import re
 import shlex
 import shutil
 import stat
+import subprocess
+import sys
 import tarfile
 from datetime import datetime, timezone
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -21,6 +25,7 @@ from ha_report.reporting.sharing.neutral_names import neutral_name
 
 pytestmark = pytest.mark.bulk
 
+ROOT = Path(__file__).parents[2]
 RESULTS = ["bug-report.map.json", "bug-report.tar.gz", "bug-report.txt"]
 STARTED = "{} kyoto7 pacemaker-controld[950]:  notice: Result of start operation for proxy on kyoto7: {}\n"
 FAILURE = "2026-05-04T10:00:00+00:00 kyoto7 nginx[2200]: licence has expired\n" + STARTED.format(
@@ -198,13 +203,35 @@ def test_a_bundle_in_an_archive_in_a_directory_becomes_the_top():
     assert not re.search("kyoto7|acme-|case-4711", everything_public())
 
 
-def test_saved_forms_and_pipes_are_shared_as_plain_text_under_neutral_names():
+def test_a_saved_form_is_shared_as_plain_text_under_a_neutral_name():
     written("home/mreyes/acme kyoto7.log", FAILURE.encode("utf-16"))
     result = run("share", "home/mreyes/acme kyoto7.log", "-p", "licence_?key", "--timezone", "Asia/Tokyo")
     assert result.exit_code == 0
     assert members()["host1.log"].decode() == FAILURE.replace("kyoto7", "host1")
     assert not re.search("kyoto7|acme|mreyes", everything_public())
     assert Path("bug-report.txt").read_text().endswith("bug-report.tar.gz --timezone=Asia/Tokyo\n")
+
+
+def test_a_pipe_is_shared_together_with_directories_and_their_links():
+    written("acme/kyoto7/messages", FAILURE)
+    Path("acme/ha-log.txt").symlink_to("kyoto7/messages")
+    command = [sys.executable, "-m", "ha_report", "share", "-q", "acme", "-"]
+    subprocess.run(command, input=FAILURE.encode(), check=True, env=os.environ | {"PYTHONPATH": str(ROOT)})
+    with tarfile.open("bug-report.tar.gz") as tar:
+        texts = [
+            tar.extractfile(f"bug-report/{name}").read()
+            for name in ("stdin", "source/ha-log.txt", "source/host1/messages")
+        ]
+    assert set(texts) == {FAILURE.replace("kyoto7", "host1").encode()}
+
+
+def test_the_files_of_another_cluster_are_left_out():
+    shutil.copytree(demo.path("nic"), "both/one")
+    member = "2026-05-04T10:00:00+00:00 {} pacemaker-controld[950]:  notice: Node {} state is now member\n"
+    written("both/other/messages", "".join(member.format(*nodes) for nodes in product(("kyoto7", "kyoto8"), repeat=2)))
+    result = run("share", "both", "--cluster", "node01")
+    assert "left out other/messages: of another cluster" in result.stderr
+    assert "kyoto7" not in everything_public()
 
 
 @pytest.mark.parametrize(
