@@ -3,6 +3,7 @@
 import posixpath
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configured_resources
@@ -41,6 +42,13 @@ _CONFIGURATION_TOOL = lazy_compile(
 _IGNORED_COMMAND = lazy_compile(r"(?:crm\w*|pcs|cibadmin) |systemctl (?:daemon-reload|reset-failed)")
 
 
+class ActivityText(NamedTuple):
+    """Words about an activity, and the line that has them."""
+
+    words: str
+    source: Source
+
+
 @dataclass(eq=False)
 class Activity:
     """A change, a run of a job, or a step of a configuration tool."""
@@ -48,7 +56,7 @@ class Activity:
     name: str  # of the program, unit, package or file
     clause: str  # "logrotate.service ran"
     begin_us: int
-    texts: list[tuple[str, Source]] = field(default_factory=list)  # its description, commands and log lines
+    texts: list[ActivityText] = field(default_factory=list)  # its description, commands and log lines
     end_us: int | None = None  # None: no line shows it
     change: Change | None = None
     is_stop: bool = False
@@ -63,7 +71,7 @@ def activities_before(data: ClusterData, node: str, end_us: int, since_us: int =
     scripts = gathered_sections(data, node, "culprits.txt")
     for activity in activities:
         activity.texts += [
-            (Phrase("its script mentions {words}", words=line.text), Source(line.file, line.line))
+            ActivityText(Phrase("its script mentions {words}", words=line.text), Source(line.file, line.line))
             for line in scripts.get(f"job {activity.name}", ())
         ]
     return sorted(activities, key=lambda activity: activity.begin_us)
@@ -124,7 +132,9 @@ def activity_of_change(change: Change) -> Activity:
     else:
         clause = Phrase("{user} ran {name}", user=change.user, name=name)
     text = change.command_text if change.kind == COMMAND else change.subject
-    return Activity(name, clause, change.time_us, [(text, source) for source in change.sources[:1]], change=change)
+    return Activity(
+        name, clause, change.time_us, [ActivityText(text, source) for source in change.sources[:1]], change=change
+    )
 
 
 def _logged_activities(data: ClusterData, node: str, end_us: int, since_us: int) -> Iterator[Activity]:
@@ -140,7 +150,9 @@ def _logged_activities(data: ClusterData, node: str, end_us: int, since_us: int)
                 latest_by_name[program_stem(activity.name)] = activity
                 yield activity
         elif message.program and (writer := _writer_of(message.program, message.second_us, latest_by_name)):
-            writer.texts += [(clause_of(text), Source(line.file, line.line)) for line, text in message.line_texts]
+            writer.texts += [
+                ActivityText(clause_of(text), Source(line.file, line.line)) for line, text in message.line_texts
+            ]
 
 
 def _messages_of_jobs(data: ClusterData, node: str, period: TimeRange) -> list[LogMessage]:
@@ -185,7 +197,7 @@ def program_stem(name: str) -> str:
 def _activity_started_by(message: LogMessage) -> Activity | None:
     """Return the activity that begins with a message."""
     program, (_, words), time_us = message.program or "", message.line_texts[0], message.second_us
-    texts = [(words, message.source)]
+    texts = [ActivityText(words, message.source)]
     if (job := unit_job_in(message)) and job.verb != "Reloading" and job.is_service:
         clause = unit_job_clause(job)
         return Activity(job.unit, clause, time_us, texts, is_stop=job.verb == "Stopping", is_job=job.verb == "Starting")

@@ -5,7 +5,7 @@ from ha_report.cluster.model.changes import BOOT, CONFIGURATION_KINDS, TICKET, C
 from ha_report.cluster.model.core import Source
 from ha_report.facts.model import Fact, FactKind, sorted_with_ids
 from ha_report.facts.of_failures import failed_facts
-from ha_report.facts.specifics import ChangeSummary, JobRun
+from ha_report.facts.specifics import ChangeSummary, NamedJob
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
 from ha_report.history.time_bounds import at, within
@@ -66,5 +66,10 @@ def job_facts(data: ClusterData) -> list[Fact]:
 def _job_fact(node: str | None, job: ScheduledJob) -> Fact:
     time = at(job.time_us)
     return Fact(
-        FactKind.JOB, time, time, node=node, specifics=JobRun(job.name), sources=(Source(job.line.file, job.line.line),)
+        FactKind.JOB,
+        time,
+        time,
+        node=node,
+        specifics=NamedJob(job.name),
+        sources=(Source(job.line.file, job.line.line),),
     )

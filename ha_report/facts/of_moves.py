@@ -11,7 +11,7 @@ from ha_report.common.times import SECOND
 from ha_report.facts.model import Fact, FactKind, sorted_with_ids
 from ha_report.facts.of_outages import outages, run_end_us
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of
-from ha_report.facts.specifics import Move, StopCause
+from ha_report.facts.specifics import Relocation, StopCause
 from ha_report.history.model import PeriodCause
 from ha_report.history.time_bounds import Bounds, first_bounds, is_later, is_same_or_later
 from ha_report.history.unobserved_runs import may_have_run_until
@@ -70,7 +70,7 @@ def _move_or_restart_fact(
     )
     is_fully_logged = is_fully_logged and not killed_starts(data, after.first.resource).touches(*gap_span)
     if source != target:
-        return fact._replace(others=(source,), specifics=Move(is_fully_logged))
+        return fact._replace(others=(source,), specifics=Relocation(is_fully_logged))
     has_failed = before.ended_by is not None and before.ended_by.cause == PeriodCause.FAILURE
     may_have_run_elsewhere = gap is not None and gap.kind is FactKind.UNSEEN and gap.stop_cause is StopCause.REQUEST
     if is_fully_logged and (has_failed or not (is_clone or may_have_run_elsewhere)):

@@ -21,7 +21,7 @@ class Run(NamedTuple):
     is_unpromoted: bool = False  # set only to report an instance that runs while none is promoted
 
 
-class Move(NamedTuple):
+class Relocation(NamedTuple):
     """Of MOVED."""
 
     is_fully_logged: bool  # otherwise the resource may have run elsewhere in between
@@ -207,7 +207,7 @@ class ChangeSummary(NamedTuple):
     sentence: str  # who changed what
 
 
-class JobRun(NamedTuple):
+class NamedJob(NamedTuple):
     """Of JOB."""
 
     name: str
@@ -215,7 +215,7 @@ class JobRun(NamedTuple):
 
 Specifics = (
     Run
-    | Move
+    | Relocation
     | OperationFailure
     | StopCause
     | NodeBan
@@ -233,12 +233,12 @@ Specifics = (
     | FencingSurvival
     | Ticket
     | ChangeSummary
-    | JobRun
+    | NamedJob
 )
 _Columns = tuple[str | None, str | None]
 _COLUMNS_BY_TYPE: dict[type, Callable[[Any], _Columns]] = {
     Run: lambda run: ("started" if run.was_started else "found", None),
-    Move: lambda move: ("started" if move.is_fully_logged else "found", None),
+    Relocation: lambda move: ("started" if move.is_fully_logged else "found", None),
     OperationFailure: lambda failure: (failure.mode.value, failure.operation_name),
     NodeBan: lambda ban: (ban.cause and ban.cause.value, ban.constraint),
     NodeExit: lambda leaving: (leaving.onset.value, leaving.shutdown and leaving.shutdown.value),
@@ -251,7 +251,7 @@ _COLUMNS_BY_TYPE: dict[type, Callable[[Any], _Columns]] = {
     DeviceAnswer: lambda answer: ("succeeded" if answer.has_succeeded else "failed", answer.device),
     Ticket: lambda ticket: (None, ticket.name),
     ChangeSummary: lambda change: (change.kind, change.sentence),
-    JobRun: lambda job: (None, job.name),
+    NamedJob: lambda job: (None, job.name),
 }
 
 

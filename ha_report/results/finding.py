@@ -67,7 +67,7 @@ class Tested(NamedTuple):
     is_chosen: bool
 
 
-class Scope(NamedTuple):
+class ClaimScope(NamedTuple):
     """What a claim is about, beyond its topic."""
 
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
@@ -128,7 +128,7 @@ class Claim(NamedTuple):
     over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     at_end: StateAtEnd = StateAtEnd()
-    scope: Scope = Scope()
+    scope: ClaimScope = ClaimScope()
     reasoning: Reasoning = Reasoning()
     repair: Repair = Repair()
     links: ClaimLinks = ClaimLinks()

@@ -12,9 +12,9 @@ from ha_report.facts.specifics import (
     DeviceAnswer,
     FencingRequester,
     FencingSurvival,
-    JobRun,
     MachineShutdown,
     ModeCause,
+    NamedJob,
     NodeExit,
     Ticket,
 )
@@ -207,7 +207,7 @@ def _describe_change(slots: Slots) -> Phrase:
 
 
 def _describe_job(slots: Slots) -> Phrase:
-    job = slots.fact.specifics_as(JobRun).name
+    job = slots.fact.specifics_as(NamedJob).name
     return Phrase("The scheduled job {job} ran on {node} {when|}", job=job, **slots.words)
 
 

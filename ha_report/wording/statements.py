@@ -13,7 +13,7 @@ from ha_report.common.times import TimeWord
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.facts.specifics import ModeCause, Move, NodeBan, NodeExit, Run, Specifics
+from ha_report.facts.specifics import ModeCause, NodeBan, NodeExit, Relocation, Run, Specifics
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.wording import node_sentences, resource_sentences
@@ -182,7 +182,7 @@ def group_similar(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[F
 
 def displayed_time(fact: Fact) -> Bounds:
     """Return the time to show for a fact; for the effect of an operation, the time of its result."""
-    is_logged_move = fact.kind is FactKind.MOVED and fact.specifics_as(Move).is_fully_logged
+    is_logged_move = fact.kind is FactKind.MOVED and fact.specifics_as(Relocation).is_fully_logged
     if fact.kind is FactKind.MOVED and not is_logged_move and fact.end:
         return Bounds(fact.begin.earliest_us, fact.end.latest_us)
     time = (fact.end or fact.begin) if fact.kind in _TRANSFERS else fact.begin

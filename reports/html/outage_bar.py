@@ -41,7 +41,7 @@ def outage_bar(entry: IncidentEntry, answer: Answer) -> OutageBar | None:
         return None
     longest = next((phase.text for phase in phases if phase.is_longest), None)
     return OutageBar(
-        service=entry.downtimes[0][0],
+        service=entry.downtimes[0].service,
         downtime=downtime,
         longest_phase=None if answer.longest_phase else longest,
         phases=phases,

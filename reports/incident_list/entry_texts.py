@@ -24,7 +24,7 @@ def downtime_text(entry: IncidentEntry) -> str:
         return Phrase("not monitored") if entry.is_maintenance else ""
     if entry.so_far and any(entry.so_far) and for_how_long(entry.so_far):
         return Phrase("{length} so far", length=length_text(entry.so_far))
-    return length_text(entry.downtimes[0][1])
+    return length_text(entry.downtimes[0].length)
 
 
 def services_text(entry: IncidentEntry) -> str:

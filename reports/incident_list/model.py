@@ -12,6 +12,13 @@ from reports.findings.labelled_parts import short_title
 OutageState = Literal["over", "recurs", "down", "unknown"]
 
 
+class ServiceDowntime(NamedTuple):
+    """The total time for which a service was down."""
+
+    service: str
+    length: Bounds
+
+
 class IncidentEntry(NamedTuple):
     """One line of the list."""
 
@@ -19,7 +26,7 @@ class IncidentEntry(NamedTuple):
     begin: Bounds
     end_us: int | None
     lasts: bool
-    downtimes: tuple[tuple[str, Bounds], ...]  # by service, the one that was hit hardest first
+    downtimes: tuple[ServiceDowntime, ...]  # the service that was hit hardest first
     response: str  # what the cluster did; empty if the files show nothing
     full_title: str
     finding: int | None  # the position of the finding that has the title

@@ -11,7 +11,7 @@ from ha_report.common.times import utc
 from ha_report.history.service_state_model import Degraded, FailingDaemon
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.present_state import present_state
-from ha_report.results.finding import Claim, Finding, Scope, StateAtEnd, Topic
+from ha_report.results.finding import Claim, ClaimScope, Finding, StateAtEnd, Topic
 from tests.incidents.pacemaker_lines import idle, result, said
 from tests.support.timed_logs import at, line, logs
 
@@ -57,7 +57,7 @@ def test_the_record_of_a_repaired_failure_rules_out_that_nothing_failed(calm):
 
 @pytest.mark.parametrize(("severity", "leads"), [("warning", True), ("notice", False)])
 def test_a_mere_notice_on_replicas_is_no_headline(calm, severity, leads):
-    finding = Finding(severity=severity, claim=Claim(scope=Scope(is_about_replicas=True)))
+    finding = Finding(severity=severity, claim=Claim(scope=ClaimScope(is_about_replicas=True)))
     assert bool(choose_subject(calm, [finding], present_state(calm), Question()).subject.findings) is leads
 
 

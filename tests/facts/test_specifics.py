@@ -10,7 +10,7 @@ from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import (
     FailureMode,
     HoldCause,
-    JobRun,
+    NamedJob,
     Operation,
     OperationFailure,
     Stall,
@@ -50,10 +50,10 @@ def test_notebooks_read_the_columns_as_attributes():
 
 
 def test_equal_words_of_different_kinds_are_not_confused():
-    assert fact_with(FactKind.JOB, JobRun("start")).operation is None
+    assert fact_with(FactKind.JOB, NamedJob("start")).operation is None
     assert fact_with(FactKind.HELD, HoldCause.NO_QUORUM).stop_cause is None
 
 
 def test_the_specifics_of_another_kind_are_refused():
     with pytest.raises(TypeError, match="kind job has no Stall"):
-        fact_with(FactKind.JOB, JobRun("backup")).specifics_as(Stall)
+        fact_with(FactKind.JOB, NamedJob("backup")).specifics_as(Stall)

@@ -130,7 +130,7 @@ def _cause_of_end(data: ClusterData, trouble: Trouble, end: InstanceEnd) -> Caus
         job = _job_at(data, trouble, end_of_moment(end.message.time_us))
         if job:
             clause = Phrase("{what}, after {occasion}", what=clause, occasion=job.clause)
-            sources.append(job.texts[0][1])
+            sources.append(job.texts[0].source)
     when = Phrase("The instance began to go down at {time}.", time=format_time(end.message.time_us))
     return Cause(
         kind=CauseKind.INSTANCE,
@@ -224,7 +224,7 @@ def _causes_of_stall(data: ClusterData, trouble: Trouble, known: Cause) -> Itera
             kind=CauseKind.INSTANCE,
             basis=Basis.NONE,
             clause=Phrase("{what} while {job} was running", what=known.clause, job=job.name),
-            parts=(Part(Aspect.OPEN, step, quotes(data, [job.texts[0][1]])),),
+            parts=(Part(Aspect.OPEN, step, quotes(data, [job.texts[0].source])),),
             fix=(),
         )
 

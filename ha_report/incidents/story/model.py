@@ -5,7 +5,7 @@ from typing import NamedTuple
 from ha_report.cluster.model.core import Source
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
-from ha_report.facts.specifics import FailureMode, Move, NodeExit
+from ha_report.facts.specifics import FailureMode, NodeExit, Relocation
 from ha_report.history.nodes.absences import Onset
 from ha_report.wording.statements import Statement
 
@@ -93,6 +93,6 @@ def start_step_kind(fact: Fact) -> str:
         return shutdown.value if shutdown else _ABSENCE_STEP_KINDS.get(onset, onset.value)
     if fact.kind is FactKind.DOWN and fact.lasts:
         return "down-for-good"
-    if fact.kind is FactKind.MOVED and not fact.specifics_as(Move).is_fully_logged:
+    if fact.kind is FactKind.MOVED and not fact.specifics_as(Relocation).is_fully_logged:
         return "seen-elsewhere"
     return _START_STEP_KINDS.get(fact.kind, fact.kind.value)

@@ -21,7 +21,7 @@ from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import services_without_downtime
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.results.finding import Basis, Finding
-from reports.incident_list.model import IncidentEntry
+from reports.incident_list.model import IncidentEntry, ServiceDowntime
 
 _FENCING_KINDS = (*FENCING_RESULTS, FactKind.FENCING_REQUESTED, FactKind.ABSENT)
 MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
@@ -67,12 +67,13 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
         downtimes |= dict.fromkeys(unmanaged_services(data, incident.facts), Bounds())
     if main and main.end is None:
         so_far = incident.downtime_so_far(main.service)
+    by_service = map(ServiceDowntime._make, downtimes.items())
     return IncidentEntry(
         number=incident.number,
         begin=incident.begin,
         end_us=incident.end_us,
         lasts=incident.lasts,
-        downtimes=tuple(sorted(downtimes.items(), key=lambda pair: not main or pair[0] != main.service)),
+        downtimes=tuple(sorted(by_service, key=lambda each: not main or each.service != main.service)),
         response=_response(data, account),
         course=account.course,
         full_title=title,

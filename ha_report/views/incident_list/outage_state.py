@@ -19,13 +19,13 @@ def with_outage_states(summary: Summary, entries: tuple[IncidentEntry, ...]) -> 
 
 def _is_partial(entry: IncidentEntry) -> bool:
     phases_us = sum(likely_length_us(length) for _, length in entry.course.phases)
-    return phases_us + ROUNDING < likely_length_us(entry.so_far or entry.downtimes[0][1])
+    return phases_us + ROUNDING < likely_length_us(entry.so_far or entry.downtimes[0].length)
 
 
 def _state(summary: Summary, entry: IncidentEntry) -> OutageState:
     current = [link for link in entry.account if not summary.wrong_now.isdisjoint(link.statement.facts)]
     lasting = [link for link in entry.account if link.holds and link.is_outage]
-    is_open = entry.downtimes[0][1].latest_us is None
+    is_open = entry.downtimes[0].length.latest_us is None
     # An incident lasts while a node awaits its fencing, although the service may be back.
     if (entry.end_us and not entry.lasts) or not (is_open or lasting or summary.state.outages):
         if is_open and any(link.holds and link.role is LinkRole.OBSTACLE for link in entry.account):

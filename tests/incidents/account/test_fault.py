@@ -7,7 +7,7 @@ from ha_report.facts.specifics import StopCause
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.fault import can_explain, cause_key, explanatory_findings, onset_of
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Claim, Depth, Finding, Reasoning, Scope, Topic
+from ha_report.results.finding import Claim, ClaimScope, Depth, Finding, Reasoning, Topic
 from tests.support.timed_logs import at
 
 
@@ -42,9 +42,9 @@ def test_a_message_of_unknown_meaning_explains_an_incident_only_if_it_is_an_erro
 @pytest.mark.parametrize(
     ("finding", "lasts", "explains"),
     [
-        (refusal(scope=Scope(includes_quorum=True)), True, True),
+        (refusal(scope=ClaimScope(includes_quorum=True)), True, True),
         (refusal(stated=("no-quorum-1",)), True, True),
-        (refusal(scope=Scope(includes_quorum=True)), False, False),
+        (refusal(scope=ClaimScope(includes_quorum=True)), False, False),
         (refusal(), True, False),
     ],
 )

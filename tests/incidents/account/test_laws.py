@@ -90,13 +90,13 @@ def figure(case):
                 yield f"the phases of incident {entry.number} take {filled}, its outage {outage.elapsed}"
     entry = report.main_incident
     if entry and entry.downtimes and not entry.lasts:
-        length = for_how_long(entry.downtimes[0][1])
+        length = for_how_long(entry.downtimes[0].length)
         for line in (line.full_text for line in report.state_lines):
             if "Was down" in line and "planned stop" not in line and length not in line:
                 yield f"{line!r}, but the list has {length!r}"
     if entry and entry.downtimes:
         row = dict(report.postmortem.sections)["Impact"][0].rows[1]
-        if row != (entry.downtimes[0][0], downtime_text(entry)):
+        if row != (entry.downtimes[0].service, downtime_text(entry)):
             yield f"the postmortem has {row}, but the list has {downtime_text(entry)!r}"
 
 

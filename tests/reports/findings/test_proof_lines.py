@@ -7,7 +7,7 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.reading.read_sources import read_cluster_data
-from ha_report.results.finding import Aspect, Claim, Part, Scope, Topic
+from ha_report.results.finding import Aspect, Claim, ClaimScope, Part, Topic
 from ha_report.views.build_report import build_report
 from reports.findings.labelled_parts import LONGEST_TITLE, labelled_parts, short_title
 from reports.text.language import language_of
@@ -102,6 +102,6 @@ def test_parts_of_one_aspect_share_a_label_and_a_quotation_is_labelled_with_its_
 )
 def test_the_setting_of_a_claim_is_marked_whatever_the_title_says(text, marked):
     finding = NO_ROUTE._replace(
-        title="Unsafe", evidence=lines(text), claim=Claim(scope=Scope(setting="stonith-enabled"))
+        title="Unsafe", evidence=lines(text), claim=Claim(scope=ClaimScope(setting="stonith-enabled"))
     )
     assert proof_of(finding).highlighted_words == (marked,)

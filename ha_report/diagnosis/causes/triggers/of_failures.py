@@ -133,7 +133,7 @@ def _candidates_from_texts(search: _Search) -> Iterator[Trigger]:
             yield from (
                 Trigger(activity, *text)
                 for text in activity.texts
-                if text is activity.texts[0] or not is_complaint(text[0])
+                if text is activity.texts[0] or not is_complaint(text.words)
             )
 
 
@@ -163,7 +163,7 @@ def _find_job_at_stop(search: _Search) -> Iterator[Trigger]:
         return
     recent = (job for job in search.activities if job.change is None and end.time_us - job.begin_us <= PROCESS_REACTION)
     running = (job for job in recent if was_running(job, end.time_us) and _is_rare(search, job) and not job.is_stop)
-    begun = [job for job in running if job.texts[0][1].file != end.source.file or job.texts[0][1] < end.source]
+    begun = [job for job in running if job.texts[0].source.file != end.source.file or job.texts[0].source < end.source]
     yield from map(Trigger, begun[-1:])
 
 

@@ -49,7 +49,7 @@ def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part
                 "{change} at {time}, with {program}.", change=activity.change.sentence, program=program, **words
             )
         return Part(Aspect.CHANGED, sentence, quotes(data, activity.change.sources), is_trigger=True)
-    first = activity.texts[0][1]
+    first = activity.texts[0].source
     sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
     if trigger.words and (trigger.source != first or edits_accounts(activity)):
         sentence = Phrase(

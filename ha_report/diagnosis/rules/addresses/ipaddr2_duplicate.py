@@ -30,7 +30,7 @@ from ha_report.history.operations.folded_failures import lines_of_agent
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.agent_lines import agent_message
-from ha_report.results.finding import Basis, Claim, Finding, Scope
+from ha_report.results.finding import Basis, Claim, ClaimScope, Finding
 
 _COLLISION = lazy_compile(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")
 # The agent checks only whether the address exists, and removes it on a stop, whichever resource added it.
@@ -166,7 +166,7 @@ def _shared_address_risk_finding(data: ClusterData, address: str, resources: lis
         remedy=_change_address_steps(data, resources),
         verify=_verify_steps(address),
         references=(_REFERENCE,),
-        claim=Claim(scope=Scope(setting="ip")),
+        claim=Claim(scope=ClaimScope(setting="ip")),
     )
     return decided_finding(data, trouble, draft, offer)
 

@@ -47,7 +47,7 @@ from ha_report.history.run_gaps import is_superseded
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Scope, StateAtEnd, Topic
+from ha_report.results.finding import Aspect, Basis, Claim, ClaimScope, Finding, Part, StateAtEnd, Topic
 
 _MAX_QUOTED = 4  # lines of each problem
 _FEWEST_REPORTS = 3  # of a problem that counts as repeated
@@ -145,7 +145,7 @@ def _finding(
         claim=Claim(
             over_us=over_us,
             resources=resources,
-            scope=Scope(awaits_fencing=problem.awaits_fencing),
+            scope=ClaimScope(awaits_fencing=problem.awaits_fencing),
             at_end=StateAtEnd(
                 blocked_resources=blocked,
                 still_reported_by=first.program if over_us is None and _is_still_reported(data, problem) else None,

@@ -49,7 +49,7 @@ from ha_report.history.remaining_effects import outside_cluster
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.reasons.reason import Reason, links_of
-from ha_report.results.finding import Claim, Finding, Scope
+from ha_report.results.finding import Claim, ClaimScope, Finding
 
 _MAX_VOTERS = 3  # missing voters named in a title
 _NO_QUORUM_VALUES = ("lost", "non-primary")
@@ -179,7 +179,7 @@ def no_quorum_findings(data: ClusterData, stopped: list[str], failed: list[str])
             evidence=lines,
             remedy=remedy,
             verify=(Phrase("Check that the cluster is quorate:"), QUORUM),
-            claim=Claim(scope=Scope(includes_quorum=True)),
+            claim=Claim(scope=ClaimScope(includes_quorum=True)),
         )
         yield decided_finding(data, trouble, draft, offer)
 
@@ -344,7 +344,7 @@ def _waiting_node_findings(data: ClusterData) -> Iterator[Finding]:
             TroubleKind.REFUSED_START, node=node, time_us=event.time_us, context=facts_made_from(data, [event])
         )
         draft = Finding(
-            claim=Claim(scope=Scope(includes_quorum=True)),
+            claim=Claim(scope=ClaimScope(includes_quorum=True)),
             evidence=quotes(data, [event]),
             remedy=_steps_to_start_other_nodes(data, ()),
             verify=(Phrase("Check that the cluster is quorate:"), QUORUM),

@@ -18,7 +18,7 @@ from ha_report.history.last_state import is_down_now
 from ha_report.incidents.resource_downtime import outage_periods
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.reader.status_lines import status_line_of
-from ha_report.results.finding import WHAT_LED_TO_IT, Basis, Claim, Finding, Scope
+from ha_report.results.finding import WHAT_LED_TO_IT, Basis, Claim, ClaimScope, Finding
 
 
 def down_since_us(data: ClusterData, names: Sequence[str]) -> int | None:
@@ -53,7 +53,7 @@ def not_started_finding(
     )
     trouble = trouble_of_refusal(data, names, node=node, time_us=down_since_us(data, names))
     draft = Finding(
-        claim=Claim(resources=tuple(names), scope=Scope(includes_quorum=lacks_quorum)),
+        claim=Claim(resources=tuple(names), scope=ClaimScope(includes_quorum=lacks_quorum)),
         evidence=evidence,
         remedy=remedy,
         verify=(watch(data),),

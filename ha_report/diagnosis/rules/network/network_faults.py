@@ -52,7 +52,7 @@ from ha_report.history.nodes.partitions import Partition, links_lost, partitions
 from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
 from ha_report.logs.reader.status_lines import status_line_of
-from ha_report.results.finding import Aspect, Claim, Finding, Part, Scope, StateAtEnd, Topic
+from ha_report.results.finding import Aspect, Claim, ClaimScope, Finding, Part, StateAtEnd, Topic
 from ha_report.wording.statements import describe_start
 
 
@@ -102,7 +102,7 @@ def _partition_finding(data: ClusterData, partition: Partition) -> Finding:
         claim=Claim(
             nodes=nodes,
             stated=ids_of(*stalls),
-            scope=Scope(includes_quorum=not set(nodes).isdisjoint(partition.without_quorum)),
+            scope=ClaimScope(includes_quorum=not set(nodes).isdisjoint(partition.without_quorum)),
         ),
         time=utc(partition.begin_us),
         evidence=quotes(data, [*sources, property_source(data, "no-quorum-policy")]),

@@ -66,7 +66,7 @@ from ha_report.history.nodes.node_views import last_views
 from ha_report.history.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
 from ha_report.history.run_intervals import concurrent_runs_during
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Claim, Finding, Part, Scope, Topic
+from ha_report.results.finding import Aspect, Claim, ClaimScope, Finding, Part, Topic
 from ha_report.wording.statements import describe_start
 
 _MAX_NAMED = 3  # resources in a title
@@ -133,7 +133,9 @@ def _split_brain_finding(data: ClusterData, partition: Partition) -> Finding:
         severity="warning" if not is_still_split and is_stopped_on_all_nodes(data) else "error",
         parts=tuple(fact_parts(data, links_of_split(data, partition))),
         resource=names[0] if names else None,
-        claim=Claim(resources=tuple(names), scope=Scope(includes_quorum=was_quorum_ignored(data, partition.begin_us))),
+        claim=Claim(
+            resources=tuple(names), scope=ClaimScope(includes_quorum=was_quorum_ignored(data, partition.begin_us))
+        ),
         time=utc(partition.begin_us),
         evidence=quotes(data, _split_sources(data, partition)),
         remedy=tuple(remedy),
@@ -238,7 +240,7 @@ def separate_clusters_finding(data: ClusterData, separated: SeparatedNodes) -> F
         context=fault_of_network(data, time_us),
     )
     draft = Finding(
-        claim=Claim(resources=tuple(down), nodes=tuple(separated.nodes), scope=Scope(includes_quorum=bool(down))),
+        claim=Claim(resources=tuple(down), nodes=tuple(separated.nodes), scope=ClaimScope(includes_quorum=bool(down))),
         parts=(
             Part(Aspect.OPEN, "" if has_cause else _NETWORK_OR_KEYS),
             Part(Aspect.MEANING, _duplicate_resources_sentence(data, separated)),

@@ -24,7 +24,7 @@ from ha_report.facts.episodes import Episode, episodes, quorum_lost_in
 from ha_report.facts.model import Fact, ids_of
 from ha_report.history.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Claim, Finding, Scope
+from ha_report.results.finding import Claim, ClaimScope, Finding
 
 _MEMBERS = lazy_compile(r"\bmembers=(\d+)|Members\[(\d+)\]")
 
@@ -68,7 +68,7 @@ def _cut_off_finding(data: ClusterData, node: str, lost: list[Episode], quorum: 
     trouble = as_state(trouble_of_reports(data, TroubleKind.DAEMON, reports[:1], {}), facts=ids_of(quorum))
     draft = Finding(
         node=name_if_known(node),
-        claim=Claim(scope=Scope(includes_quorum=True)),
+        claim=Claim(scope=ClaimScope(includes_quorum=True)),
         time=utc(first.time_us),
         evidence=quotes(data, [*faults[:1], *first.proof[:2], *reports, *quorum.sources[:1]]),
         remedy=(

@@ -61,7 +61,7 @@ from ha_report.history.operations.folded_failures import failures, result_lines
 from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, Scope, Topic
+from ha_report.results.finding import Aspect, Basis, Claim, ClaimScope, Depth, Finding, Part, Topic
 from ha_report.wording.fencing_reasons import REQUESTED, reason_for_fencing
 from ha_report.wording.statements import describe_start
 
@@ -228,7 +228,7 @@ def _draft(data: ClusterData, episode: Episode) -> Finding:
             facts=ids_of(episode.fact, quorum),
             failures=failure_ids(data, remote),
             stated=ids_of(episode.stall, episode.reporter_stall),
-            scope=Scope(includes_quorum=quorum is not None),
+            scope=ClaimScope(includes_quorum=quorum is not None),
         ),
     )
 

@@ -18,7 +18,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.bundle_format import uncollected_caveat
 from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Aspect, Depth, Finding, Part, Scope, Topic
+from ha_report.results.finding import Aspect, ClaimScope, Depth, Finding, Part, Topic
 
 
 def _logs_by_node(data: ClusterData) -> dict[str, list[TimeRange]]:
@@ -60,7 +60,7 @@ def log_gap(data: ClusterData) -> Iterator[Finding]:
             (Phrase("Collect the logs from {missing} too, and analyze them all together.", missing=listed(missing)),),
             Phrase("What happened on {missing} is known only from the other nodes' logs.", missing=listed(missing)),
         )
-        scope = Scope(repeats_caveat=uncollected_caveat(missing) in data.caveats)
+        scope = ClaimScope(repeats_caveat=uncollected_caveat(missing) in data.caveats)
         yield gap._replace(claim=gap.claim._replace(scope=scope))
     for failure in failures(data):
         if failure.node in logs and failure.time_us is not None and not _covers(logs[failure.node], failure.time_us):

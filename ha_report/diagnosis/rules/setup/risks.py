@@ -18,7 +18,7 @@ from ha_report.history.operations.folded_failures import failures, lines_of_agen
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.check_result import CheckLevel, CheckResult
-from ha_report.results.finding import Claim, Depth, Finding, Scope, Topic
+from ha_report.results.finding import Claim, ClaimScope, Depth, Finding, Topic
 
 # Checks by subject and id. Checks whose faults other rules already diagnose run only in `audit`.
 _GENERAL_CHECKS = (
@@ -113,5 +113,5 @@ def _finding(result: CheckResult) -> Finding:
         remedy=result.fix,
         verify=result.verify or (CHECK_CONFIGURATION,),
         references=result.references,
-        claim=Claim(scope=Scope(setting=_SETTING_BY_CHECK.get(result.id))),
+        claim=Claim(scope=ClaimScope(setting=_SETTING_BY_CHECK.get(result.id))),
     )
