@@ -2,32 +2,38 @@
 
 import pytest
 
-from ha_report.answer.headline import sequels_of
+from ha_report.answer.headline import opening_statement, sequels_of
 from ha_report.answer.healthy_headline import is_healthy, no_failure_headline
 from ha_report.answer.plan import restores_service
 from ha_report.answer.remaining_risks import remaining_risk_lines
+from ha_report.answer.state_lines import outage_lines
 from ha_report.answer.subject import Question, Subject, choose_subject
 from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
+from ha_report.facts.model import FactKind
 from ha_report.history.service_state_model import Degraded, FailingDaemon
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.present_state import present_state
 from ha_report.results.finding import Claim, ClaimScope, Finding, StateAtEnd, Topic
+from ha_report.wording.statements import Statement
 from tests.incidents.pacemaker_lines import idle, result, said
 from tests.support.timed_logs import at, line, logs
 
 END = 20 * 3600
+STATUS = [
+    "Cluster Summary:",
+    "  * Current DC: blue (version 2.1.5) - partition with quorum",
+    "  * Last updated: Mon Nov 23 20:00:00 2026",
+    "Node List:",
+    "  * Online: [ blue red ]",
+    "Full List of Resources:",
+]
 
 
 def cluster(folder, *lines, shop="Started blue"):
-    status = [
-        "Cluster Summary:",
-        "  * Current DC: blue (version 2.1.5) - partition with quorum",
-        "  * Last updated: Mon Nov 23 20:00:00 2026",
-        "Node List:",
-        "  * Online: [ blue red ]",
-        "Full List of Resources:",
-        f"  * shop\t(ocf:heartbeat:Dummy):\t {shop}",
-    ]
+    status = [*STATUS, f"  * shop\t(ocf:heartbeat:Dummy):\t {shop}"]
     return logs(folder, {"messages": [result(0, "start"), *lines, idle(END)], "crm_mon.txt": status})
 
 
@@ -94,6 +100,34 @@ def test_a_warning_follows_the_headline_only_if_the_service_still_repeats_it(tmp
     with cluster(tmp_path, result(600, "monitor", "error"), result(601, "stop"), result(602, "start")) as data:
         sequels = sequels_of(data, Subject(incidents_of(data)[0], [warning]), None)
         assert [sequel.finding for sequel in sequels] == ([warning] if is_live else [])
+
+
+def test_a_fencing_that_failed_before_the_logs_rules_out_that_nothing_failed(tmp_path):
+    history = [
+        "Failed Fencing Actions:",
+        "  * reboot of red failed: delegate=blue, client=crmd.9, origin=blue, last-failed='2026-11-23 11:50:00Z'",
+    ]
+    status = [*STATUS, "  * shop\t(ocf:heartbeat:Dummy):\t Started blue", *history]
+    log = [idle(END - 480), idle(END)]
+    with logs(tmp_path, {"blue/messages": log, "blue/crm_mon.txt": status}) as data:
+        assert incidents_of(data) == []
+        assert "no problem now" in no_failure_headline(data, [], [], present_state(data)).sentence
+
+
+@pytest.mark.parametrize(("logs_end", "is_dated"), [(END, False), (END + 3 * 3600, True)])
+def test_a_status_dates_an_outage_only_if_the_logs_go_on_long_after_it(tmp_path, logs_end, is_dated):
+    status = [*STATUS, "  * shop\t(ocf:heartbeat:Dummy):\t Stopped"]
+    with logs(tmp_path, {"messages": [idle(END - 600), idle(logs_end)], "crm_mon.txt": status}) as data:
+        [down] = outage_lines(data, present_state(data).outages)
+    assert ("since" in down.text) is is_dated
+
+
+def test_an_outage_with_a_trigger_is_not_called_unexplained():
+    stop = AccountLink(LinkRole.FAULT, Bounds(), Statement(Phrase.joined(["shop stopped"]), (), ()), FactKind.DOWN)
+    edit = stop._replace(role=LinkRole.TRIGGER, kind=FactKind.CHANGED)
+    alone, triggered = (IncidentAccount(tuple(map(ExplainedLink, links))) for links in ([stop], [edit, stop]))
+    assert "do not show why" in opening_statement(alone).text
+    assert opening_statement(triggered).text == "shop stopped"
 
 
 def test_a_workaround_restores_a_service_but_starting_a_spare_node_does_not():

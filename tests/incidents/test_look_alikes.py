@@ -15,6 +15,7 @@ from ha_report.incidents.client_services import service_of
 from ha_report.incidents.course import course_of
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.fence_races import race_statements
+from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere
 from ha_report.incidents.service_downtime import service_outages
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.incidents.unseen_time import unseen_us
@@ -184,3 +185,44 @@ def test_an_error_from_before_an_incident_gives_its_link_no_time(tmp_path):
             return next(link.time.time_us for link in links if link.title == error.title)
 
         assert (time_of_link(100), time_of_link(601)) == (None, at(601))
+
+
+@pytest.mark.parametrize(
+    ("incomplete", "ending", "is_blamed"), [(0, "Complete", True), (2, "Complete", False), (0, "Stopped", False)]
+)
+def test_a_change_left_a_service_stopped_only_if_its_transition_ran_to_its_end(tmp_path, incomplete, ending, is_blamed):
+    rule = (
+        '++ /cib/configuration/constraints:  <rsc_colocation id="apart" rsc="mail" with-rsc="shop" score="-INFINITY"/>'
+    )
+    texts = "Diff: --- 0.7.0 2", "Diff: +++ 0.8.0 (null)", "+  /cib:  @epoch=8", rule
+    log = [line(599 + turn / 1000, f"pacemaker-based[7]:  info: {text}", "blue") for turn, text in enumerate(texts)]
+    counts = (
+        f"Complete=2, Pending=0, Fired=0, Skipped=0, Incomplete={incomplete}, Source=/var/lib/pacemaker/pe-input-9.bz2"
+    )
+    log += [plan(599.5, "Stop       mail ( blue )  due to node availability"), result(600, "stop", name="mail")]
+    log += [said(601, f"Transition 9 ({counts}): {ending}"), idle(602), result(2000, "start", name="mail")]
+    with cluster(tmp_path, *log) as data:
+        [outage] = service_outages(data)
+        reasons = why_nowhere(data, outage, (at(600), at(2000)))
+    assert any("left mail stopped after a change" in reason.text for reason in reasons) is is_blamed
+
+
+def test_a_ban_of_unknown_age_in_todays_configuration_explains_no_past_outage(tmp_path):
+    def fail_count(second, change):
+        return said(second, f"Setting fail-count-mail#start_0[blue]: {change}", "attrd")
+
+    log = [
+        result(590, "monitor", "error", "mail"),
+        result(591, "stop", name="mail"),
+        result(592, "start", "error", "mail"),
+    ]
+    log += [
+        fail_count(592, "(unset) -> INFINITY"),
+        result(600, "stop", name="mail"),
+        fail_count(1999, "INFINITY -> (unset)"),
+    ]
+    log += [result(2000, "start", name="mail"), idle(4000)]
+    with cluster(tmp_path, *log, settings=["location cli-ban-mail-on-red mail -inf: red"]) as data:
+        [outage] = service_outages(data)
+        assert {fact.node for fact in facts_of(data, FactKind.BANNED)} == {"blue", "red"}
+        assert obstacles_during(data, outage, (at(600), at(2000))) == []
