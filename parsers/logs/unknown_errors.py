@@ -6,8 +6,11 @@ keywords.
 """
 
 import re
+from collections.abc import Callable, Iterable
 from fnmatch import fnmatchcase
+from functools import cache
 
+from ha_report.common.literal_search import Match, text_finder
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.knowledge.base import active_site, decisive_words
 from parsers.logs.line_headers import LineHeader
@@ -146,4 +149,9 @@ def _has_decisive_words(header: LineHeader, message: str) -> bool:
         header.program in (None, "systemd", "kernel", "dlm_stonith", "watchdog-mux", "pve-ha-crm", "fence_kdump")
         or header.program in DAEMONS
     )
-    return is_relevant_program and any(map(message.__contains__, decisive_words()))
+    return is_relevant_program and any(_decisive_word_finder()(message))
+
+
+@cache
+def _decisive_word_finder() -> Callable[[str], Iterable[Match]]:
+    return text_finder(decisive_words())
