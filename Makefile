@@ -66,7 +66,7 @@ help:
 	@echo '  make portable          build a Linux tarball that includes Python (needs micromamba)'
 	@echo '  make web               build the browser version, a single HTML file (needs npm)'
 	@echo '  make pyz               build a single executable file for this Python version'
-	@echo '  make wheelhouse        gather all wheels for offline installation'
+	@echo '  make wheelhouse        collect all wheels for offline installation'
 	@echo '  make deb, make rpm     build a package for the distribution you are running'
 
 venv: $(TOOLS)

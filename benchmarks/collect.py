@@ -7,7 +7,7 @@
 peers: the same live cluster and window, turn by turn.  The peers run on a node, as they must; `collect` runs there, too,
 and once more on a workstation that is no node.
 
-load: the processor time of all that runs on a node with systemd while a workstation gathers from it, less what the node
+load: the processor time of all that runs on a node with systemd while a workstation collects from it, less what the node
 uses when idle.  That includes the login, and what systemd and Pacemaker do to answer.
 
 Needs root and Debian's cluster packages (make system-packages); each part takes about six minutes.
@@ -64,13 +64,13 @@ def bring(node):
 
 
 def on_the_node(number, nodes):
-    """Gather on a node, page and archive included."""
+    """Collect on a node, page and archive included."""
     command = ["env", f"PYTHONPATH={THERE}", NODE_PYTHON, "-c", COLLECT, "-q", "-f", "1H", *nodes]
     return lab("exec", "node01", *command, f"/root/{number}")
 
 
 def ours(folder, number, nodes):
-    """Gather on the workstation in the lab's network, page and archive included."""
+    """Collect on the workstation in the lab's network, page and archive included."""
     command = [sys.executable, "-c", COLLECT, "-q", "-F", f"{LAB}/ssh_config.ws", "-f", "1H", *nodes]
     return lab("exec", "ws", *command, f"{folder}/{number}")
 
@@ -83,7 +83,7 @@ def timed(run):
 
 
 def peers(number):
-    """Return what gathers: name -> function."""
+    """Return what collects: name -> function."""
     return {
         "crm report": lambda: lab("exec", "node01", "crm", "report", "-f", since(), f"/root/crm-{number}"),
         "crm_report": lambda: lab("exec", "node01", "crm_report", "-f", since(), "--dest", f"/root/pcmk-{number}"),
@@ -172,8 +172,8 @@ def spent(run):
     return so_far() - before, seconds
 
 
-def gather_with(checkout, folder):
-    """Gather with a checkout, and wait until the nodes are done with the login."""
+def collect_with(checkout, folder):
+    """Collect with a checkout, and wait until the nodes are done with the login."""
     source = ["-F", f"{LAB}/ssh_config", "--from-node", NODES[0], "--ssh-timeout", "120"]  # on a busy machine
     command = [sys.executable, "-c", COLLECT, "-q", *source, "--no-report", "--force", f"{folder}/load"]
     done = subprocess.run(command, check=False, cwd=checkout, env=ENVIRONMENT | {"PYTHONPATH": str(checkout)})
@@ -183,13 +183,13 @@ def gather_with(checkout, folder):
 
 
 def compare_load(case, checkouts, folder):
-    """Print what gathering costs a node with each checkout, and the ratio of the first to the second."""
+    """Print what collecting costs a node with each checkout, and the ratio of the first to the second."""
     idle, seconds = spent(lambda: time.sleep(IDLE_S))
     idle_share = idle / seconds
     costs = {name: [] for name in checkouts}
     for _ in range(LOAD_ROUNDS):
         for name, checkout in checkouts.items():
-            used, seconds = spent(partial(gather_with, checkout, folder))
+            used, seconds = spent(partial(collect_with, checkout, folder))
             costs[name].append(used - idle_share * seconds)
             print(f"  {name}: {costs[name][-1]:.2f} s", flush=True)
     medians = {name: statistics.median(seconds) for name, seconds in costs.items()}

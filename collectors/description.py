@@ -10,7 +10,7 @@ from ha_report.files.vendor_traces import TRACES_FILE
 TEMPLATE = """\
 Please edit this template and describe the issue/problem you
 encountered. Then, post to your bug tracker, or send it to whoever
-is to help you, together with the archive of this folder.
+is to help you, together with the archive of this directory.
 
 Date: {date}
 By: ha-report {version}, as {user}@{host}
@@ -22,7 +22,7 @@ Detailed description:
 [...]
 ---
 
-What was gathered
+What was collected
   window:  {begin} to {end}
   cluster: {cluster}
 {nodes}

@@ -38,7 +38,7 @@ def hints(nodes: Sequence[str], corosync_conf: str, booth_conf: str, cib: str) -
     if "<rsc_ticket" in cib:  # otherwise the file is a package's sample
         voters["booth's arbitrator"] = _hosts("arbitrator", booth_conf)
         for site in (site for site in sites if f'value="{site}"' not in cib):
-            yield f"To gather the booth site {site} as well, run collect with --from-node {site}"
+            yield f"To collect the booth site {site} as well, run collect with --from-node {site}"
     for role, hosts in voters.items():
         if others := [host for host in hosts if host not in nodes]:
             yield f'To add {role}, run collect with -n "{" ".join([*nodes, *others])}"'

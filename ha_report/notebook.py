@@ -190,7 +190,7 @@ def load(
     name or a node, like --cluster.  Raises ha_report.errors.UserError if the sources cannot be read.
     """
     if not sources:
-        raise UserError("load takes at least one source: the path of a bundle, a node's folder or a log.")
+        raise UserError("load takes at least one source: the path of a bundle, a node's directory or a log.")
     zone = named_zone(timezone) if timezone else None
     if timezone and zone is None:
         raise UserError(f"{timezone!r} is not a time zone; give one such as Asia/Tokyo, UTC or +09:00.")

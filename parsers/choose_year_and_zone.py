@@ -73,7 +73,7 @@ class BundleDates:
 
     def date(self, readings: Readings, reread_log: Callable[[BundleFile], None]) -> None:
         """Date all files and add the resulting notes to `readings`; `reread_log` re-reads a log completely."""
-        self._gather_clues()
+        self._collect_clues()
         for dated in self.files:
             zone = next(filter(None, (clues.zone() for clues in self._clues_for(dated))), None)
             dated.zone, dated.has_zone_clue = self._user_zone or zone or self._local_zone, zone is not None
@@ -101,7 +101,7 @@ class BundleDates:
                 if dated.quoted_year is None and dated.file.log:
                     dated.quoted_year = year_from_nearby_date(dated.file.log, dated.file.head)
 
-    def _gather_clues(self) -> None:
+    def _collect_clues(self) -> None:
         self._find_quoted_years()
         for dated in self.files:
             file = dated.file

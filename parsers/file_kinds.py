@@ -9,7 +9,7 @@ from pathlib import Path
 from ha_report.cluster.cluster_data import SecretSource
 from ha_report.cluster.model.core import (
     CLUSTER_STOPPED,
-    GATHERED_BY,
+    COLLECTED_BY,
     OUTSIDE_WINDOW,
     PARTLY_READ,
     SAME_FILE_AS,
@@ -109,7 +109,7 @@ class BundleFile:
         return not self.has_viewer_times and not (is_in_utc and self.input.format in (None, "dated", "date"))
 
     @property
-    def is_gathered(self) -> bool:
+    def is_collected(self) -> bool:
         """Whether it is in a bundle or a node's folder, as opposed to an excerpt that a person selected."""
         return bool(self.found.bundles) or self.input.node in self.found.folders
 
@@ -250,13 +250,13 @@ def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
             single_node_bundles.setdefault(bundle, []).append(file)
         else:
             cluster_layouts.update(bundle.layout for bundle in file.found.bundles)
-    notes = [f"{name}{GATHERED_BY}{layout.name}" for layout in bundle_layouts.LAYOUTS if layout in cluster_layouts][:1]
+    notes = [f"{name}{COLLECTED_BY}{layout.name}" for layout in bundle_layouts.LAYOUTS if layout in cluster_layouts][:1]
     for bundle, bundle_files in single_node_bundles.items():
         node = _node_of(bundle.layout, bundle_files)
         for file in bundle_files:
             file.layout_node = node
         on_node = f" on {node}" if node else ""
-        notes.append(f"{Path(name, bundle.folder)}{GATHERED_BY}{bundle.layout.name}{on_node}")
+        notes.append(f"{Path(name, bundle.folder)}{COLLECTED_BY}{bundle.layout.name}{on_node}")
     return notes
 
 

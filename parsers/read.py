@@ -235,8 +235,8 @@ def _add_content(dated: DatedFile, duplicates: set[Source], collected_us: int, r
         readings.records += [record for record in dated.log.records() if record.source not in duplicates]
         file.input.events -= len(file.log.times) - len(dated.events)
         _add_log(file, file.log, dated.log, dated.events, readings)
-    if file.is_gathered:
-        readings.gathered.add(file.found.name)
+    if file.is_collected:
+        readings.collected.add(file.found.name)
     if file.input.format in METRIC_READERS:
         from parsers.metric_files import metric_file  # noqa: PLC0415 - many bundles have none
 
@@ -251,7 +251,7 @@ def _add_log(file: BundleFile, log: ParsedLog, dated_log: DatedLog, events: list
         readings.foreign.add(file.found.name)
     readings.programs |= log.programs
     file.input.gaps_us = dated_log.gaps(events)
-    file.input.first_time_us, file.input.last_time_us = dated_log.span(is_excerpt=not file.is_gathered)
+    file.input.first_time_us, file.input.last_time_us = dated_log.span(is_excerpt=not file.is_collected)
     if log.is_seekable and log.first is not None and not file.has_snapshot:
         readings.counters[file.found.name] = _line_counter(file.found.path, log, dated_log.calendar).lines_before
 

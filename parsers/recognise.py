@@ -119,7 +119,7 @@ OWN_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.
 
 
 # First bytes of files that people attach instead of text, what they are, and what to do.  Source: file(1), magic/Magdir.
-_UNPACK_ADVICE = "unpack it, and pass the folder"
+_UNPACK_ADVICE = "unpack it, and pass the directory"
 _PROVIDE_TEXT = "provide the text itself, copied from its source"
 _UNSUPPORTED_TYPES = (
     (b"7z\xbc\xaf\x27\x1c", f"a 7z archive: {_UNPACK_ADVICE}"),

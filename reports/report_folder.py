@@ -21,16 +21,16 @@ def check_destination(dest: Path, *, force: bool) -> None:
     """Raise DestinationExists unless a report may be written to `dest`."""
     refuse_links(dest)
     if dest.exists() and not dest.is_dir():
-        raise DestinationExists(f"{dest} is a file.\nA report is a folder: choose another name with -o.")
+        raise DestinationExists(f"{dest} is a file.\nA report is a directory: choose another name with -o.")
     names = names_in(dest)
     if names and not is_report(dest):
         raise DestinationExists(
             f"{dest} holds other things than a report ({names[0]}), so nothing in it is replaced, not even by "
-            "-Z/--force.\nChoose another folder with -o."
+            "-Z/--force.\nChoose another directory with -o."
         )
     if names and not force:
         raise DestinationExists(
-            f"{dest} holds a report already.\nChoose another folder with -o, or replace that report with -Z/--force."
+            f"{dest} holds a report already.\nChoose another directory with -o, or replace that report with -Z/--force."
         )
 
 
@@ -136,4 +136,4 @@ def write_error(dest: Path, error: OSError) -> UserError:
     place = ""
     if error.filename and Path(str(error.filename)) != dest:
         place = f" ({error.filename})"
-    return UserError(f"{dest} could not be written: {reason}{place}.\nChoose another folder with -o.")
+    return UserError(f"{dest} could not be written: {reason}{place}.\nChoose another directory with -o.")

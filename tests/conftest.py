@@ -175,6 +175,6 @@ def case(request, latest_case):
 
 def pytest_addoption(parser):
     parser.addoption(
-        "--downloads", type=Path, help="test what `make dist` wrote to this folder, instead of building it"
+        "--downloads", type=Path, help="test what `make dist` wrote to this directory, instead of building it"
     )
     parser.addoption("--invariant", action="append", help="let test_invariants.py check only this one; may be repeated")

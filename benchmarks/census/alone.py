@@ -1,6 +1,6 @@
 """Cuts a wave's bundle down to one resource, so that any version of ha-report shows it as the only failure.
 
-The other resources leave the cluster's files, and their lines leave the logs.  What was gathered on the nodes' files,
+The other resources leave the cluster's files, and their lines leave the logs.  What was collected on the nodes' files,
 and the harmless errors, stay.
 """
 

@@ -28,7 +28,7 @@ def check_name(dest: Path) -> None:
     """Raise DestinationExists unless a new directory can have the name of `dest`."""
     if dest.name in ("", ".", "..") or not dest.name.isprintable():
         raise DestinationExists(
-            f"{str(dest)!r} cannot be the name of a bundle, which needs a new folder.\nGive a name, such as {dest / 'incident'}."
+            f"{str(dest)!r} cannot be the name of a bundle, which needs a new directory.\nGive a name, such as {dest / 'incident'}."
         )
 
 
@@ -36,7 +36,7 @@ def check(dest: Path, archive: Path | None, *, force: bool) -> None:
     """Raise DestinationExists unless a bundle may be written to `dest`, and its archive to `archive`."""
     refuse_links(dest, archive)
     if dest.exists() and not dest.is_dir():
-        raise DestinationExists(f"{dest} exists and is not a folder.\nChoose another name for the bundle.")
+        raise DestinationExists(f"{dest} exists and is not a directory.\nChoose another name for the bundle.")
     if foreign_name := foreign_file(dest):
         raise DestinationExists(
             f"{dest} contains files that ha-report did not create ({foreign_name}), so it is not replaced, not even by -Z/--force.\n"

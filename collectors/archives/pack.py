@@ -79,7 +79,7 @@ class BackgroundPacker:
                 previous_bundle_note = f"; {self._archive} still holds the previous bundle"
             raise UserError(
                 f"{self._archive} could not be written: {error.strerror or error}.\n"
-                f"{self._dest} is complete{previous_bundle_note}. Free some space, and archive that folder yourself."
+                f"{self._dest} is complete{previous_bundle_note}. Free some space, and archive that directory yourself."
             ) from error
 
     def drop(self) -> None:

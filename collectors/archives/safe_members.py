@@ -205,14 +205,14 @@ class Unpacker(ABC):
                 current.mkdir(mode=0o700)
             except FileExistsError:
                 if current.is_symlink() or not current.is_dir():
-                    raise Refused("a file is in the place of its parent folder") from None
+                    raise Refused("a file is in the place of its parent directory") from None
         self.folders[parts] = current
         return current
 
     def remove_earlier(self, destination: Path) -> None:
         """Remove an earlier member at `destination`: in a tar the last one counts."""
         if destination.is_dir():
-            raise Refused("a folder of that name already exists")
+            raise Refused("a directory of that name already exists")
         destination.unlink(missing_ok=True)
         earlier = self.members.pop(destination, None) or self.links.pop(destination, ("", ""))[0]
         if earlier:
@@ -302,7 +302,7 @@ class Unpacker(ABC):
             return "leads nowhere"
         if not link.is_relative_to(end):
             return None
-        return "points to one of its own parent folders"
+        return "points to one of its own parent directories"
 
 
 def _target_parts(link: str) -> list[str]:

@@ -1,6 +1,6 @@
 """Reads tar archives, up to any damage.
 
-hb_report, crm report, crm_report, sos and supportconfig pack what they gather into a tar archive; a full disk or a mail gateway cuts it off.
+hb_report, crm report, crm_report, sos and supportconfig pack what they collect into a tar archive; a full disk or a mail gateway cuts it off.
 Formats: POSIX.1-2017 pax and ustar, and GNU tar's manual, "Tar Internals".
 """
 

@@ -44,10 +44,10 @@ def unpack(
             if error.errno in DISK_FULL_ERRORS:
                 raise UserError(
                     f"No room to unpack {path}: {source.position} bytes of it filled the file system of {into}.\n"
-                    "Set TMPDIR to a folder with more room."
+                    "Set TMPDIR to a directory with more room."
                 ) from error
             raise UserError(
-                f"{path} could not be unpacked into {into}: {error.strerror or error}.\nSet TMPDIR to another folder."
+                f"{path} could not be unpacked into {into}: {error.strerror or error}.\nSet TMPDIR to another directory."
             ) from error
 
 

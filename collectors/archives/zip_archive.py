@@ -78,7 +78,7 @@ class ZipUnpacker(Unpacker):
     def write(self, archive: Any, member: tarfile.TarInfo, destination: Path) -> None:
         """Write the contents of a member; refuse it if it is encrypted."""
         if archive[1].flag_bits & _ENCRYPTED:
-            raise Refused("it is encrypted; unpack it with its password, and pass the folder")
+            raise Refused("it is encrypted; unpack it with its password, and pass the directory")
         super().write(archive, member, destination)
 
     def contents(self, archive: Any, member: tarfile.TarInfo) -> Iterator[bytes]:

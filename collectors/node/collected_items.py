@@ -77,7 +77,7 @@ CLUSTER = (
     Item("fence_history.txt", "stonith_admin --history '*' --verbose", LOGS_CALL, needs="stonith_admin"),
     Item("DC", '[ "$(dc)" = "$this_node" ] && date || exit 127', NOTHING, needs="crm_mon"),
     Item("crm_simulate.txt", "on_dc && { crm_simulate -s -L || ptest -L -s; }",
-         f"a copy of the CIB in CIB_shadow_dir, which is the private folder; {LOGS_CALL}", needs="crm_simulate ptest"),
+         f"a copy of the CIB in CIB_shadow_dir, which is the private directory; {LOGS_CALL}", needs="crm_simulate ptest"),
     Item("crm_mon_o.txt", "on_dc && crm_mon -1 -r -o -t -f", NOTHING, needs="crm_mon"),
     Item("crm_mon_rn.txt", "on_dc && crm_mon -1 -r -n -f", NOTHING, needs="crm_mon"),
     Item("members.txt", "corosync_answers && crm_node -p || ccm_tool -p", ASKS_COROSYNC, needs="crm_node ccm_tool"),

@@ -134,7 +134,7 @@ older_logs() (
         last_changed "$log_changed"
         if ! reach_again; then
             rc=truncated
-            echo 'its older lines were removed while it was gathered' >"$box/err/$name"
+            echo 'its older lines were removed while it was collected' >"$box/err/$name"
         elif [ "$log_kind" = whole ] || [ "$log_kind" = truncated ]; then
             rc=0
             [ "$log_kind" = whole ] || rc=truncated

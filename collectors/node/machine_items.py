@@ -5,7 +5,7 @@ Their commands are in units.sh and machine.sh.
 
 from collectors.node.item import NOTHING, Item
 
-# What --service-config gathers, and how description.txt says it.
+# What --service-config collects, and how description.txt says it.
 SERVICE_CONFIG = {
     "failed": "of resources that failed and of replicated databases, the files that every account on the node may read",
     "readable": "of all resources, the files that every account on the node may read",

@@ -235,7 +235,7 @@ service_paths() {
         configured_paths
         program_paths
         paths_needed_by_failed required names config reads writes | paths_among '?'
-        gathered_configurations
+        collected_configurations
         configuration_paths
     } 2>/dev/null | statuses
 }

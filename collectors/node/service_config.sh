@@ -311,10 +311,10 @@ note_named_file() {
 }
 
 # Prints the names of the configuration files, as guesses for `statuses`.
-gathered_configurations() {
-    local gathered_mark gathered_path
-    service_configurations | matching '^==> /' | while read -r gathered_mark gathered_path; do
-        [ "$gathered_mark" != '==>' ] || printf '?%s\n' "${gathered_path% (not gathered: *}"
+collected_configurations() {
+    local collected_mark collected_path
+    service_configurations | matching '^==> /' | while read -r collected_mark collected_path; do
+        [ "$collected_mark" != '==>' ] || printf '?%s\n' "${collected_path% (not gathered: *}"
     done
 }
 

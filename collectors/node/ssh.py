@@ -215,7 +215,7 @@ KNOWN_ERRORS = (
     (r"No route to host|Network is unreachable", "it does not answer", "is it up? try: {ssh}"),
     (r"timed out|not responding", "it does not answer", "if it is only slow, raise --ssh-timeout; is it up? try: {ssh}"),
     (r"Bad configuration option|unknown option|Bad owner or permissions", "ssh does not accept its options", "see -X and -F"),
-    (r"no room for a temporary folder", "it has no disk space left", "free some space there"),
+    (r"no room for a temporary directory", "it has no disk space left", "free some space there"),
     (r"Connection (?:closed|reset)|Broken pipe|lost connection|kex_exchange_identification", "the connection was lost", "is it rebooting?"),
 )  # fmt: skip
 # How a node answers that is off, booting, frozen or cut off.

@@ -148,7 +148,7 @@ traces_of_resource() (
         case $path in [!/]* | *[!A-Za-z0-9._/+-]* | *.gz) continue ;; esac
         { [ "$modified" -ge "$from" ] && [ -f "$path" ] && claim "$work/trace.$identity"; } || continue
         if [ $((count += 1)) -gt $max_traces ] || [ "$bytes" -ge $max_resource_bytes ]; then
-            leave_out "${path%/*}" 'it has more traces than are gathered'
+            leave_out "${path%/*}" 'it has more traces than are collected'
             break
         fi
         window_of_trace "$path" "$size" "$modified" "$2" </dev/null >"$work/trace.$identity"
@@ -167,7 +167,7 @@ window_of_trace() (
     reads_vendor_times=yes cap=$max_trace_bytes window_end=$to
     part=$(part_of "$2")
     case $part in *' 0') print_trace_part "$1" "$part"; exit ;; esac
-    leave_out "$1" 'it is too long, so only the parts around failures and its end were gathered'
+    leave_out "$1" 'it is too long, so only the parts around failures and its end were collected'
     cap=$((max_trace_bytes / (max_traced_failures + 1)))
     for moment in $({ echo "$4" | head -n 1; echo "$4" | tail -n $((max_traced_failures - 1)); } | sort -u) "$window_end"; do
         to=$((moment < window_end ? moment + 1 : window_end))

@@ -63,7 +63,7 @@ class WaitFinder:
 
     def wait_of(self, process: Process) -> Wait:
         """Return the wait of a process; without the field "wait" if it is idle, waits for a child, or nothing tells."""
-        thread, call = _telling_thread(process)
+        thread, call = _waiting_thread(process)
         wait = self._wait(process.pid, thread, call) or Wait({})
         return wait._replace(fields={"channel": call.channel, **wait.fields})
 
@@ -154,7 +154,7 @@ class WaitFinder:
         return Wait(fields, servers[:1], _socket_users(chosen.other_clients)[-_MAX_OTHERS:])
 
 
-def _telling_thread(process: Process) -> tuple[Process, Call]:
+def _waiting_thread(process: Process) -> tuple[Process, Call]:
     """Return a thread that hangs on a file, or else the first that does not merely wait for another thread."""
     others = filter(None, (process_of(thread) for thread in threads_of(process.pid) if thread != process.pid))
     calls = [(thread, call_of(thread.pid)) for thread in (process, *others)]

@@ -1,1 +1,1 @@
-"""Lets a node gather a bundle by itself when something fails."""
+"""Lets a node collect a bundle by itself when something fails."""

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Pacemaker calls this at each event, as the user hacluster.  A failure is handed to root, who gathers a bundle; for
+# Pacemaker calls this at each event, as the user hacluster.  A failure is handed to root, who collects a bundle; for
 # anything else this ends at once.  `ha-report watch on` installed it, and `ha-report watch off` removes it.
 #
 # Sources: "Writing an Alert Agent" in Pacemaker Administration; in Pacemaker enum pcmk_exec_status (1 is cancelled, 7 not
@@ -27,7 +27,7 @@ case ${1-} in
 try) hand_over ''; exit ;;
 failure)
     [ "${CRM_alert_kind-}" != node ] || ! left_on_purpose || exit 0
-    errors=$(hand_over "$2") || logger -t ha-report -p daemon.err -- "$2: no bundle was gathered: $errors"
+    errors=$(hand_over "$2") || logger -t ha-report -p daemon.err -- "$2: no bundle was collected: $errors"
     exit
     ;;
 esac

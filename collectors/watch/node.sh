@@ -24,25 +24,25 @@ install_watch() {
     if [ "$options" ]; then
         refusal=$(eval "\"\$program\" watch gather $options" </dev/null 2>&1) || fail "${refusal#Error: }"
     fi
-    command -v sudo >/dev/null || fail 'sudo is not installed, by which Pacemaker starts the gathering'
+    command -v sudo >/dev/null || fail 'sudo is not installed, by which Pacemaker starts the collection'
     mkdir -p "$home/bundles" || exit
     chmod 700 "$home/bundles"
     printf '%s\n' "$alert" >"$home/alert" || exit
     # The caller controls only one line of standard input; sudo resets the environment.
     printf '#!/bin/sh\nexec "%s" watch gather --keep %s\n' "$program" "$keep${options:+ $options}" >"$home/gather" || exit
     chmod 755 "$home" "$home/alert" "$home/gather"
-    allow_gathering
+    allow_collection
 }
 
 # Allows hacluster to start the collection, and tests that.  The alert agent has no terminal, but sudo-rs does not know
 # requiretty, so !requiretty is added only if the first test fails.
-allow_gathering() {
+allow_collection() {
     umask 227
     rule="hacluster ALL=(root) NOPASSWD: $home/gather \"\""
-    allow "$rule" && refusal=$(try_gathering) && return
-    allow "Defaults!$home/gather !requiretty" "$rule" 2>/dev/null && refusal=$(try_gathering) && return
+    allow "$rule" && refusal=$(try_collection) && return
+    allow "Defaults!$home/gather !requiretty" "$rule" 2>/dev/null && refusal=$(try_collection) && return
     rm -f "$sudoers" "$sudoers.new"
-    fail "sudo does not let hacluster start the gathering: $(printf %s "${refusal-}" | tr '\n' ' ')"
+    fail "sudo does not let hacluster start the collection: $(printf %s "${refusal-}" | tr '\n' ' ')"
 }
 
 # Installs the lines $@ as our sudoers file, unless visudo rejects them.  sudo ignores file names with a dot.
@@ -52,7 +52,7 @@ allow() {
         mv -f "$sudoers.new" "$sudoers"
 }
 
-try_gathering() {
+try_collection() {
     (cd / && setsid su -s /bin/sh -c "$home/alert try" hacluster) </dev/null 2>&1
 }
 
@@ -104,9 +104,9 @@ remove_watch() {
     [ "$(id -u)" = 0 ] || fail 'only root may remove it'
     rm -f "$sudoers"
     remove_recorder
-    if read -r gathering <"$home/gathering"; then
+    if read -r collection <"$home/gathering"; then
         # The number may be another process's by now.
-        case $(tr '\0' ' ' <"/proc/$gathering/cmdline") in *' watch gather '*) kill "$gathering"; sleep 2 ;; esac
+        case $(tr '\0' ' ' <"/proc/$collection/cmdline") in *' watch gather '*) kill "$collection"; sleep 2 ;; esac
     fi 2>/dev/null
     rm -rf "$home"
 }

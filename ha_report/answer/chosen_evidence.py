@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.incidents.decided_troubles import trouble_of_finding
 from ha_report.logs.lines.message_form import LogLevel, clause_of, level_of, without_varying_numbers

@@ -31,7 +31,7 @@ def attachment_request(report: Report) -> str | None:
     if not _has_log(report, finding):
         return Phrase(
             "To determine the cause, attach pacemaker.log and the system log of {node} from that time."
-            " `ha-report collect` gathers them.",
+            " `ha-report collect` collects them.",
             node=node,
         )
     if finding.resource is None:

@@ -45,7 +45,7 @@ def _incident_lines(bundle: OpenBundle, full_report: Report) -> Iterator[str]:
     yield f"\nThe files hold {full_report.incident_count:,} incidents; `incident` chooses one. The latest:"
     for entry in full_report.in_local_time.incidents[-_MAX_INCIDENTS:]:
         time = bundle.format_time(entry.begin.time_us) if entry.begin.time_us else "time unknown"
-        title = "(told above)" if entry.number == full_report.answer.incident else one_line(entry.title)
+        title = "(described above)" if entry.number == full_report.answer.incident else one_line(entry.title)
         yield f"\n{entry.number}. {time} {title}"
 
 

@@ -29,7 +29,7 @@ def around(
     *,
     routine: bool,
 ) -> str:
-    """Return the lines of a period; if they do not fit and no `skip` is given, the most telling ones."""
+    """Return the lines of a period; if they do not fit and no `skip` is given, the most relevant ones."""
     begin_us, end_us = moment_us - before_s * SECOND, moment_us + (after_s + 1) * SECOND - 1
     chosen = set(bundle.select_files(node, name))
     files = {file.name for file in chosen if file.link_target not in chosen}
@@ -48,7 +48,7 @@ def around(
         best = sorted(range(len(rows)), key=ranks.__getitem__)
         shown = [rows[index] for index in sorted(best[: count_fitting(rows[index] for index in best)])]
         if cut := len(rows) - len(shown):
-            remarks.append(f"Cut: {cut:,} less telling lines. To get all in order, repeat the call with skip=0.")
+            remarks.append(f"Cut: {cut:,} less relevant lines. To get all in order, repeat the call with skip=0.")
     else:
         end = skip + count_fitting(rows[skip:])
         shown = rows[skip:end]

@@ -59,7 +59,9 @@ class BundleCatalogue:
 
     def listing(self, skip: int) -> str:
         """Return the answer that names the bundles."""
-        remark = "A name that ends in /* reads all bundles of a folder as one incident: use it if each is of one node."
+        remark = (
+            "A name that ends in /* reads all bundles of a directory as one incident: use it if each is of one node."
+        )
         return paged_answer(
             "Give one of these names as `bundle` to the other tools.", [*self._choices], skip, "bundles", remark
         )

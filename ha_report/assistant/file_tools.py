@@ -115,7 +115,7 @@ def _copies_to_compare(bundle: OpenBundle, name: str, *nodes: str) -> list[TextF
         available = ", ".join(file.name for file in copies[:10]) or "none"
         raise BadArgument(
             f"compare needs exactly two copies of {truncate(name, 100)!r}, and the bundle has: {available}."
-            " Give the file's name within a node's folder, and two nodes that have it as node and other_node."
+            " Give the file's name within a node's directory, and two nodes that have it as node and other_node."
         )
     return pair
 

@@ -69,17 +69,17 @@ def doubt_about_promotion(
     successor = next((instance.node.name for instance in remaining if instance.promoted), None)
     if successor in (None, primary.node.name):
         return None
-    barred = [row.node.name for row in remaining if row.node.attributes.get(f"master-{name}", "").startswith("-")]
+    banned = [row.node.name for row in remaining if row.node.attributes.get(f"master-{name}", "").startswith("-")]
     total = sum(instance.name == name for instance in before) + len(_idle_replicas(cluster, primary, before))
-    if not barred or _is_majority(len(remaining) - len(barred), total - len(barred)):
+    if not banned or _is_majority(len(remaining) - len(banned), total - len(banned)):
         return None
     sentence = Phrase(
         "The agent of {resource} needs a majority of the synchronous and configuration-only replicas. These files do not"
         " show whether {nodes} can count toward it: an asynchronous replica has the same promotion score.",
         resource=name,
-        nodes=listed(barred),
+        nodes=listed(banned),
     )
-    fix = Phrase("Check that the availability mode on {nodes} is not ASYNCHRONOUS_COMMIT.", nodes=listed(barred))
+    fix = Phrase("Check that the availability mode on {nodes} is not ASYNCHRONOUS_COMMIT.", nodes=listed(banned))
     return FailoverObstacle(
         UNSURE_MAJORITY, sentence, _sources(data, name), (fix,), is_certain=False, resource=name, node=successor
     )

@@ -137,7 +137,7 @@ class Readings:
     changing_zone: tzinfo | None = None  # of logs that span a change of daylight saving time
     clock_shifts: dict[str, int] = field(default_factory=dict)  # microseconds that were added to the times of nodes
     # Files in a bundle or a node's folder, as opposed to excerpts that a person selected.
-    gathered: set[str] = field(default_factory=set)
+    collected: set[str] = field(default_factory=set)
     foreign: set[str] = field(default_factory=set)  # logs in which no program of a cluster wrote a line
     secret_sources: list[SecretSource] = field(default_factory=list)
     # For converted files, whose line numbers differ from the original's.
@@ -169,7 +169,7 @@ class ClusterData:
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
     caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
-    gathered: frozenset[str] = frozenset()  # the inputs that a collector gathered; a person selected the others
+    collected: frozenset[str] = frozenset()  # the inputs that a collector collected; a person selected the others
     quotes: Quotes = field(default_factory=lambda: Quotes({}))  # the inputs' lines, as long as they are open
     fields_of: Callable[[str], LineFields] = LineFields  # splits any of these lines
     is_harmless: Callable[[str], bool] = _knows_no_message  # whether healthy clusters log an error, too
@@ -199,9 +199,14 @@ class ClusterData:
         return {name: value for name, value in vars(self).items() if name != "cache"}
 
     @property
-    def gathered_since_us(self) -> int | None:
+    def gathered(self) -> frozenset[str]:
+        """The released name of `collected`."""
+        return self.collected
+
+    @property
+    def collected_since_us(self) -> int | None:
         """The first time in the files.  A file that is given beside a bundle does not extend the bundle's period."""
-        times = (file.first_time_us for file in self.inputs if file.path in self.gathered and file.first_time_us)
+        times = (file.first_time_us for file in self.inputs if file.path in self.collected and file.first_time_us)
         return min(times, default=self.window_us[0])
 
     @cached_property

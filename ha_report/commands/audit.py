@@ -75,7 +75,7 @@ def audit(
 
     Simulates the loss of each node and the failure of each resource, and checks the set-up. Nothing in the
     cluster is changed. A SOURCE is a bundle, a sosreport or a CIB. Without one, run it on a node: it first
-    gathers what it needs from all nodes, and keeps nothing.
+    collects what it needs from all nodes, and keeps nothing.
 
     \b
     ha-report audit
@@ -127,11 +127,11 @@ def _sources_or_fresh_bundle(sources: Sequence[str], login: Login) -> Iterator[t
     if sources:
         yield sources, []
         return
-    from ha_report.commands.collect import gather_quickly  # noqa: PLC0415 - only an audit on a node needs the collector
+    from ha_report.commands.collect import collect_quickly  # noqa: PLC0415 - only an audit on a node needs the collector
 
     with temporary_folder() as folder:
         try:
-            manifest = gather_quickly(folder / "cluster", login, [*_COLLECT_ARGUMENTS])
+            manifest = collect_quickly(folder / "cluster", login, [*_COLLECT_ARGUMENTS])
         except NotANode as error:
             raise NotANode(
                 f"{login.from_node or 'This machine'} is not a node of a cluster.\n"

@@ -1,4 +1,4 @@
-"""The command `collect`: gathers a bundle from the nodes of a cluster, and reports on it."""
+"""The command `collect`: collects a bundle from the nodes of a cluster, and reports on it."""
 
 import shlex
 import sys
@@ -42,7 +42,7 @@ UNMASKED_WARNING = "ha-report: secrets are not masked: check the bundle before y
 @collect_options.options
 @with_knowledge
 def collect(**options: Any) -> None:
-    """Gather a bundle from the nodes of a cluster, and report on it.
+    """Collect a bundle from the nodes of a cluster, and report on it.
 
     DEST is the directory for the bundle [default: ha-report-YYYYMMDD-HHMMSS]. DEST.tar.xz, written beside
     it, is the file to send to support; for a public tracker, run share on it. Nodes need only sh, tar and
@@ -57,26 +57,26 @@ def collect(**options: Any) -> None:
 
 
 def parse_options(arguments: list[str]) -> CollectOptions:
-    """Return the options of a command line of `collect`, for another command that gathers."""
+    """Return the options of a command line of `collect`, for another command that collects."""
     with collect.make_context("collect", arguments, parent=click.get_current_context(silent=True)) as context:
         return CollectOptions(**{name: context.params[name] for name in CollectOptions._fields})
 
 
-def gather_quickly(dest: Path, login: Login, arguments: list[str]) -> Manifest:
-    """Gather the state and the last hour of all nodes into a directory, without a report; `arguments` are further options."""
+def collect_quickly(dest: Path, login: Login, arguments: list[str]) -> Manifest:
+    """Collect the state and the last hour of all nodes into a directory, without a report; `arguments` are further options."""
     quick_arguments = ["--from", "1H", "--quick", "--no-compress", "--no-report", "--quiet", *arguments, str(dest)]
     options = parse_options([*login.arguments(), *quick_arguments])
-    return _gather(options, fresh_job(options, login.access), login.access)
+    return _collect_from_nodes(options, fresh_job(options, login.access), login.access)
 
 
 def _collect(options: CollectOptions) -> None:
-    """Run a collection: choose the nodes, gather and report, then list what is missing."""
+    """Run a collection: choose the nodes, collect and report, then list what is missing."""
     with options.login.with_password() as login:
         job = retry_job(options) if options.retry else fresh_job(options, login.access)
         if options.dry_run:
             _print_plan(job)
             return
-        manifest = _gather(options, job, login.access)
+        manifest = _collect_from_nodes(options, job, login.access)
     for line in (*manifest.missing(), *manifest.skipped_item_messages()):
         click.echo(f"ha-report: {line}", err=True)
     if not options.quiet:
@@ -90,7 +90,7 @@ def _collect(options: CollectOptions) -> None:
 def _print_next_step(options: CollectOptions, dest: Path, manifest: Manifest) -> None:
     """Print the command that would collect what is missing, if there is one."""
     if any(node.denied_items() for node in manifest.nodes):
-        click.echo(f"To gather it as root, run: {_retry_command(options._replace(sudo=True), dest)}", err=True)
+        click.echo(f"To collect it as root, run: {_retry_command(options._replace(sudo=True), dest)}", err=True)
     elif any(node.state != bundle_format.COMPLETE for node in manifest.nodes):
         click.echo(f"When the missing nodes are back, run: {_retry_command(options, dest)}", err=True)
     elif any(item.status == bundle_format.TIMED_OUT for node in manifest.nodes for item in node.items):
@@ -117,8 +117,8 @@ def _print_plan(job: CollectJob) -> None:
         click.echo(program(job.scope), nl=False)
 
 
-def _gather(options: CollectOptions, job: CollectJob, access: Access) -> Manifest:
-    """Gather into a private staging folder, write the report there, and move the bundle to its destination."""
+def _collect_from_nodes(options: CollectOptions, job: CollectJob, access: Access) -> Manifest:
+    """Collect into a private staging folder, write the report there, and move the bundle to its destination."""
     redactor = None
     if job.manifest.asked["sanitize"]:
         redactor = Redactor(job.manifest.asked["secrets"])
@@ -129,7 +129,7 @@ def _gather(options: CollectOptions, job: CollectJob, access: Access) -> Manifes
     )
     limits = StreamLimits(plain_bytes=options.node_limit << 20)
     access = replace(access, addresses=job.manifest.asked.get("addresses", {}))
-    gathering = CollectionRun(
+    collection = CollectionRun(
         window=job.scope,
         access=access,
         redactor=redactor,
@@ -137,14 +137,14 @@ def _gather(options: CollectOptions, job: CollectJob, access: Access) -> Manifes
         here=job.local_node,
         limits=limits,
     )
-    with destination.staging(job.dest) as scratch, on_interrupt(gathering.stop):
+    with destination.staging(job.dest) as scratch, on_interrupt(collection.stop):
         folder = scratch / "bundle"
         folder.mkdir(mode=0o700)
-        _fill_bundle(job, gathering, scratch, folder)
+        _fill_bundle(job, collection, scratch, folder)
         display.end()
         if redactor:
             print_problems(redactor.warnings)
-        if gathering.stopped:
+        if collection.stopped:
             click.echo(f"Stopped by Ctrl-C. The files received so far will be in {job.dest}.", err=True)
         if options.anonymize:
             folder = _write_anonymized_copy(redactor, scratch, folder, job)
@@ -174,16 +174,16 @@ def _write_anonymized_copy(redactor: Redactor | None, scratch: Path, folder: Pat
     return clean
 
 
-def _fill_bundle(job: CollectJob, gathering: CollectionRun, scratch: Path, folder: Path) -> None:
-    """Gather from the nodes into `folder`, merge the existing bundle on a retry, and write the manifest."""
+def _fill_bundle(job: CollectJob, collection: CollectionRun, scratch: Path, folder: Path) -> None:
+    """Collect from the nodes into `folder`, merge the existing bundle on a retry, and write the manifest."""
     received = scratch / "came"
     is_retry = bool(job.manifest.nodes)
     try:
-        records = gathering.run(job.items_by_node, received, meanwhile=_load_finish)
+        records = collection.run(job.items_by_node, received, meanwhile=_load_finish)
         if all(record.state == bundle_format.UNREACHABLE for record in records):
             _raise_nothing_received(records, is_retry)
-        if job.window_ends_now and gathering.status_received_at:
-            job.manifest.end = gathering.status_received_at.astimezone(job.manifest.end.tzinfo)
+        if job.window_ends_now and collection.status_received_at:
+            job.manifest.end = collection.status_received_at.astimezone(job.manifest.end.tzinfo)
         if is_retry:
             destination.copy_bundle(job.dest, folder, leave=(*destination.REPORT_FILES, bundle_format.MANIFEST))
         job.manifest.nodes = retry_merge.merge_retry(job.manifest.nodes, records, received, folder)

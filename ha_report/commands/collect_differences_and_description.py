@@ -19,7 +19,7 @@ from parsers.text.xml_tree import parse
 CRM_CONFIG = "crm_configure.txt"
 CIB = "cib.xml"
 PCS_CONFIG = "pcs_config.txt"  # a cluster that has pcs needs no text for crm
-MANIFEST_COMMAND = f"ha-report, from {CIB}; in this folder the same: CIB_file=$PWD/{CIB} crm configure show"
+MANIFEST_COMMAND = f"ha-report, from {CIB}; in this directory the same: CIB_file=$PWD/{CIB} crm configure show"
 MAX_LINES = 200  # of the difference between two files
 # For each file, the part that must be identical; None means all of it.
 COMPARED_PARTS = {

@@ -36,7 +36,7 @@ class CollectJob:
     local_node: str | None
     wait_s: int = 0
     window_ends_now: bool = False  # the window ends "now"
-    hints: tuple[str, ...] = ()  # on further machines that can be gathered
+    hints: tuple[str, ...] = ()  # on further machines that can be collected
 
     @property
     def scope(self) -> CollectionScope:
@@ -142,7 +142,7 @@ def _parse_window(options: CollectOptions, now: datetime) -> tuple[datetime, dat
 def _choose_nodes(
     options: CollectOptions, access: Access, known: cluster_members.ClusterNodes | None
 ) -> tuple[cluster_members.ClusterNodes, str | None]:
-    """Return the nodes to gather from, and which of them is this machine."""
+    """Return the nodes to collect from, and which of them is this machine."""
     local_node = this_node()
     if options.single:
         return cluster_members.ClusterNodes((local_node,), None, local_node), local_node
@@ -162,7 +162,7 @@ def _choose_nodes(
     if not cluster.is_member:
         raise NotANode(
             f"No cluster runs on {options.from_node or 'this machine'}, and it is not configured as a cluster node.\n"
-            "Name the nodes with -n, ask one of them with --from-node, or gather from this machine only with -S."
+            "Name the nodes with -n, ask one of them with --from-node, or collect from this machine only with -S."
         )
     for name in cluster.nodes:
         ssh.check_name(name)

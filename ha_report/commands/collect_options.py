@@ -102,23 +102,23 @@ _times = in_group(
 _nodes = in_group(
     "Which nodes",
     click.option("-n", "--nodes", "nodes", multiple=True, metavar='"NODE ..."',
-                 help="Gather from these nodes; can be repeated. [default: all nodes of the cluster]"),
-    click.option("-S", "--single-node", "single", is_flag=True, help="Gather from this machine only, without ssh."),
+                 help="Collect from these nodes; can be repeated. [default: all nodes of the cluster]"),
+    click.option("-S", "--single-node", "single", is_flag=True, help="Collect from this machine only, without ssh."),
     click.option("--retry", type=click.Path(path_type=Path, exists=True, file_okay=False), metavar="BUNDLE",
-                 help="Gather what is missing from BUNDLE, and add it."),
+                 help="Collect what is missing from BUNDLE, and add it."),
 )  # fmt: skip
 _contents = in_group(
     "What to collect",
     click.option("-l", "--ha-log", "ha_logs", type=ANY_PATH, multiple=True, metavar="FILE", help="The cluster's log file, if it is not found automatically."),
-    click.option("-E", "--extra-log", "extra_logs", type=ANY_PATH, multiple=True, metavar="FILE", help="Absolute path of an additional log file to gather; can be repeated."),
+    click.option("-E", "--extra-log", "extra_logs", type=ANY_PATH, multiple=True, metavar="FILE", help="Absolute path of an additional log file to collect; can be repeated."),
     click.option("--service-config", type=click.Choice(list(SERVICE_CONFIG)), default="failed", show_default=True,
-                 help="Which service configuration files to gather: the world-readable ones of failed resources and replicated"
-                 " databases, those of all resources, protected files too, or none. Keys are never gathered."),
+                 help="Which service configuration files to collect: the world-readable ones of failed resources and replicated"
+                 " databases, those of all resources, protected files too, or none. Keys are never collected."),
     click.option("--vendor-traces/--no-vendor-traces", default=True,
-                 help="Gather the traces of SAP, HANA, Oracle and Db2 for resources that failed (the default). They can hold business data."),
+                 help="Collect the traces of SAP, HANA, Oracle and Db2 for resources that failed (the default). They can hold business data."),
     click.option("-Q", "--quick", is_flag=True, help="Skip slow items: package verification, backtraces, blackbox."),
     click.option("--list-items", is_flag=True, is_eager=True, expose_value=False, callback=list_items,
-                 help="Print what is gathered from a node, and exit."),
+                 help="Print what is collected from a node, and exit."),
     click.option("--dry-run", is_flag=True, help="Print the nodes and the program that would run on them, and exit."),
 )  # fmt: skip
 _privacy = in_group(
@@ -137,7 +137,7 @@ _output = in_group(
     click.option("--archive", "ending", type=click.Choice(["xz", "gz", "zst"]), default="xz", show_default=True,
                  help="Compression format."),
     click.option("--cluster", metavar="NAME", help="Name of the cluster in the bundle. [default: as configured]"),
-    click.option("--no-report", "report", flag_value=False, default=True, help="Gather only; do not write a report."),
+    click.option("--no-report", "report", flag_value=False, default=True, help="Collect only; do not write a report."),
     language,
     logs,
     click.option("-v", "--verbose", count=True, help="Print each item as it arrives."),
@@ -146,9 +146,9 @@ _output = in_group(
 _limits = in_group(
     "Limits",
     click.option("--log-limit", default=200, show_default=True, type=click.IntRange(1), metavar="MB",
-                 help="Gather at most this much from the end of each log."),
+                 help="Collect at most this much from the end of each log."),
     click.option("--node-limit", default=4096, show_default=True, type=click.IntRange(1), metavar="MB",
-                 help="Gather at most this much from each node, uncompressed."),
+                 help="Collect at most this much from each node, uncompressed."),
     click.option("--item-timeout", default=ITEM_TIMEOUT_S, show_default=True, type=click.IntRange(1, 3600), metavar="SECONDS",
                  help="Abort a command that hangs on a node for this long; the limits in --list-items scale with it."),
 )  # fmt: skip

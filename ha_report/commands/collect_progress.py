@@ -69,7 +69,7 @@ def _progress_line(progress: NodeProgress) -> str:
     if record is None:
         return f"{progress.node}: {progress.item or 'connecting'}, {amount}"
     if record.state == UNREACHABLE:
-        return f"{progress.node}: not gathered: {record.problem}"
+        return f"{progress.node}: not collected: {record.problem}"
     items = sum(1 for item in record.items if item.bytes or item.status == TRUNCATED)
     outcome = "done" if record.state == COMPLETE else "incomplete"
     return f"{progress.node}: {outcome}, {items} items, {amount}"

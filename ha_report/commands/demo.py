@@ -27,7 +27,7 @@ def demo(dest: Path, output: Path | None, sample: str, language: str, logs: str,
     \b
     nic:       a virtual IP address cannot start on a node with no interface in its subnet.
     outage:    a service is down after a failover; its directory has the wrong owner.
-    morning:   two incidents and some planned work, gathered after the repair.
+    morning:   two incidents and some planned work, collected after the repair.
     timeout:   a monitor times out; the recorder shows what it waited for.
     heartbeat: Pacemaker 1.0.12 on Heartbeat 3, with three failures in a row.
     """  # noqa: D301 - click needs the \b

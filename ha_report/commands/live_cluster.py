@@ -32,11 +32,11 @@ def collected_logs(
     folder: Path, login: Login, scope: Scope, cib: bytes | None, zone: tzinfo | None = None
 ) -> Iterator[tuple[ClusterData, list[str], Manifest]]:
     """Collect a temporary bundle; yield its data, what it lacks, and its manifest."""
-    from ha_report.commands.status_gathering import gather  # noqa: PLC0415 - a healthy node needs none of the collector
+    from ha_report.commands.status_collection import collect  # noqa: PLC0415 - a healthy node needs none of the collector
 
     if screen.supports_escapes(errors=True):
         click.echo("Reading the logs ...", err=True)
-    manifest = gather(folder / "cluster", scope, cib, login)
+    manifest = collect(folder / "cluster", scope, cib, login)
     lacks = manifest.missing()
     if any(node.denied_items() for node in manifest.nodes):
         lacks.append("to read everything, run it as root or add --sudo")

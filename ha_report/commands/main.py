@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 COMMAND_GROUPS = {
     "Start here": {
         "status": "Say what is wrong with this cluster now, why, and what to do.",
-        "collect": "Gather a bundle from the nodes of a cluster, and report on it.",
+        "collect": "Collect a bundle from the nodes of a cluster, and report on it.",
         "show": "Print the report in the terminal, without writing files.",
     },
     "Look closer": {
@@ -33,7 +33,7 @@ COMMAND_GROUPS = {
     },
     "Prepare for the next failure": {
         "audit": "Check whether the next failover will work.",
-        "watch": "Have the nodes gather a bundle automatically when something fails.",
+        "watch": "Have the nodes collect a bundle automatically when something fails.",
     },
     "More": {
         "demo": "Write a report on one of the built-in sample incidents.",
@@ -60,7 +60,7 @@ _GLOBAL_OPTIONS = ("-h", "--help", "-V", "--version")
 _YIELD_TO_PATHS = frozenset({"lines", "list", "share", "status"})
 _HINTS = {
     "help": " For help, run 'ha-report --help' or 'ha-report COMMAND --help'.",
-    "logs": " 'ha-report lines' prints the logs of a bundle, and 'ha-report collect' gathers them.",
+    "logs": " 'ha-report lines' prints the logs of a bundle, and 'ha-report collect' collects them.",
 }
 
 

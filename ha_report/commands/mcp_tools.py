@@ -153,7 +153,7 @@ class Tools:
 
     def compare(
         self,
-        file: Annotated[str, Field(description="Its name within a node's folder: corosync.conf")],
+        file: Annotated[str, Field(description="Its name within a node's directory: corosync.conf")],
         bundle: Bundle = "",
         node: Annotated[str, Field(description="Needed only if more than two nodes have the file.")] = "",
         other_node: str = "",

@@ -1,4 +1,4 @@
-"""The command `status`: asks the cluster for its CIB, gathers logs if something is wrong, and prints what `show` would."""
+"""The command `status`: asks the cluster for its CIB, collects logs if something is wrong, and prints what `show` would."""
 
 from contextlib import ExitStack, suppress
 from pathlib import Path

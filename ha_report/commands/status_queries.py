@@ -85,7 +85,7 @@ def _cibs_of_peers(own: LiveState) -> list[tuple[Login, bytes]]:
     from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - a healthy node needs no threads
 
     def cib_of(login: Login) -> bytes | None:
-        with suppress(UserError):  # the gathering of the logs names the nodes that cannot be reached
+        with suppress(UserError):  # the collecting of the logs names the nodes that cannot be reached
             return output_of(login, live_status.CIB_QUERY, is_doubtful=True)
         return None
 

@@ -15,7 +15,7 @@ _FEW_NODES = 4  # all are asked: a node that has no part in the failure may be t
 
 
 class Scope(NamedTuple):
-    """What to gather; None leaves the choice to `collect`."""
+    """What to collect; None leaves the choice to `collect`."""
 
     begin: str | None = None
     end: str | None = None

@@ -1,4 +1,4 @@
-"""The commands that let a cluster gather a bundle by itself when something fails."""
+"""The commands that let a cluster collect a bundle by itself when something fails."""
 
 import io
 import os
@@ -29,13 +29,13 @@ RECORDS_FOLDER = "records"
 _vendor_traces = click.option(
     "--vendor-traces/--no-vendor-traces",
     default=True,
-    help="Gather the traces of SAP and of databases (the default). They can hold business data.",
+    help="Collect the traces of SAP and of databases (the default). They can hold business data.",
 )
 
 
 @click.group(context_settings={"help_option_names": ["-h", "--help"]})
 def watch() -> None:
-    """Have the nodes gather a bundle automatically when something fails.
+    """Have the nodes collect a bundle automatically when something fails.
 
     Automatic collection is off by default. Run these commands as root on a node of the cluster.
     """
@@ -54,7 +54,7 @@ def on(keep: int, then: Path | None, login: Login, *, record: bool, vendor_trace
     """Enable automatic collection on all nodes of the cluster.
 
     Installs an alert agent on each node over ssh, and adds it to the cluster's configuration. At the
-    first failure of an incident, a node gathers its own logs and status into /var/lib/ha-report/bundles.
+    first failure of an incident, a node collects its own logs and status into /var/lib/ha-report/bundles.
     """
     login = click.get_current_context().with_resource(login.with_password())
     access, members = login.access, _members(login)
@@ -73,7 +73,7 @@ def on(keep: int, then: Path | None, login: Login, *, record: bool, vendor_trace
         options = _options_of_on(keep, then, record=record, vendor_traces=vendor_traces)
         raise _not_enabled_error([node for node in members if node not in problems], options, login)
     click.echo(
-        f"Automatic collection is on. After a failure, {', '.join(members)} will gather a bundle into {installation.HOME / BUNDLES_FOLDER}."
+        f"Automatic collection is on. After a failure, {', '.join(members)} will collect a bundle into {installation.HOME / BUNDLES_FOLDER}."
     )
     if record:
         _start_recorders(access, members)
@@ -151,7 +151,7 @@ def off(login: Login) -> None:
 
 @watch.command("list")
 def list_bundles() -> None:
-    """List the bundles that this node gathered automatically, oldest first.
+    """List the bundles that this node collected automatically, oldest first.
 
     Whether the recorder runs is printed to standard error.
     """
@@ -176,7 +176,7 @@ def list_bundles() -> None:
 )
 @_vendor_traces
 def gather(keep: int, then: Path | None, *, vendor_traces: bool) -> None:
-    """Gather a bundle if the failure on standard input begins an incident; the alert agent calls it.
+    """Collect a bundle if the failure on standard input begins an incident; the alert agent calls it.
 
     Without a failure, only check PROGRAM.
     """
@@ -195,15 +195,15 @@ def gather(keep: int, then: Path | None, *, vendor_traces: bool) -> None:
     time.sleep(SETTLE_S)
     syslog.openlog("ha-report")
     dest = home / BUNDLES_FOLDER / time.strftime("%Y%m%d-%H%M%S")
-    syslog.syslog(syslog.LOG_NOTICE, f"{failure}: {_gather_bundle(dest, vendor_traces=vendor_traces)}")
+    syslog.syslog(syslog.LOG_NOTICE, f"{failure}: {_collect_bundle(dest, vendor_traces=vendor_traces)}")
     if then and (problem := _run_site_program(dest, then)):
         syslog.syslog(syslog.LOG_ERR, f"{failure}: {problem}")
     one_bundle_per_incident.remove_oldest(home / BUNDLES_FOLDER, keep)
     (home / PID_FILE).unlink(missing_ok=True)
 
 
-def _gather_bundle(dest: Path, *, vendor_traces: bool) -> str:
-    """Gather a bundle, and return a message with its location or the error."""
+def _collect_bundle(dest: Path, *, vendor_traces: bool) -> str:
+    """Collect a bundle, and return a message with its location or the error."""
     # An hour, and at most 50 MB of each log, cost a node little, and show what came before.
     arguments = ["-S", "-f", "1H", "-d", "-q", "--log-limit", "50", str(dest)]
     if not vendor_traces:
@@ -213,7 +213,7 @@ def _gather_bundle(dest: Path, *, vendor_traces: bool) -> str:
     except SystemExit:
         pass  # the bundle is partial
     except UserError as error:
-        return f"no bundle was gathered: {error.message}"
+        return f"no bundle was collected: {error.message}"
     return f"the report is in {dest}/index.html"
 
 

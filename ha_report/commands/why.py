@@ -288,7 +288,7 @@ def _asked_time(data: ClusterData, at: str, zone: tzinfo | None) -> int:
     if not inputs:
         raise UserError(
             "--at needs scheduler inputs, and these files contain none.\n"
-            "Give a bundle with its pengine or scheduler folder (pe-input-*.bz2), or leave out --at."
+            "Give a bundle with its pengine or scheduler directory (pe-input-*.bz2), or leave out --at."
         )
     last_us = last_of(inputs[-1][0], data.window_us[1])
     return options.parse_time_option("--at", at, zone, instant(last_us))

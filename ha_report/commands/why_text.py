@@ -86,7 +86,7 @@ class WhyText:
 
     def _source_sentence(self, state: EvaluatedCib, file: str) -> str:
         if state.time_us is None:
-            return Phrase("State when the files were gathered ({file})", file=file)
+            return Phrase("State when the files were collected ({file})", file=file)
         time = f"{instant(state.time_us):%Y-%m-%d %H:%M:%S} UTC"
         return Phrase("State at {time} ({file})", time=time, file=file)
 

@@ -46,7 +46,7 @@ def data_directory(data: ClusterData, resource: str, node: str) -> str | None:
 
 
 def _redis_directory(data: ClusterData, resource: str, node: str, configuration: str | None) -> str | None:
-    """Return the setting `dir`.  Of a file that was not gathered, the collector still lists the paths that it names."""
+    """Return the setting `dir`.  Of a file that was not collected, the collector still lists the paths that it names."""
     paths = (configuration,) if configuration else _REDIS_CONFIGURATIONS
     for file in filter(None, map(config_files(data, node).get, paths)):
         if values := [line.text[4:].strip("\"'") for line in file.lines if line.text.startswith("dir ")]:

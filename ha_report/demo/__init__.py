@@ -6,7 +6,7 @@ from pathlib import Path
 SAMPLES = {
     "outage": "a service is down after a failover, as its directory on the spare node has a new owner (systemd)",
     "nic": "an IPaddr2 without nic fails to start on a node that has no interface in its network (Pacemaker 2.1)",
-    "morning": "gathered after the repair: a lost node, then a crash during which a forgotten ban prevented the failover",
+    "morning": "collected after the repair: a lost node, then a crash during which a forgotten ban prevented the failover",
     "timeout": "a monitor times out, and the recorder shows that it waited for a lock that a cron job held",
     "heartbeat": "a lost address, a stopped node, a failed start: three events in one log (Pacemaker 1.0 on Heartbeat)",
 }

@@ -1,1 +1,1 @@
-"""The evidence on a trouble, gathered without knowing any program: said, unusual, done, and what differs."""
+"""The evidence on a trouble, collected without knowing any program: said, unusual, done, and what differs."""

@@ -18,7 +18,7 @@ from ha_report.common.times import SECOND, end_of_moment
 from ha_report.common.translation import Phrase
 from ha_report.files.sudo_arguments import FILE_UTILITIES
 from ha_report.history.changes.all_changes import changes_of
-from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.lines.collected_sections import collected_sections
 from ha_report.logs.lines.message_form import clause_of
 from ha_report.logs.reader.job_clauses import cron_job_clause, unit_job_clause
 from ha_report.logs.reader.jobs import (
@@ -68,7 +68,7 @@ def activities_before(data: ClusterData, node: str, end_us: int, since_us: int =
     """Return what was done on a node up to a time, in order.  What began before `since_us` may be missing."""
     edits = (change for change in changes_on_node(data, node) if change.time_us <= end_us)
     activities = [*map(activity_of_change, edits), *_logged_activities(data, node, end_us, since_us)]
-    scripts = gathered_sections(data, node, "culprits.txt")
+    scripts = collected_sections(data, node, "culprits.txt")
     for activity in activities:
         activity.texts += [
             ActivityText(Phrase("its script mentions {words}", words=line.text), Source(line.file, line.line))

@@ -51,11 +51,11 @@ def clue_of(message: LogMessage) -> Clue:
         proof=tuple(line._replace(text=line.text[:MAX_QUOTE_LENGTH]) for line in lines),
         time=instant(message.time_us) if message.has_own_time else None,
         program=message.program or message.source.file.rpartition("/")[2],
-        is_minor=not _is_telling(message, text),
+        is_minor=not _is_significant(message, text),
     )
 
 
-def _is_telling(message: LogMessage, text: str) -> bool:
+def _is_significant(message: LogMessage, text: str) -> bool:
     if message.program == "systemd":
         return _PLAIN_EXIT.search(text) is None
     if is_addition(message) or _DUMP.search(text):
@@ -112,16 +112,16 @@ def _with_chatter_as_minor(messages: Sequence[LogMessage]) -> list[Clue]:
     What an agent says after its server has crashed is an effect.
     """
     pairs = [(message, clue_of(message)) for message in messages]
-    telling = [message for message, clue in pairs if not (clue.is_minor or is_clients_complaint(message.text))]
-    has_error = any(gravity_of(message) >= Gravity.ERROR for message in telling)
-    crashes = [message.second_us for message in telling if reports_crash(message)]
+    significant = [message for message, clue in pairs if not (clue.is_minor or is_clients_complaint(message.text))]
+    has_error = any(gravity_of(message) >= Gravity.ERROR for message in significant)
+    crashes = [message.second_us for message in significant if reports_crash(message)]
     crashed_us = min(crashes, default=END_OF_TIME)
 
     def is_outweighed(message: LogMessage) -> bool:
         if message.resource and message.time_us >= crashed_us:
             return True
         if is_clients_complaint(message.text):
-            return bool(telling)
+            return bool(significant)
         words = message.text.partition("\n")[0]
         has_reason = clarity(words) >= Clarity.EVENT and is_complaint(words)
         return has_error and gravity_of(message) is Gravity.CHATTER and not has_reason

@@ -1,6 +1,6 @@
 """Of the things that a service uses or names: what differs from a node where it works, or has changed since it started.
 
-The nodes were examined when the bundle was gathered.  What has changed since the failure is no evidence of it.
+The nodes were examined when the bundle was collected.  What has changed since the failure is no evidence of it.
 """
 
 import posixpath
@@ -58,7 +58,7 @@ class _Comparison:
     since_us: int  # the last good start
     until_us: int  # the last failed run
     lasts: bool
-    done: set[Source]  # the lines of the changes that are told with their authors
+    done: set[Source]  # the lines of the changes that are shown with their authors
     resource: str
 
     def path_clues(self, path: str) -> list[Clue]:

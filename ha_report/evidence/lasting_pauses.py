@@ -5,7 +5,7 @@ from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import ONE_BURST
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.evidence.repeated_errors import gathered_us
+from ha_report.evidence.repeated_errors import collected_us
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.run_intervals import RunInterval
 from ha_report.logs.reader.input_logs import end_of_logs
@@ -27,7 +27,7 @@ _RESUMPTION = lazy_compile(
 
 
 def lasting_pause(data: ClusterData, run: RunInterval) -> LogMessage | None:
-    """Return the first message of a pause that began in this run, and had lasted a while when the log was gathered."""
+    """Return the first message of a pause that began in this run, and had lasted a while when the log was collected."""
     voice, end_us = voice_of_resource(data, run.resource), end_of_logs(data)
     begin_us = run.begin_us if run.first.is_exact else 0
     pause = None
@@ -38,5 +38,5 @@ def lasting_pause(data: ClusterData, run: RunInterval) -> LogMessage | None:
             pause = pause or message
         elif pause and _RESUMPTION.search(text) and "HINT: " not in text:
             pause = None
-    has_lasted = pause is not None and (gathered_us(data) or end_us) - pause.time_us >= ONE_BURST
+    has_lasted = pause is not None and (collected_us(data) or end_us) - pause.time_us >= ONE_BURST
     return pause if has_lasted else None

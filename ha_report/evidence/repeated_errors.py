@@ -36,7 +36,7 @@ def repeated_error(data: ClusterData, run: RunInterval, is_fault: Callable[[LogM
         if voice.wrote(message):
             log_begins.setdefault(message.origin, max(message.time_us, started_us))
             by_shape[message.shape].append(message)
-    end_us = gathered_us(data) or end_us
+    end_us = collected_us(data) or end_us
     lasting = [repeats for repeats in by_shape.values() if _lasts(repeats, end_us)]
     for repeats in lasting:
         if _lasts([message for message in repeats if message.time_us >= started_us], end_us) and is_fault(repeats[-1]):
@@ -49,9 +49,9 @@ def repeated_error(data: ClusterData, run: RunInterval, is_fault: Callable[[LogM
     return ()
 
 
-def gathered_us(data: ClusterData) -> int | None:
+def collected_us(data: ClusterData) -> int | None:
     """Return when a collector took the status.  It reads the services' logs right after, and slow items much later."""
-    statuses = (status for status in data.snapshots if status.format != "cib" and status.file in data.gathered)
+    statuses = (status for status in data.snapshots if status.format != "cib" and status.file in data.collected)
     return max((status.time_us for status in statuses if status.time_us), default=None)
 
 

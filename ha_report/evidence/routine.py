@@ -18,7 +18,7 @@ from ha_report.common.times import microseconds
 from ha_report.history.nodes.departures import departures
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.lines.collected_sections import collected_sections
 from ha_report.logs.lines.message_form import is_complaint
 from ha_report.logs.reader.jobs import cron_job_in
 from ha_report.logs.reader.log_text import LineFilter, after_header, few_repeats
@@ -75,7 +75,7 @@ class UsualMessages:
     def _earlier_starts(self) -> dict[Shape, set[str]]:
         names: dict[Shape, set[str]] = {}
         for node in nodes_of(self._data):
-            for name, lines in gathered_sections(self._data, node, "last_starts.txt").items():
+            for name, lines in collected_sections(self._data, node, "last_starts.txt").items():
                 for line in lines:
                     fields = self._data.fields_of(line.text)
                     text, _ = text_and_level(after_header(line.text, fields))

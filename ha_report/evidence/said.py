@@ -119,12 +119,12 @@ def _good_periods(data: ClusterData, failure: Failure, failed: TimeRange) -> lis
 
 def _agent_output(data: ClusterData, trouble: Trouble, period: TimeRange, known: list[LogMessage]) -> list[LogMessage]:
     """Return what the agent printed, which the cluster logs under its own name."""
-    messages, told = [], "\n".join(message.text for message in known)
+    messages, known_text = [], "\n".join(message.text for message in known)
     for event in trouble.reports[:MAX_MESSAGES]:
         if event.kind != "agent-output" or event.time_us is None or event.time_us > period.end_us + SECOND:
             continue
         text, level = text_and_level(agent_message(event).removeprefix("ocf-exit-reason:"))
-        if any(line.removeprefix("ocf-exit-reason:") not in told for line in text.split("; ")):
+        if any(line.removeprefix("ocf-exit-reason:") not in known_text for line in text.split("; ")):
             line = data.quotes.evidence(Source(event.file, event.line))
             program = trouble.agent_type or trouble.resource
             messages.append(

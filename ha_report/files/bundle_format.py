@@ -156,10 +156,10 @@ class Manifest:
         """Return the collected paths that are missing from `present`; a compressed copy counts as present."""
         present_paths = {*present, *(re.sub(r"\.(?:gz|bz2|xz|zst)$", "", path) for path in present)}
         present_paths |= {path[: slash.end()] for path in present for slash in re.finditer("/", path)}
-        gathered = (
+        collected = (
             f"{node.name}/{item.name}" for node in self.nodes for item in node.items if item.sha256 and item.bytes
         )
-        return [path for path in gathered if path not in present_paths]
+        return [path for path in collected if path not in present_paths]
 
     def changed(self, folder: Path, present: Collection[str]) -> tuple[list[str], list[str]]:
         """Compare the `present` files with the manifest; return the much shorter ones, and the otherwise changed ones."""
@@ -197,7 +197,7 @@ class Manifest:
 
 def _missing_messages(node: NodeRecord) -> list[str]:
     if node.state == UNREACHABLE:
-        return [f"{node.name}: not gathered: {node.problem}"]
+        return [f"{node.name}: not collected: {node.problem}"]
     lost = [item.name for item in node.items if item.status == FAILED and not item.was_received and not item.bytes]
     cut_off = [item.name for item in node.items if item.is_cut_off]
     messages = []
@@ -263,7 +263,7 @@ def load(folder: Path) -> Manifest:
     except (OSError, ValueError, LookupError, TypeError, AttributeError, RecursionError) as error:
         raise NotABundle(
             f"{folder} is not a bundle: its {MANIFEST} cannot be read ({type(error).__name__}: {error}).\n"
-            "Give the folder that `ha-report collect` made."
+            "Give the directory that `ha-report collect` made."
         ) from error
 
 

@@ -33,8 +33,8 @@ class NoTemporaryDirectory(UserError):
 
     def __init__(self, error: OSError) -> None:
         super().__init__(
-            f"No folder for temporary files could be made: {error.strerror or error}.\n"
-            "Set TMPDIR to a folder that has room and may be written to."
+            f"No directory for temporary files could be made: {error.strerror or error}.\n"
+            "Set TMPDIR to a directory that has room and may be written to."
         )
 
 

@@ -1,4 +1,4 @@
-"""Where SAP, HANA, Oracle and Db2 keep their traces.  The collector gathers these, and the reader recognises them.
+"""Where SAP, HANA, Oracle and Db2 keep their traces.  The collector collects these, and the reader recognises them.
 
 Sources: "Developer Traces" of the SAP Library; FILES in susChkSrv.py(7) and susHanaSR.py(7); "Understanding Automatic
 Diagnostic Repository" of Oracle's Net Services Administrator's Guide; "Interpretation of diagnostic log file entries"
@@ -21,7 +21,7 @@ class TracePlace(NamedTuple):
     product: str
     agents: tuple[str, ...]
     folders: tuple[str, ...]  # globs; vendor_traces.sh sets the variables from the resource's parameters
-    names: tuple[str, ...]  # globs, the most telling first
+    names: tuple[str, ...]  # globs, the most informative first
 
 
 TRACE_PLACES = (

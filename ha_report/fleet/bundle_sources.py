@@ -50,7 +50,7 @@ def find_bundles(source: str) -> Iterator[FoundBundle]:
     paths = sorted(glob(source, recursive=True)) if is_pattern else [source]  # noqa: PTH207 - pathlib takes no absolute pattern
     bundle_paths = [bundle for path in paths for bundle in bundles_at(Path(path))]
     if not bundle_paths:
-        raise NothingToRead(f"{source}: no bundle there.\nGive a bundle, a folder of bundles, a pattern, or a URL.")
+        raise NothingToRead(f"{source}: no bundle there.\nGive a bundle, a directory of bundles, a pattern, or a URL.")
     yield from map(_describe_bundle, dict.fromkeys(bundle_paths))
 
 
@@ -58,7 +58,7 @@ def _find_remote_bundles(url: str) -> Iterator[FoundBundle]:
     bundles = remote_bundles.bundles(url)
     if not bundles:
         raise NothingToRead(
-            f"{without_password(url)}: no bundle there.\nGive a bundle, a folder of bundles, or a pattern."
+            f"{without_password(url)}: no bundle there.\nGive a bundle, a directory of bundles, or a pattern."
         )
     for bundle in bundles:
         yield FoundBundle(bundle.url, without_password(bundle.url), bundle.stamp, bundle.size_bytes)
@@ -71,7 +71,9 @@ def bundles_at(path: Path) -> Iterator[Path]:
     elif path.exists():
         yield path
     else:
-        raise UserError(f"{path}: no such file or folder.\nGive a bundle, a folder of bundles, a pattern, or a URL.")
+        raise UserError(
+            f"{path}: no such file or directory.\nGive a bundle, a directory of bundles, a pattern, or a URL."
+        )
 
 
 def _bundles_in_folder(folder: Path) -> Iterator[Path]:

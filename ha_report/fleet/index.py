@@ -118,7 +118,7 @@ def _read_table(path: Path, columns: list[str] | None = None) -> Any:
         return import_optional("pyarrow.parquet").read_table(path, columns=columns, partitioning=None)
     except (OSError, import_optional("pyarrow").ArrowInvalid) as problem:
         raise UserError(
-            f"{path} cannot be read: it is damaged.\nMake the index anew, into another folder."
+            f"{path} cannot be read: it is damaged.\nMake the index anew, into another directory."
         ) from problem
 
 
@@ -153,7 +153,7 @@ def opened_for_writing(folder: Path) -> Iterator[Index]:
 
 def _prepare_index_folder(folder: Path) -> None:
     if folder.exists() and not folder.is_dir():
-        raise DestinationExists(f"{folder} is a file.\nAn index is a folder: choose another name.")
+        raise DestinationExists(f"{folder} is a file.\nAn index is a directory: choose another name.")
     try:
         if not folder.exists() or not any(folder.iterdir()):
             # It quotes logs, which may hold secrets: only the user may look into it.
@@ -163,7 +163,7 @@ def _prepare_index_folder(folder: Path) -> None:
         raise _write_error(folder, problem) from problem
     require_index(folder)
     if not os.access(folder, os.W_OK):
-        raise UserError(f"{folder} may not be written to.\nChoose another folder, or make it yours.")
+        raise UserError(f"{folder} may not be written to.\nChoose another directory, or make it yours.")
 
 
 def _write_error(folder: Path, error: OSError) -> UserError:

@@ -58,10 +58,12 @@ def check_destination(dest: Path, *, force: bool) -> None:
     if not dest.exists() or (dest.is_dir() and not any(dest.iterdir())):
         return
     if not dest.is_dir() or not is_fleet_report(dest / MARKER):
-        raise DestinationExists(f"{dest} is no page of a fleet, so it is not replaced.\nChoose another folder with -o.")
+        raise DestinationExists(
+            f"{dest} is no page of a fleet, so it is not replaced.\nChoose another directory with -o."
+        )
     if not force:
         raise DestinationExists(
-            f"{dest} holds a page already.\nChoose another folder with -o, or replace that one with -Z/--force."
+            f"{dest} holds a page already.\nChoose another directory with -o, or replace that one with -Z/--force."
         )
 
 

@@ -114,7 +114,7 @@ def _create_views(connection: Any, folder: Path, table: str) -> None:
         message = str(problem).partition("\n")[0]
         raise UserError(
             f"{folder / table} cannot be read. DuckDB {import_optional('duckdb').__version__} says: {message}\n"
-            "If a file in it is damaged, make the index anew, into another folder."
+            "If a file in it is damaged, make the index anew, into another directory."
         ) from problem
 
 

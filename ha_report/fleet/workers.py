@@ -150,7 +150,7 @@ def _local_cluster(distributed: Any, processes: int, folder: str) -> Any:
         )
     except (OSError, RuntimeError) as problem:
         raise UserError(
-            f"The workers could not be started: {problem}.\nSet TMPDIR to a folder that has room."
+            f"The workers could not be started: {problem}.\nSet TMPDIR to a directory that has room."
         ) from problem
 
 

@@ -233,7 +233,7 @@ def outside_cluster(data: ClusterData, node: str) -> NodeOutsideCluster | None:
 
 
 def _is_seen_outside(data: ClusterData, boot: Boot) -> bool:
-    """Say whether a machine still ran, without being a member, when it was gathered or a status was taken."""
+    """Say whether a machine still ran, without being a member, when it was collected or a status was taken."""
     if has_stopped_cluster(data, boot.node):
         return True
     status, periods = last_status(data), history_of(data).nodes.get(boot.node, ())

@@ -104,7 +104,7 @@ def _folder(file: str) -> str:
 
 
 def _times_of_collection(data: ClusterData) -> dict[str, int | None]:
-    """Return when each file was gathered.  A CIB without a time must not overrule the outputs gathered with it."""
+    """Return when each file was collected.  A CIB without a time must not overrule the outputs collected with it."""
     times = {file.file: file.time_us for file in data.facts}
     outputs = grouped((output for output in data.snapshots if output.format != "cib"), lambda item: _folder(item.file))
     for cib in data.snapshots:

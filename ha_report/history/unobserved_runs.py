@@ -194,12 +194,12 @@ def _idle_since(data: ClusterData, resource: str, node: str, begin_us: int) -> i
 def _last_cib(data: ClusterData) -> ClusterStatus | None:
     """Return the last CIB, unless it is a scheduler input that is older than a status or a logged result.
 
-    An input that was written while the files were being gathered is as good as the CIB that was gathered before it.
+    An input that was written while the files were being collected is as good as the CIB that was collected before it.
     """
     all_statuses = statuses(data)
     cib = next((status for status in reversed(all_statuses) if status.is_cib), None)
-    gathered = (status for status in all_statuses if status.is_cib and status.snapshot.input_name is None)
-    if cib is None or any(cib.order_us - status.order_us <= ONE_COLLECTION for status in gathered):
+    collected = (status for status in all_statuses if status.is_cib and status.snapshot.input_name is None)
+    if cib is None or any(cib.order_us - status.order_us <= ONE_COLLECTION for status in collected):
         return cib
     later = between(events_of(data, "operation-result", "stack-started"), cib.order_us + ROUND_TRIP, END_OF_TIME)
     if not later and all_statuses[-1].order_us - cib.order_us <= ROUND_TRIP:
@@ -334,8 +334,8 @@ def _logged_spans(data: ClusterData, node: str) -> list[SpanUs]:
     """Return the spans of a node's log.  An idle node logs nothing, so a log collected with a status is open-ended."""
     spans = history_of(data).times.spans_of(node)
     times = [(first_us - LONGEST_COLLECTION, last_us + LONGEST_COLLECTION) for first_us, last_us in spans]
-    if times and (gathered_us := gathered_since_us(data)) and spans[0][0] >= gathered_us and _has_older_events(data):
-        times[0] = max(times[0][0], gathered_us - SETTLED), times[0][1]  # it was cut there, and not idle
+    if times and (collected_us := collected_since_us(data)) and spans[0][0] >= collected_us and _has_older_events(data):
+        times[0] = max(times[0][0], collected_us - SETTLED), times[0][1]  # it was cut there, and not idle
     status_files = {snapshot.file for snapshot in data.snapshots}
     if times and any(file.node == node and file.path in status_files for file in data.inputs):
         times[-1] = times[-1][0], END_OF_TIME
@@ -343,7 +343,7 @@ def _logged_spans(data: ClusterData, node: str) -> list[SpanUs]:
 
 
 @per_cluster
-def gathered_since_us(data: ClusterData) -> int | None:
+def collected_since_us(data: ClusterData) -> int | None:
     """Return when the logs begin.  The tails of services' logs and of earlier boots may be older, and do not count."""
     logs = (entry for entry in data.inputs if entry.is_log and not entry.path.endswith(_TAILS))
     return first_of(*(entry.first_time_us for entry in logs))
@@ -352,7 +352,7 @@ def gathered_since_us(data: ClusterData) -> int | None:
 @per_cluster
 def _has_older_events(data: ClusterData) -> bool:
     tails = (entry for entry in data.inputs if entry.events and entry.path.endswith(_TAILS))
-    return any(is_later(gathered_since_us(data), entry.first_time_us or END_OF_TIME) for entry in tails)
+    return any(is_later(collected_since_us(data), entry.first_time_us or END_OF_TIME) for entry in tails)
 
 
 @per_cluster

@@ -9,7 +9,7 @@ from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.nodes.absences import Onset
-from ha_report.history.unobserved_runs import gathered_since_us
+from ha_report.history.unobserved_runs import collected_since_us
 from ha_report.incidents.trouble_pieces import TroublePiece
 
 _CRASHES = (Onset.ABRUPT, Onset.LOST, Onset.PANIC, Onset.WATCHDOG)
@@ -77,5 +77,5 @@ def _led_to_logged_boot(data: ClusterData, fact: Fact) -> bool:
 
 @per_cluster
 def _begin_of_bundle_us(data: ClusterData) -> int | None:
-    has_gathered_log = any(entry.is_log and entry.path in data.gathered for entry in data.inputs)
-    return gathered_since_us(data) if has_gathered_log else None
+    has_collected_log = any(entry.is_log and entry.path in data.collected for entry in data.inputs)
+    return collected_since_us(data) if has_collected_log else None

@@ -56,14 +56,14 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> l
         if is_for_other_resource or not had_begun:
             continue
         if fact.kind is FactKind.NO_QUORUM:
-            barred = set(fact.others)
+            banned = set(fact.others)
         elif fact.kind is FactKind.HELD or fact.node is None:
             return [fact]
         else:
-            barred = {fact.node}
-        if barred & left:
+            banned = {fact.node}
+        if banned & left:
             obstacles.append(fact)
-            left -= barred
+            left -= banned
     return [] if left else obstacles
 
 
@@ -117,7 +117,7 @@ def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) ->
 def _failure_ban_text(data: ClusterData, ban: Fact) -> Phrase:
     words = {"resource": ban.resource, "node": ban.node}
     if ban.follows and fact_with_id(data, ban.follows).operation is Operation.START:
-        return Phrase("After its failed start, {resource} was barred from {node}", **words)
+        return Phrase("After its failed start, {resource} was banned from {node}", **words)
     return Phrase("{resource} had reached its limit of failures (migration-threshold) on {node}", **words)
 
 

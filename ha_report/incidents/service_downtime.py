@@ -153,7 +153,7 @@ def _loss_after_last_record(data: ClusterData, facts: Sequence[Fact]) -> Bounds 
     The other parts ran until then, so the outage does not reach back to that part's last record.
     """
     first, *others = facts
-    logs_begin_us = data.gathered_since_us
+    logs_begin_us = data.collected_since_us
     if not others or logs_begin_us is None:
         return None
     lost = others[0]

@@ -8,7 +8,7 @@ from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import Stall, StallSign
 from ha_report.history.log_times import merge_spans
-from ha_report.history.unobserved_runs import SpanUs, gathered_since_us, unlogged_spans
+from ha_report.history.unobserved_runs import SpanUs, collected_since_us, unlogged_spans
 from ha_report.incidents.client_services import ClientService
 from ha_report.incidents.model import certain_span
 
@@ -61,11 +61,11 @@ def _without(spans: Iterable[SpanUs], removed: Iterable[SpanUs]) -> Iterator[Spa
 
 def covered_period(data: ClusterData, asked: Window) -> tuple[int, int] | None:
     """Return the part of `asked` from the first line of the logs to the end of the files; None without logs."""
-    gathered_us = gathered_since_us(data)
+    collected_us = collected_since_us(data)
     first_us, last_us = data.window_us
-    if gathered_us is None:
+    if collected_us is None:
         return None
     if first_us is None or last_us is None:
         return None
-    begin_us, end_us = max(gathered_us, asked.begin_us or first_us), min(last_us, asked.end_us or last_us)
+    begin_us, end_us = max(collected_us, asked.begin_us or first_us), min(last_us, asked.end_us or last_us)
     return (begin_us, end_us) if begin_us < end_us else None

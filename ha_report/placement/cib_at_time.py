@@ -34,7 +34,7 @@ class StateFile(NamedTuple):
     """A file with a whole CIB."""
 
     file: str
-    time_us: int | None  # None: the state when the files were gathered
+    time_us: int | None  # None: the state when the files were collected
     root: Element
 
 
@@ -76,9 +76,9 @@ def _sequence_number(file: str) -> int:
 
 def latest_state(data: ClusterData) -> StateFile | None:
     """Return the newest CIB with a status section: a collected one, or else the scheduler's last input."""
-    gathered = [state for state in _collected_cibs(data) if _has_node_states(state.root)]
-    if gathered:
-        return max(gathered, key=lambda state: _cib_version(state.root))
+    collected = [state for state in _collected_cibs(data) if _has_node_states(state.root)]
+    if collected:
+        return max(collected, key=lambda state: _cib_version(state.root))
     inputs = scheduler_inputs(data)
     return state_at(data, inputs[-1][0]) if inputs else None
 
@@ -116,7 +116,7 @@ def _cib_version(root: Element) -> tuple[int, ...]:
 
 
 def evaluate_cib(data: ClusterData, state: StateFile) -> EvaluatedCib:
-    """Return the evaluation of a CIB for its time, or for the time when the files were gathered."""
+    """Return the evaluation of a CIB for its time, or for the time when the files were collected."""
     from ha_report.placement.schedule import evaluate, scheduler_result  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
     return EvaluatedCib(state.file, state.time_us, scheduler_result(*evaluate(state.root, time_of(data, state))))

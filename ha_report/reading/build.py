@@ -80,7 +80,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         fields_of=readings.fields_of,
         is_harmless=readings.is_harmless,
         writer_of_trace=_writer_of_trace,
-        gathered=frozenset(readings.gathered),
+        collected=frozenset(readings.collected),
         counters=readings.counters,
         metric_files=readings.metric_files,
         cibs=readings.cibs,
@@ -138,7 +138,7 @@ def _snapshot_sort_key(snapshot: Snapshot) -> tuple[int, int, str]:
 def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
     """Return the fail counts of the latest snapshot that shows any state.
 
-    Unless asked, `pcs status` and crm_mon list failures without their counts; a status gathered with them is used then.
+    Unless asked, `pcs status` and crm_mon list failures without their counts; a status collected with them is used then.
     """
     candidates = [snapshot for snapshot in snapshots if snapshot.nodes or snapshot.fail_counts]
     for snapshot in reversed(candidates):

@@ -198,7 +198,7 @@ def _join_parts(display_name: str, parts: ArchiveParts, into: Path) -> Path:
         return join(parts, into)
     except OSError as problem:
         raise UserError(
-            f"The parts of {display_name} could not be joined in {into.parent}: {problem.strerror}.\nSet TMPDIR to another folder."
+            f"The parts of {display_name} could not be joined in {into.parent}: {problem.strerror}.\nSet TMPDIR to another directory."
         ) from problem
 
 

@@ -336,4 +336,4 @@ def _was_read(entry: InputFile) -> bool:
 
 def _nothing_to_read_message(sources: Sequence[str], problems: list[str]) -> str:
     reasons = "\n".join(problems) or f"{', '.join(sources)}: {_NOTHING_READABLE}"
-    return f"{reasons}\nGive a bundle of hb_report or crm report, a node's folder, a log, or an output of crm_mon."
+    return f"{reasons}\nGive a bundle of hb_report or crm report, a node's directory, a log, or an output of crm_mon."

@@ -8,7 +8,7 @@ from ha_report.cluster.line_map import in_original_lines
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.masking.mask import Mask
-from ha_report.reporting.page_logs.gather import all_logs, logs_around_incidents
+from ha_report.reporting.page_logs.embedded import all_logs, logs_around_incidents
 from ha_report.reporting.page_logs.scope import LineScope
 from ha_report.views.build_report import build_report
 from ha_report.views.build_summary import ANY_INCIDENT

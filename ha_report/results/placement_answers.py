@@ -50,6 +50,6 @@ class ResourceAnswers(NamedTuple):
 class ClusterAnswers(NamedTuple):
     """The answers for the newest CIB with the state of the nodes."""
 
-    time: datetime | None  # None: when the files were gathered
+    time: datetime | None  # None: when the files were collected
     resources: tuple[ResourceAnswers, ...]
     left_out: int = 0  # resources without answers, as there are too many

@@ -49,7 +49,7 @@ def node_cards(data: ClusterData, failure_groups: Sequence[FailureGroup]) -> tup
 
 
 def _with_final_state(data: ClusterData, node: NodeState) -> NodeState:
-    """Return a node as the state lines count it: it may have joined or left while the files were gathered."""
+    """Return a node as the state lines count it: it may have joined or left while the files were collected."""
     state, is_up = node.lowercase_state, is_node_up(data, node.name)
     is_away = bool(current_away_periods(data, node.name))
     if "offline" in state and is_up and not is_away:

@@ -58,9 +58,9 @@ def drop_crm_report_events(readings: Readings) -> None:
 def drop_events_before_window(readings: Readings) -> None:
     """Remove the lines on resources and peers from before a bundle's window, which only the tails of earlier boots have.
 
-    A tail is gathered to show how its machine went down.  Of any older incident, it has only one node's fragments.
+    A tail is collected to show how its machine went down.  Of any older incident, it has only one node's fragments.
     """
-    logs = [entry for entry in readings.inputs if entry.is_log and entry.path in readings.gathered]
+    logs = [entry for entry in readings.inputs if entry.is_log and entry.path in readings.collected]
     tails = {entry.path for entry in logs if entry.path.endswith("boot_ends.txt")}
     windowed = (entry for entry in logs if entry.path not in tails and not entry.path.endswith(SERVICE_LOGS_FILE))
     begin_us = min((entry.first_time_us for entry in windowed if entry.first_time_us), default=None)

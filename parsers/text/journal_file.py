@@ -29,7 +29,7 @@ def convert(path: Path, into: Path | None) -> tuple[Path | None, str | None]:
         error = _run_journalctl([program, f"--file={link.name}", *_OPTIONS], text_path)
     except OSError as problem:
         raise UserError(
-            f"The text of {path} could not be written to {into.parent}: {problem.strerror}.\nSet TMPDIR to another folder."
+            f"The text of {path} could not be written to {into.parent}: {problem.strerror}.\nSet TMPDIR to another directory."
         ) from problem
     error = error and error.replace(str(link), "it").replace(link.name, "it")
     if not error:

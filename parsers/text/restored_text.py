@@ -101,7 +101,7 @@ def restore(path: Path, head: bytes, into: Path, origin: Origin = Origin.UNKNOWN
         if problem.errno not in (errno.ENOSPC, errno.EDQUOT):
             raise
         raise UserError(
-            f"No room for the text of {path} in {into.parent}.\nSet TMPDIR to a folder with more room."
+            f"No room for the text of {path} in {into.parent}.\nSet TMPDIR to a directory with more room."
         ) from problem
     text.size.damage = text.size.damage or text.export.damage
     with suppress(OSError):

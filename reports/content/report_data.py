@@ -58,7 +58,7 @@ class StoryStep(NamedTuple):
     facts: tuple[str, ...] = ()  # ids of the facts that it states
     incidents: tuple[int, ...] = ()  # the numbers of those that it belongs to
     rank: int = 0  # a shortened story keeps the lowest
-    is_essential: bool = False  # the account of the told incident states it
+    is_essential: bool = False  # the account of the main incident states it
     is_routine: bool = False  # the page leaves it out
 
 
@@ -271,7 +271,7 @@ class Report(Summary):
     stale_nodes: tuple[NodeState, ...] = ()  # listed by the status, but not nodes of the cluster
     differences: tuple[NodeDifference, ...] = ()  # between the nodes, the relevant first
     postmortem: Postmortem | None = None
-    incidents: tuple[IncidentEntry, ...] = ()  # for a terminal, only the latest and the one that is told
+    incidents: tuple[IncidentEntry, ...] = ()  # for a terminal, only the latest and the main one
     incident_count: int = 0
     tabs: tuple[IncidentTab, ...] = ()
     # What the page selects with each tab, by the number of its incident.

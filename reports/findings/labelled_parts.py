@@ -70,12 +70,12 @@ def parts_not_in_account(groups: list[LabelledParts], links: Sequence[AccountLin
     facts = {fact for link in links for fact in link.statement.facts}
     lines = {source for link in links if link.kind is FactKind.CHANGED for source in link.statement.sources}
 
-    def is_told(part: Part) -> bool:
+    def is_shown_already(part: Part) -> bool:
         if part.aspect is Aspect.CHANGED and not part.is_trigger:
             return any((line.file, line.line) in lines for line in part.proof[:1])
         return part.aspect is Aspect.IMPACT and bool(part.facts) and facts.issuperset(part.facts)
 
-    return _without_parts(groups, is_told)
+    return _without_parts(groups, is_shown_already)
 
 
 def parts_not_in_proof(subject: Finding | Headline, summary: Summary) -> list[LabelledParts]:

@@ -104,6 +104,6 @@ def _changes_among(groups: Sequence[LabelledParts], events: Sequence[AccountLink
     return [part for part in changes if any((line.file, line.line) in lines for line in part.proof[:1])]
 
 
-def _without(groups: Sequence[LabelledParts], told: Sequence[Part]) -> list[LabelledParts]:
-    rest = (group._replace(parts=tuple(part for part in group.parts if part not in told)) for group in groups)
+def _without(groups: Sequence[LabelledParts], shown: Sequence[Part]) -> list[LabelledParts]:
+    rest = (group._replace(parts=tuple(part for part in group.parts if part not in shown)) for group in groups)
     return [group for group in rest if group.parts]

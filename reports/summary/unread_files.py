@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 
-from ha_report.cluster.model.core import GATHERED_BY, HARMLESS_SKIPS
+from ha_report.cluster.model.core import COLLECTED_BY, HARMLESS_SKIPS
 from ha_report.common.translation import Phrase
 from reports.content.report_data import Report
 from reports.text.formatting import list_text
@@ -19,4 +19,4 @@ def unread_file_notes(report: Report, folder: str = "") -> list[str]:
     skipped = (
         Phrase("{path}: skipped, {why}", path=list_text(paths, _MAX_FILES), why=why) for why, paths in by_reason.items()
     )
-    return [*skipped, *(note for note in report.notes if GATHERED_BY not in note)]
+    return [*skipped, *(note for note in report.notes if COLLECTED_BY not in note)]

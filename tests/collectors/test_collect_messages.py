@@ -26,7 +26,7 @@ LINES = [
     "node01: connecting, 0 kB, 0 s",
     "node01: cib.xml, 99 kB, 0.5 s",
     "node01: done, 1 items, 0.1 MB, 1 s",
-    "node02: not gathered: it does not answer",
+    "node02: not collected: it does not answer",
 ]
 RESULT = (
     "Nov 23 02:01:35.575 node01 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on"

@@ -1,4 +1,4 @@
-"""What `ha-report collect` gathers holds no secret, and nobody else may read it."""
+"""What `ha-report collect` collects holds no secret, and nobody else may read it."""
 
 import gzip
 import hashlib
@@ -33,7 +33,7 @@ def test_only_the_user_may_read_it(collect):
         assert not path.stat().st_mode & (stat.S_IRWXG | stat.S_IRWXO), path
 
 
-def test_passwords_are_masked_in_what_is_gathered(collect, tmp_path):
+def test_passwords_are_masked_in_what_is_collected(collect, tmp_path):
     written = '<nvpair id="a" name="passwd" value="S3cret"/>\nparams passwd="S3cret two" login=admin\npassword=S3cret\n'
     (tmp_path / "extra.log").write_text(written)
     assert collect("-n", "node01", "-E", tmp_path / "extra.log", "-p", "log.n", "-d", "x").returncode == 0

@@ -1,4 +1,4 @@
-"""Remote and guest nodes are gathered; a quorum server and booth's peers are offered."""
+"""Remote and guest nodes are collected; a quorum server and booth's peers are offered."""
 
 import pytest
 
@@ -17,7 +17,7 @@ BOOTH = 'site = 192.0.2.60\nsite="192.0.2.61"\n# site = 192.0.2.62\narbitrator =
 
 
 @pytest.mark.long
-def test_each_remote_and_guest_node_is_gathered_or_named(collect):
+def test_each_remote_and_guest_node_is_collected_or_named(collect):
     for name, text in (("cibadmin", CIB), ("crm_node", "1 node01 member")):
         (collect.fake / "bin" / name).write_text(f"#!/bin/sh\necho '{text}'\n")
         (collect.fake / "bin" / name).chmod(0o755)
@@ -25,13 +25,13 @@ def test_each_remote_and_guest_node_is_gathered_or_named(collect):
     reached = {name: node["state"] != "unreachable" for name, node in nodes_of(collect.here / "out").items()}
     assert reached == {"node01": True, "refused": False, "unlisted": True, "off": False}
     assert done.returncode == 3
-    assert "refused: not gathered" in done.stderr
-    assert "off: not gathered" in done.stderr
+    assert "refused: not collected" in done.stderr
+    assert "off: not collected" in done.stderr
 
 
 def test_the_other_site_and_the_arbitrator_are_offered():
     assert list(remote_guest_and_quorum_hosts.hints(["a", "b"], "", BOOTH, CIB)) == [
-        "To gather the booth site 192.0.2.61 as well, run collect with --from-node 192.0.2.61",
+        "To collect the booth site 192.0.2.61 as well, run collect with --from-node 192.0.2.61",
         'To add booth\'s arbitrator, run collect with -n "a b 192.0.2.9"',
     ]
 

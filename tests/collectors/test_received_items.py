@@ -20,18 +20,18 @@ def receive(tmp_path):
     """Return a function that takes (kind, name, text) as from a session that ended well, and gives the node's record."""
 
     def take(*sent, only=(), node="node02", quick=False, written=True, problem=None):
-        gathering = CollectionRun(
+        collection = CollectionRun(
             CollectionScope(0, 0, 0, quick=quick), Access(), Redactor(), lambda _: None, here="node01"
         )
         with closing(BlockStore(tmp_path)) as store:
-            receiver = gathering.new_receiver(node, tmp_path / node, store)
+            receiver = collection.new_receiver(node, tmp_path / node, store)
             receiver.record.state, receiver.record.problem = "complete", problem
             for kind, name, text in sent:
                 receiver.receive(StreamMember(kind, name, io.BytesIO(text.encode()).read, 1_795_399_295))
             receiver.end()
             if written:
                 receiver.write_files(only)
-            gathering.update_record(receiver, only, written=written)
+            collection.update_record(receiver, only, written=written)
         return receiver.record
 
     return take

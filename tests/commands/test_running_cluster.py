@@ -11,7 +11,7 @@ from click.testing import CliRunner
 
 from collectors.node.ssh import IDLE_TIMEOUT_FACTOR, Access
 from ha_report import demo
-from ha_report.commands import status_gathering
+from ha_report.commands import status_collection
 from ha_report.commands.login_options import LOGIN_FIELDS, Login
 from ha_report.commands.main import main
 from ha_report.files.bundle_format import Manifest
@@ -27,12 +27,12 @@ def run(tmp_path, monkeypatch):
 
 @pytest.fixture
 def logs_of_the_morning(monkeypatch):
-    def gather(dest, _scope, _cib, _login):
+    def collect(dest, _scope, _cib, _login):
         shutil.copytree(demo.path("morning"), dest)
         now = datetime.now(timezone.utc)
         return Manifest(version="1", cluster=None, begin=now, end=now, created=now)
 
-    monkeypatch.setattr(status_gathering, "gather", gather)
+    monkeypatch.setattr(status_collection, "collect", collect)
 
 
 @pytest.mark.parametrize("arguments", [["web"], ["web", "red"]])

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from ha_report.commands import status_gathering
+from ha_report.commands import status_collection
 from ha_report.commands.main import main
 from ha_report.files.bundle_format import COMPLETE, ItemRecord, Manifest, NodeRecord
 from tests.commands.fake_node import CIB, LONG_AGO, fake_node, window_sent
@@ -52,14 +52,14 @@ def test_without_ssh_the_cib_answers_and_the_lack_is_named(status):
 
 
 def test_the_answer_says_where_pacemaker_is_stopped_and_that_later_logs_are_unread(status, monkeypatch):
-    def gather(dest, _scope, cib, _login):
+    def collect(dest, _scope, cib, _login):
         (dest / "red").mkdir(parents=True)
         (dest / "red/cib.xml").write_bytes(cib)
         now = datetime.now(timezone.utc)
         node = NodeRecord("blue", state=COMPLETE, items=[ItemRecord("STOPPED", "date", 0, bytes=29)])
         return Manifest(version="1", cluster=None, begin=now, end=now, created=now, asked={}, nodes=[node])
 
-    monkeypatch.setattr(status_gathering, "gather", gather)
+    monkeypatch.setattr(status_collection, "collect", collect)
     printed = status(rc=1).stdout
     assert "Pacemaker is not running on blue." in printed
     assert "Only the logs around the failure were read" in printed

@@ -7,7 +7,7 @@ import pytest
 from click.testing import CliRunner
 
 from collectors import live_status
-from ha_report.commands import status_gathering
+from ha_report.commands import status_collection
 from ha_report.commands.main import main
 from ha_report.errors import UserError
 
@@ -51,15 +51,15 @@ def status(monkeypatch):
                 return None
             return cibs[node].pop(0) if cibs[node][1:] else cibs[node][0]
 
-        def gather(*_arguments):
-            print("<gathering>")  # noqa: T201
+        def collect(*_arguments):
+            print("<collection>")  # noqa: T201
             raise UserError("no logs")
 
         monkeypatch.setattr(live_status, "remote_output", remote_output)
-        monkeypatch.setattr(status_gathering, "gather", gather)
+        monkeypatch.setattr(status_collection, "collect", collect)
         arguments = ["status", "--from-node", next(iter(cibs)), *options]
         output = CliRunner().invoke(main, arguments, catch_exceptions=False, env={"COLUMNS": "200"}).stdout
-        return output.partition("<gathering>\n")[::2]
+        return output.partition("<collection>\n")[::2]
 
     return run
 

@@ -11,7 +11,7 @@ from ha_report.commands.analyze import analyze
 from ha_report.commands.show import show
 from ha_report.diagnosis.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
 from ha_report.diagnosis.engine import findings_of
-from ha_report.evidence.gather import LazyEvidence, evidence_on
+from ha_report.evidence.on_trouble import LazyEvidence, evidence_on
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.incidents.account.fault import fault_finding, is_about_fault
 from ha_report.incidents.all_incidents import incidents_of

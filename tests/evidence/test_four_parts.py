@@ -8,7 +8,7 @@ from click.testing import CliRunner
 from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.history.operations.folded_failures import failures
 from tests.support.timed_logs import CONTROLLER, at, failed, line, logs, started, write

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.history.operations.folded_failures import failures
 from tests.copies.replicated_clusters import cluster, output

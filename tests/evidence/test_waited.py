@@ -152,7 +152,7 @@ LOSSES = {
     "stood still or lost power": [(900, "start uptime=5")],
 }
 UNEXPLAINED_LOSSES = {
-    "the record was gathered too early": [],
+    "the record was collected too early": [],
     "only the recorder restarted": [(200, "start uptime=9000")],
     "its disk was full": [(99, "stop reason=disk-full"), BOOT],
     "its clock had stood still": [*ticks(100, 124), *ticks(126, 126, "corosync=ran jump=30")],

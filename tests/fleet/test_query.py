@@ -128,7 +128,7 @@ def test_another_wording_of_a_version_is_no_update(tmp_path, write_bundle):
 def test_the_same_failure_in_two_bundles_counts_once(tmp_path, write_bundle):
     write_bundle("one")
     late = write_bundle("late")
-    (late / "shop1/uptime.txt").write_text("a bundle that was gathered again, with another file in it")
+    (late / "shop1/uptime.txt").write_text("a bundle that was collected again, with another file in it")
     index(tmp_path / "index", tmp_path / "one", late)
     assert sql(tmp_path / "index", "SELECT count(*) FROM failed_operations") == [(2,)]
     [row] = ask(tmp_path / "index", "by-agent")

@@ -60,7 +60,7 @@ def test_a_unit_that_needs_no_process_or_has_one_is_not_down(read, change):
 
 
 @pytest.mark.parametrize(("second", "failures", "counts"), [(30, FAILED, ["2"]), (30, "", []), (3000, FAILED, [])])
-def test_fail_counts_come_from_the_same_gathering_while_failures_are_listed(read, second, failures, counts):
+def test_fail_counts_come_from_the_same_collection_while_failures_are_listed(read, second, failures, counts):
     files = {
         "crm_mon.txt": status(row("web", "Stopped"), second=0) + COUNTS + FAILED,
         "pcs_status.txt": status(row("web", "Stopped"), second=second) + failures,

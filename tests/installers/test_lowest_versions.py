@@ -82,11 +82,11 @@ def test_the_commands_work(lowest, command, printed):
 
 
 @pytest.mark.usefixtures("no_pcs")
-def test_a_bundle_is_gathered_and_its_archive_is_read(lowest):
+def test_a_bundle_is_collected_and_its_archive_is_read(lowest):
     log = "bundles/nic/node02/pacemaker.log"
     where = lowest("python", "-c", f"import os; os.utime({log!r}); print(os.path.abspath({log!r}))").strip()
-    lowest("ha-report", "collect", "-S", "-Q", "-f", "2000-01-01", "-t", "2100-01-01", "-E", where, "gathered", statuses=(0, 3))  # fmt: skip
-    assert "r_ip" in lowest("ha-report", "show", "gathered.tar.xz", statuses=(0, 3))
+    lowest("ha-report", "collect", "-S", "-Q", "-f", "2000-01-01", "-t", "2100-01-01", "-E", where, "collected", statuses=(0, 3))  # fmt: skip
+    assert "r_ip" in lowest("ha-report", "show", "collected.tar.xz", statuses=(0, 3))
 
 
 def test_load_gives_tables(lowest):

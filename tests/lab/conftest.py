@@ -1,4 +1,4 @@
-"""Clusters of the lab, brought up once for all tests that gather from them."""
+"""Clusters of the lab, brought up once for all tests that collect from them."""
 
 from pathlib import Path
 

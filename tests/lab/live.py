@@ -1,4 +1,4 @@
-"""A cluster of the lab, and a workstation in its network that gathers from it over a real sshd."""
+"""A cluster of the lab, and a workstation in its network that collects from it over a real sshd."""
 
 import importlib.util
 import io

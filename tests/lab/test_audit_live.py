@@ -1,4 +1,4 @@
-"""`ha-report audit` without a source gathers from a real cluster."""
+"""`ha-report audit` without a source collects from a real cluster."""
 
 import json
 import sys

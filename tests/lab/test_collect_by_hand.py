@@ -88,7 +88,7 @@ def slow_node(pair):
     pair("wait", 60)
 
 
-def test_ctrl_c_while_it_gathers_keeps_what_came_and_says_where(slow_node, tmp_path):
+def test_ctrl_c_while_it_collects_keeps_what_came_and_says_where(slow_node, tmp_path):
     done = interrupted(
         slow_node,
         ["-n", "node01 node02", "-Q", "-d", tmp_path / "got"],
@@ -133,7 +133,7 @@ def test_a_workstation_with_the_sample_configuration_of_corosync_is_in_no_cluste
     assert "No cluster runs on this machine" in done.stderr
 
 
-def test_gathered_from_a_machine_alone_the_verdict_is_that_no_cluster_runs(pair):
+def test_collected_from_a_machine_alone_the_verdict_is_that_no_cluster_runs(pair):
     pair("cluster", "node02", "stop")
     try:
         done = pair.run_on("node02", "collect", "-S", "-Q", "-d", "-Z", OWN)

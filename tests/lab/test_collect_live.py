@@ -1,4 +1,4 @@
-"""`ha-report collect` on a real cluster, over a real sshd: what is broken is found, and nothing that peers gather is missing.
+"""`ha-report collect` on a real cluster, over a real sshd: what is broken is found, and nothing that peers collect is missing.
 
 The cluster is corosync and Pacemaker as Debian ships them, in namespaces of this machine (see `halab`).
 """
@@ -65,7 +65,7 @@ def test_with_three_nodes_the_page_says_what_failed(three, scenario, tmp_path):
     check_scenario(three, scenario, tmp_path / "got")
 
 
-def test_all_that_crm_report_gathers_is_in_the_bundle(pair, tmp_path):
+def test_all_that_crm_report_collects_is_in_the_bundle(pair, tmp_path):
     """Its analysis and events are the report's business; .dot files can be made of the transition inputs."""
     pair(
         "exec",
@@ -158,7 +158,7 @@ def test_a_password_goes_to_ssh_by_its_own_askpass(pair, tmp_path):
     assert "a-long-w0rd" not in written
 
 
-def test_a_user_who_is_not_root_gathers_by_sudo(pair, tmp_path):
+def test_a_user_who_is_not_root_collects_by_sudo(pair, tmp_path):
     for node in ("node01", "node02"):
         pair("exec", node, "sh", "-c", ADD_USER)
     wanted = ("-n", "node01 node02", "-u", "gatherer", "-Q", "-d", "--sudo")

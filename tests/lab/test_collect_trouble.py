@@ -32,7 +32,7 @@ def test_a_node_without_power_is_named_and_a_retry_brings_it(pair, tmp_path):
 
 
 def test_a_frozen_node_of_three_does_not_hold_up_the_others(three, tmp_path):
-    """They are done while it is still waited for; then it wakes up, and is gathered from, too."""
+    """They are done while it is still waited for; then it wakes up, and is collected from, too."""
     pid = three("exec", "node02", "cat", "/run/sshd.pid").strip()
     three("exec", "node02", "kill", "-STOP", pid)
     command = three.collect_command("-n", "node01 node02 node03", tmp_path / "got")
@@ -42,7 +42,7 @@ def test_a_frozen_node_of_three_does_not_hold_up_the_others(three, tmp_path):
             while sum(line.startswith(("node01: done", "node03: done")) for line in lines) < 2:
                 lines.append(process.stderr.readline())
                 assert lines[-1], lines
-                assert not lines[-1].startswith("node02: not gathered")
+                assert not lines[-1].startswith("node02: not collected")
         finally:
             three("exec", "node02", "kill", "-CONT", pid)
         _, more = process.communicate()

@@ -1,4 +1,4 @@
-"""`collect` gives a sound bundle while the cluster gathers one by itself."""
+"""`collect` gives a sound bundle while the cluster collects one by itself."""
 
 import bz2
 import time

@@ -1,4 +1,4 @@
-"""The cluster gathers a bundle by itself when a resource fails, once, and nothing of that is left when it is switched off."""
+"""The cluster collects a bundle by itself when a resource fails, once, and nothing of that is left when it is switched off."""
 
 import os
 import time
@@ -51,13 +51,13 @@ def bundles(lab, node):
     return lab("exec", node, "ha-report", "watch", "list").splitlines()
 
 
-def is_gathering(lab, node):
+def is_collecting(lab, node):
     return lab("exec", node, "pgrep", "-f", "watch gather", check=False) != ""
 
 
 def wait_for_bundle(lab, node, within_s=600):
     deadline = time.monotonic() + within_s
-    while is_gathering(lab, node) or not (found := bundles(lab, node))[0].startswith(HOME):
+    while is_collecting(lab, node) or not (found := bundles(lab, node))[0].startswith(HOME):
         assert time.monotonic() < deadline, lab("exec", node, "tail", "-n", "30", "/var/log/syslog")
         time.sleep(1)
     return found
@@ -80,7 +80,7 @@ def test_a_failure_gives_one_bundle_and_off_leaves_nothing(watching):
     assert not bundles(lab, "node02")[0].startswith(HOME)
     lab("exec", "node01", "sh", "-c", KILL)
     time.sleep(5)
-    assert not is_gathering(lab, "node01")
+    assert not is_collecting(lab, "node01")
     assert bundles(lab, "node01") == [bundle]
 
     done = lab.run_on("node02", "watch", "off")
@@ -112,7 +112,7 @@ def test_sudo_is_tried_and_requiretty_is_named_only_where_it_is_set(pair):
         pair("exec", "node02", "sh", "-c", f"echo 'hacluster ALL=(root) PASSWD: ALL' >{other}")
         done = pair.run_on("node01", "watch", "on")
         assert done.returncode == 1
-        assert "node02: sudo does not let hacluster start the gathering" in done.stderr
+        assert "node02: sudo does not let hacluster start the collection" in done.stderr
     finally:
         pair("exec", "node02", "rm", other)
         pair.run_on("node01", "watch", "off")

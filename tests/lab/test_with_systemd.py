@@ -109,7 +109,7 @@ def healthy_report(healthy):
 
 @pytest.fixture(scope="module")
 def broken(lab, healthy):
-    """The bundle that a workstation gathers after the service was moved to a node that lacks its environment file."""
+    """The bundle that a workstation collects after the service was moved to a node that lacks its environment file."""
     lab("fail", "env-file-missing")
     dest = healthy.with_name("broken")
     collect_from_outside(lab, dest)
@@ -163,7 +163,7 @@ def test_the_bundle_has_the_unit_and_the_configuration_and_owners_of_the_failed_
     assert "systemd-tmpfiles-clean.timer" in (broken / "node02/jobs.txt").read_text()
 
 
-def test_an_agent_s_good_start_before_the_window_is_gathered_and_compared(lab, tmp_path):
+def test_an_agent_s_good_start_before_the_window_is_collected_and_compared(lab, tmp_path):
     agent = "/usr/lib/ocf/resource.d/heartbeat/till"
     lab("exec", "node02", "sh", "-c", f"cat >{agent}; chmod +x {agent}", data=TILL_AGENT)
     since = lab("exec", "node02", "sh", "-c", TILL_INCIDENT).strip()

@@ -147,5 +147,5 @@ def test_the_name_that_crm_report_gives_its_bundle_stays_in_citations(tmp_path):
 
 
 def test_the_name_of_a_bundle_is_not_learnt_from_a_process_list():
-    processes = f"  PID TTY      TIME CMD\n  812 ?    00:00:01 gather pcmk-Fri-27-Nov-2026 {PLANTED}\n"
+    processes = f"  PID TTY      TIME CMD\n  812 ?    00:00:01 collect pcmk-Fri-27-Nov-2026 {PLANTED}\n"
     assert learnt_from([processes.encode()]) == {PLANTED.encode()}

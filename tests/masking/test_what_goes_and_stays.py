@@ -76,7 +76,7 @@ def test_the_mark_of_an_invisible_character_stays(tmp_path, setting, shown):
 
 @pytest.mark.parametrize("name", ["hb_report-Mon-23-Nov-2026", "Case4711xQz9"])
 def test_the_name_of_a_bundle_stays_though_its_collector_is_in_the_process_list(tmp_path, name):
-    processes = f"UID PID PPID C STIME TTY TIME CMD\nroot 7 1 0 02:01 ? 00:00:00 /opt/gather {name}\n"
+    processes = f"UID PID PPID C STIME TTY TIME CMD\nroot 7 1 0 02:01 ? 00:00:00 /opt/collect {name}\n"
     run("analyze", bundle(tmp_path / name, [], {"node01/ps.txt": processes}), "-o", tmp_path / "report")
     assert f'"{name}"' in files_in(tmp_path / "report")["report.json"]
 

@@ -59,10 +59,10 @@ def test_a_file_has_the_format_of_its_content(readings_of, text, expected):
     ("file", "text", "node"),
     [
         pytest.param("var/log/messages", ERROR, "node01", id="the host of a log's lines"),
-        pytest.param("node02/corosync.conf", COROSYNC_CONF, "node02", id="a folder named after a lost node"),
-        pytest.param("node03/corosync.conf", COROSYNC_CONF, None, id="a folder named in another message"),
-        pytest.param("etc/corosync.conf", COROSYNC_CONF, None, id="any other folder"),
-        pytest.param("hosts/web/ip.txt", ADDRESSES, "web", id="the folder of a host's addresses"),
+        pytest.param("node02/corosync.conf", COROSYNC_CONF, "node02", id="a directory named after a lost node"),
+        pytest.param("node03/corosync.conf", COROSYNC_CONF, None, id="a directory named in another message"),
+        pytest.param("etc/corosync.conf", COROSYNC_CONF, None, id="any other directory"),
+        pytest.param("hosts/web/ip.txt", ADDRESSES, "web", id="the directory of a host's addresses"),
         pytest.param("ip.txt", ADDRESSES, None, id="addresses in no folder"),
     ],
 )
@@ -89,7 +89,7 @@ def test_facts_belong_to_the_node_of_their_folder_also_if_only_a_status_names_it
 @pytest.mark.parametrize(("name", "shown"), [("", "bundle"), ("sos.tar.xz", "sos.tar.xz")])
 def test_the_note_on_the_collector_names_the_source(readings_of, name, shown):
     readings = readings_of({"sos_commands/host/hostname": "node01\n"}, name)
-    assert readings.notes == [f"{shown}: gathered by sos report on node01"]
+    assert readings.notes == [f"{shown}: collected by sos report on node01"]
 
 
 def test_a_log_whose_lines_look_broken_is_named_in_a_note(readings_of):

@@ -66,7 +66,7 @@ def test_inputs_are_in_the_order_of_time_and_each_second_has_its_last_decision(r
 
 
 @pytest.mark.parametrize("newer", ["node01", "node02"])
-def test_of_the_gathered_cibs_the_highest_version_counts(read, newer):
+def test_of_the_collected_cibs_the_highest_version_counts(read, newer):
     files = {f"{node}/cib.xml": cib() for node in ("node01", "node02")}
     files[f"{newer}/cib.xml"] = cib().replace('epoch="5"', 'epoch="10"')
     assert read(files, latest_evaluation).file.endswith(f"{newer}/cib.xml")
@@ -76,7 +76,7 @@ def test_an_input_without_the_state_of_nodes_does_not_count(read):
     assert read(inputs(cib(), WITHOUT_STATE), latest_evaluation).file.endswith("pe-input-0.bz2")
 
 
-def test_a_gathered_cib_is_evaluated_for_the_end_of_the_logs(read):
+def test_a_collected_cib_is_evaluated_for_the_end_of_the_logs(read):
     files = {"node01/cib.xml": cib()} | log(("12:00:00", "Start app ( node01 )"), day="2019-03-04")
     assert read(files, latest_evaluation).placement.cluster.now.isoformat() == "2019-03-04T12:00:00+00:00"
 

@@ -53,7 +53,7 @@ class Suite(NamedTuple):
 
 
 PACKAGES = "make system-packages (Debian and Ubuntu, as root)"
-NOT_INCLUDED = "not part of the project: HA_REPORT_TEST_DATA names the folder"
+NOT_INCLUDED = "not part of the project: HA_REPORT_TEST_DATA names the directory"
 SUITES = (
     Suite("cluster", "a real cluster on this machine", cluster_missing, PACKAGES),
     Suite("commands", "the cluster's own commands, on a scratch configuration", cluster_commands_missing, PACKAGES),

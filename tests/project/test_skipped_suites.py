@@ -30,7 +30,7 @@ def complete_run(tmp_path):
 def test_a_complete_run_skips_outside_data_that_is_absent(complete_run, tmp_path):
     done = complete_run(STANDS_FOR_ALL + READS_DATA)
     assert done.returncode == 0
-    assert f"HA_REPORT_TEST_DATA names the folder (not found in {tmp_path}/data: corpus, field," in done.stdout
+    assert f"HA_REPORT_TEST_DATA names the directory (not found in {tmp_path}/data: corpus, field," in done.stdout
     assert " 1 skipped, 1 deselected " in done.stdout
 
 

@@ -61,7 +61,7 @@ def test_the_six_most_important_root_only_items_are_named(more, ending):
 
 
 def test_a_node_that_sent_nothing_is_named_with_the_reason():
-    assert manifest(NodeRecord("node02", problem="it is down")).missing() == ["node02: not gathered: it is down"]
+    assert manifest(NodeRecord("node02", problem="it is down")).missing() == ["node02: not collected: it is down"]
 
 
 @pytest.mark.parametrize("option", ["ha_logs", "extra_logs"])

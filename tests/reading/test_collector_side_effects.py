@@ -34,7 +34,7 @@ def test_only_the_pacemakerd_after_the_mark_of_crm_report_is_left_out(tmp_path, 
 def test_the_output_of_crm_report_has_no_events(tmp_path):
     output = "alpha:      Debug: /var/log/ha-log cmap connection setup failed: error 2. Retrying in 1s\n"
     assert "cmap" in texts(tmp_path / "pasted", {"alpha/messages": STARTED, "alpha/notes": output})
-    assert "cmap" not in texts(tmp_path / "gathered", {"alpha/messages": STARTED, "alpha/report.out": output})
+    assert "cmap" not in texts(tmp_path / "collected", {"alpha/messages": STARTED, "alpha/report.out": output})
 
 
 @pytest.mark.parametrize("file", ["ha.txt", "boot.txt"])

@@ -130,8 +130,8 @@ def test_of_sos_collect_the_sosreports_are_read_and_not_its_own_log(tmp_path):
     data, problems = read_packed(tmp_path, written)
     assert (failed(data), problems) == (["r_ip"], [])
     assert [note.partition(": ")[2] for note in data.notes[:2]] == [
-        "gathered by sos collect",
-        "gathered by sos report on node02",
+        "collected by sos collect",
+        "collected by sos report on node02",
     ]
 
 

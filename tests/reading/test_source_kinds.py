@@ -41,7 +41,7 @@ def test_an_archive_inside_an_archive_is_read(tmp_path, crm_report):
     inner = "sos_commands/pacemaker/crm_report.tar.bz2"
     assert inputs(data)[inner].skipped == f"an archive: its files follow as {inner}/"
     assert f"{inner}/node02/pacemaker.log.extract.txt" in inputs(data)
-    assert "gathered by sos report on node02" in data.notes[0]
+    assert "collected by sos report on node02" in data.notes[0]
 
 
 def test_lines_without_a_host_get_their_node_from_the_layout(tmp_path):
@@ -150,7 +150,7 @@ def test_the_sections_of_a_supportconfig_file_are_read_one_by_one(tmp_path):
     [failure] = data.failed_operations
     assert (failure.agent, failure.sources[0].file) == ("ocf:heartbeat:IPaddr2", "ha.txt")
     assert SUPPORTCONFIG.split("\n")[failure.sources[0].line - 1].startswith("  * r_ip_start_0")
-    assert "gathered by supportconfig on node01" in data.notes[0]
+    assert "collected by supportconfig on node01" in data.notes[0]
 
 
 def test_an_earlier_report_in_a_bundle_is_skipped(tmp_path):

@@ -79,7 +79,7 @@ HOSTILE = {
     "folder replaced by a symlink": ([member("d/a", b"x"), link("d", "..")], "folder of that name"),
     "two symlinks that lead out together": ([member("a/b/x"), link("a/b/up", "../.."), link("a/out", "b/up/../..")], "it is a link"),
     "symlink to itself": ([link("circle", "circle")], "leads nowhere"),
-    "symlink loop of folders": ([link("d/loop", ".")], "parent folders"),
+    "symlink loop of folders": ([link("d/loop", ".")], "parent directories"),
     "character device": ([member("null", type=tarfile.CHRTYPE, devmajor=1, devminor=3)], "not a file"),
     "block device": ([member("sda", type=tarfile.BLKTYPE, devmajor=8)], "not a file"),
     "fifo": ([member("pipe", type=tarfile.FIFOTYPE)], "not a file"),

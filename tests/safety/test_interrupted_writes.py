@@ -231,7 +231,7 @@ def test_a_clock_that_jumps_back_and_forth_does_no_harm(here, name, jumps):
         assert (node.state, any(item.bytes for item in node.items)) == ("complete", True)
 
 
-def test_a_log_that_is_rotated_while_it_is_gathered_is_no_error(here):
+def test_a_log_that_is_rotated_while_it_is_collected_is_no_error(here):
     """Renamed, and begun anew, over and over."""
     log = here / "source/node02/pacemaker.log"
     whole = log.read_bytes()

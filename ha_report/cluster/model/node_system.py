@@ -9,7 +9,7 @@ from ha_report.cluster.model.core import Source
 
 
 class PathStatus(NamedTuple):
-    """A path as it was when the bundle was gathered.  Of a symbolic link, this is the status of its target."""
+    """A path as it was when the bundle was collected.  Of a symbolic link, this is the status of its target."""
 
     path: str
     exists: bool
@@ -138,7 +138,7 @@ class ConfigFile(NamedTuple):
     lines: tuple[ConfigLine, ...]
     is_whole: bool
     source: Source
-    is_protected: bool = False  # its text was not gathered, as not every account may read it
+    is_protected: bool = False  # its text was not collected, as not every account may read it
 
 
 class FolderEntries(NamedTuple):

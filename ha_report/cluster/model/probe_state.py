@@ -1,4 +1,4 @@
-"""The three answers of a probe, which checks one kind of object against the gathered facts."""
+"""The three answers of a probe, which checks one kind of object against the collected facts."""
 
 from enum import Enum
 

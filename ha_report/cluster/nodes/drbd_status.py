@@ -111,7 +111,7 @@ def _statuses_in(data: ClusterData, file: FileFacts) -> Iterator[DrbdStatus]:
     for rows in grouped(file.facts.drbd_connections, lambda row: row.device).values():
         outputs = grouped(rows, lambda row: row.status_source or row.source).values()
         # Several outputs in one paste may be of several nodes.
-        node = file.node if len(outputs) == 1 or file.file in data.gathered else None
+        node = file.node if len(outputs) == 1 or file.file in data.collected else None
         for output in outputs:
             status = DrbdStatus(output[0].host or node, tuple(output), file.time_us)
             yield status._replace(node=None) if status.node in status.peers else status

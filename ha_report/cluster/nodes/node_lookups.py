@@ -1,4 +1,4 @@
-"""Looks up a path, an account, a name, a port or a package in what was gathered from a node.
+"""Looks up a path, an account, a name, a port or a package in what was collected from a node.
 
 Each result carries its source line.  None means unknown.
 """
@@ -41,7 +41,7 @@ def unit_of(data: ClusterData, node: str, agent: str | None) -> UnitFile | None:
 
 
 def has_permission(account: Account, status: PathStatus, wanted: int) -> bool | None:
-    """Say whether the mode of a path gives an account the `wanted` bits; access control lists are not gathered."""
+    """Say whether the mode of a path gives an account the `wanted` bits; access control lists are not collected."""
     if status.mode is None or status.owner is None:
         return None
     if account.uid == 0:

@@ -25,7 +25,7 @@ class NodeNetwork:
 
     node: str
     time_us: int | None
-    gathering: str = ""  # the parent folder: its files were collected together
+    collection: str = ""  # the parent folder: its files were collected together
     interfaces: list[Interface] = field(default_factory=list)
     addresses: list[Address] = field(default_factory=list)
     routes: list[Route] = field(default_factory=list)
@@ -133,7 +133,7 @@ def networks_of(data: ClusterData, node: str) -> list[NodeNetwork]:
             continue
         folder = file.file.rpartition("/")[0]
         network = folders[folder]
-        network.gathering = folder.rpartition("/")[0]
+        network.collection = folder.rpartition("/")[0]
         network.is_whole &= file.file not in incomplete
         network.time_us = network.time_us or file.time_us
         known = {(address.interface, address.address) for address in network.addresses}
@@ -191,7 +191,7 @@ def route_to(network: NodeNetwork, ip: Ip) -> Route | None:
     return best if best is not None and prefix(best) >= 0 else None
 
 
-def are_gathered_together(times_us: Iterable[int | None]) -> bool:
+def are_collected_together(times_us: Iterable[int | None]) -> bool:
     """Say whether outputs show the same moment, as far as their times are known."""
     known_times = [time_us for time_us in times_us if time_us is not None]
     return not known_times or max(known_times) - min(known_times) <= ONE_COLLECTION

@@ -22,7 +22,7 @@ _SYSTEM_DIRECTORY = lazy_compile(
 
 
 def status_of(data: ClusterData, node: str, path: str) -> PathStatus | None:
-    """Return the status of a path; None if it was not gathered, or lies on storage that the cluster had not mounted there."""
+    """Return the status of a path; None if it was not collected, or lies on storage that the cluster had not mounted there."""
     return statuses_of(data, node).get(path.rstrip("/") or "/")
 
 

@@ -28,13 +28,13 @@ class LineDifference(NamedTuple):
 
 @per_cluster
 def config_files(data: ClusterData, node: str) -> dict[str, ConfigFile]:
-    """Return the configuration files whose text was gathered on a node, by path."""
+    """Return the configuration files whose text was collected on a node, by path."""
     return {file.path: file for file in system_of(data, node).config_files}
 
 
 @per_cluster
 def differing_lines(data: ClusterData, node: str, peer: str) -> tuple[LineDifference, ...]:
-    """Return the differences of the files that were gathered whole on both nodes; `local` is the line of `node`.
+    """Return the differences of the files that were collected whole on both nodes; `local` is the line of `node`.
 
     Comments, spacing and order are ignored, and so is each node's own name or address.
     """

@@ -141,14 +141,14 @@ def _properties_by_unit(data: ClusterData, node: str) -> dict[str, dict[str, lis
     by_unit: dict[str, dict[str, list[Setting]]] = defaultdict(dict)
     for key, rows in grouped(system_of(data, node).unit_properties, lambda row: row.name).items():
         unit, _, name = key.partition(" ")
-        by_unit[unit][name] = _last_gathered(rows)
+        by_unit[unit][name] = _last_collected(rows)
     return by_unit
 
 
 @per_cluster
 def _lines_by_file(data: ClusterData, node: str) -> dict[str, list[UnitSetting]]:
     by_path = grouped(system_of(data, node).unit_lines, lambda line: line.path)
-    return {path: _last_gathered(lines) for path, lines in by_path.items() if path}
+    return {path: _last_collected(lines) for path, lines in by_path.items() if path}
 
 
 def with_unit_name(data: ClusterData, node: str, message: str) -> str:
@@ -182,8 +182,8 @@ def _units_by_description(data: ClusterData, node: str) -> dict[str, set[str]]:
     return units
 
 
-def _last_gathered(rows: list[_Row]) -> list[_Row]:
-    """Return the rows of the last file: they replace those of an earlier gathering."""
+def _last_collected(rows: list[_Row]) -> list[_Row]:
+    """Return the rows of the last file: they replace those of an earlier collection."""
     return [row for row in rows if row.source.file == rows[-1].source.file]
 
 

@@ -127,7 +127,7 @@ def has_log(data: ClusterData, node: str | None, time_us: int | None, *names: st
         return False
     logs = (entry for entry in data.inputs if entry.node == node and entry.logs(time_us))
     return any(
-        entry.path in data.gathered or entry.logs(time_us - BASELINE_LOOK_BACK)
+        entry.path in data.collected or entry.logs(time_us - BASELINE_LOOK_BACK)
         for entry in logs
         if not names or entry.path.endswith(names)
     )

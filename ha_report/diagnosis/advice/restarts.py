@@ -40,7 +40,7 @@ class _RestartGraph(NamedTuple):
 
     follows: dict[_Restart, list[_Restart]]
     primitives: frozenset[str]
-    stopped: frozenset[str]  # when the files were gathered
+    stopped: frozenset[str]  # when the files were collected
 
 
 def is_fence_device(data: ClusterData, resource: str) -> bool:

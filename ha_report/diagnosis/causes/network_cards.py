@@ -14,7 +14,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.messages.pasted_lines import unresolved_lines
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 
 _OFFLOAD_ADVICE = Phrase(

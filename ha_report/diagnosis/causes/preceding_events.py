@@ -11,7 +11,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.messages.service_endings import service_end
 from ha_report.diagnosis.messages.symptom_search import symptom_of_failure
-from ha_report.evidence.gather import evidence_on_failure
+from ha_report.evidence.on_trouble import evidence_on_failure
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.failure_onset import failure_times_us

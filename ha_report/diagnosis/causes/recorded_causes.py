@@ -10,7 +10,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.advice.lasting_waits import cgroup_steps, continue_steps, holder_steps, thaw_steps
 from ha_report.diagnosis.cause import Cause, CauseKind
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.waited.holders import freezer_of, other_end_of
@@ -99,7 +99,7 @@ def _with_holder(data: ClusterData, wait: LastingWait, cause: Cause) -> Cause:
         )
     if end := other_end_of(data, cause.node, wait):
         sentence = Phrase(
-            "When the files were gathered, {who} had {path} among its arguments.", who=end.program, **words
+            "When the files were collected, {who} had {path} among its arguments.", who=end.program, **words
         )
         step = Phrase("Find out why {who} no longer served {path} on {node}.", who=end.program, **words)
         if end.peer:

@@ -27,7 +27,7 @@ from ha_report.diagnosis.symptom_match import (
     is_generic_match,
     values_in,
 )
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.last_state import cluster_nodes, resource_location
 from ha_report.history.nodes.boots import boots_by_node

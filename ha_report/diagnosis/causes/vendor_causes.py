@@ -14,7 +14,7 @@ from ha_report.diagnosis.cause import Cause, CauseKind, MessageOrigin, ProgramMe
 from ha_report.diagnosis.messages.quotations import Testimony
 from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.evidence.activities import Activity, was_running
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.vendors.enqueue_replicas import arrival_of_central_services
 from ha_report.evidence.vendors.instance_ends import EndKind, InstanceEnd, first_end, first_exit

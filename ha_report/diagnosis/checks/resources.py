@@ -141,7 +141,7 @@ def _check_short_timeouts(data: ClusterData) -> Verdicts:
             for resource, operation, short_ms in short[:_MAX_NAMED]
         )
         yield Violation(
-            "short", [operation.source for _, operation, _ in short[:3]], resource=short[0][0].id, told=descriptions
+            "short", [operation.source for _, operation, _ in short[:3]], resource=short[0][0].id, timeouts=descriptions
         )
     elif operations:
         yield PASSED

@@ -146,7 +146,7 @@ def _check_interface_names(data: ClusterData) -> Verdicts:
             verify=[networking.CONNECTED_ROUTE.fill(ip=address)],
             resource=resource.id,
             address=address,
-            told=format_values_by_node({node: name for node, (name, _) in interfaces.items()}),
+            interfaces=format_values_by_node({node: name for node, (name, _) in interfaces.items()}),
         )
 
 

@@ -94,7 +94,7 @@ def _is_noise(data: ClusterData, finding: Finding) -> bool:
     """Say whether a claim only quotes unrecognized messages from the bundle of a healthy cluster."""
     if finding.claim.depth != Depth.QUOTATION or any(not failure.is_probe for failure in failures(data)):
         return False
-    if not all(line.file in data.gathered for line in finding.evidence):
+    if not all(line.file in data.collected for line in finding.evidence):
         return False
     state = present_state(data)
     if not state.has_status or state.has_trouble:
@@ -105,7 +105,7 @@ def _is_noise(data: ClusterData, finding: Finding) -> bool:
 
 def _recovery_us(data: ClusterData, problem: DaemonProblem) -> int | None:
     """Return the time by which the quorum device's vote, the ticket or the remote connection was restored."""
-    if problem.last_us is None or problem.events[-1].file not in data.gathered:
+    if problem.last_us is None or problem.events[-1].file not in data.collected:
         return None
     if "corosync-qdevice" in problem.symptom.programs and problem.symptom.needs_network:
         votes = [facts.device_votes for facts in stack_facts(data) if facts.device_votes is not None]

@@ -278,7 +278,7 @@ def _uncollected_files_note(data: ClusterData, decision: Decision) -> Iterator[P
     has_crashed = trouble.operation == "monitor" and decision.cause.open_question == WHY_IT_CRASHED
     if files and not (has_crashed or was_ended_from_outside(data, trouble)):
         sentence = Phrase(
-            "The bundle lacks the text of {paths}, which only some accounts may read. collect --service-config all gathers it.",
+            "The bundle lacks the text of {paths}, which only some accounts may read. collect --service-config all collects it.",
             paths=listed(file.path for file in files),
         )
         yield Part(Aspect.OPEN, sentence, quotes(data, (file.source for file in files)))

@@ -19,7 +19,7 @@ from ha_report.common.phrases import format_date_time, format_time, listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.incidents.decided_troubles import trouble_of_finding

@@ -74,9 +74,9 @@ def _usual_steps(data: ClusterData, decision: Decision, frame: FindingFrame, dra
     if not trouble.resource:
         return steps
     message = cause.quotation if cause.restates else cause.message
-    is_gathered = message and message.source and message.source.file in data.gathered
+    is_collected = message and message.source and message.source.file in data.collected
     is_from_service = message and message.origin is MessageOrigin.SERVICE
-    if is_gathered or is_from_service or has_log(data, trouble.node, trouble.time_us):
+    if is_collected or is_from_service or has_log(data, trouble.node, trouble.time_us):
         steps = _without_log_search(agent_log(data, trouble.resource), steps)
     if is_from_service or any(lead.origin is MessageOrigin.SERVICE for lead in decision.leads):
         steps = tuple(step for step in steps if step != own_log_step(trouble.resource, trouble.node, trouble.time_us))
@@ -102,7 +102,7 @@ def _gave_no_reason(decision: Decision) -> bool:
 
 
 def _with_trace(data: ClusterData, trouble: Trouble, failure: Failure, steps: tuple[str, ...]) -> tuple[str, ...]:
-    """Put the trace in place of the advice to read the service's log.  Logs that were not gathered come first."""
+    """Put the trace in place of the advice to read the service's log.  Logs that were not collected come first."""
     if not (trace_of(data, failure) or has_log(data, trouble.node, trouble.time_us)):
         return steps
     trace = tuple(trace_steps(data, failure))

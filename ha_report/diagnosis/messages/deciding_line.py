@@ -16,7 +16,7 @@ from ha_report.diagnosis.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.messages.program_messages import messages_in, messages_of, related_messages, statements_of
 from ha_report.diagnosis.messages.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.symptom_match import error_class_symptom
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.routine import baseline
 from ha_report.evidence.said import is_usual
 from ha_report.evidence.troubles.model import Trouble, TroubleKind

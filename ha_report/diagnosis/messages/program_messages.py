@@ -23,7 +23,7 @@ from ha_report.diagnosis.messages.pasted_lines import (
     unresolved_lines,
 )
 from ha_report.evidence.adjacent import logged_just_before
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.said import collected_lines, in_own_logs
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.troubles.timestamps import stamps_of
@@ -165,8 +165,8 @@ def related_messages(
     is_new, is_daemon = few_repeats(_MAX_REPEATS), not names.isdisjoint(CLUSTER_DAEMONS)
 
     def is_wanted(line: str) -> bool:
-        is_telling = (names and naming.search(line.lower())) or (is_informative(line) and is_new(line))
-        return bool(is_telling) and (is_daemon or is_outside_cluster(line))
+        is_relevant = (names and naming.search(line.lower())) or (is_informative(line) and is_new(line))
+        return bool(is_relevant) and (is_daemon or is_outside_cluster(line))
 
     lines: list[tuple[ProgramMessage, str]] = []
     for message in evidence_on(data, trouble).logged(period, is_wanted, node):

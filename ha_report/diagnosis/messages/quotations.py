@@ -51,8 +51,8 @@ def testimony_of(data: ClusterData, trouble: Trouble, known: Cause) -> Testimony
     is_settled = known.confidence == CERTAIN and known.basis.names_cause
     candidates = quoted if is_settled else (*quoted, *leads)
     to_explain = _lines_to_explain(known, reason, candidates)
-    is_reason_told = known.symptom is None and reason and is_mentioned(reason.words, known.clause)
-    if reason and is_reason_told and not signal_cause(data, trouble):
+    is_reason_quoted = known.symptom is None and reason and is_mentioned(reason.words, known.clause)
+    if reason and is_reason_quoted and not signal_cause(data, trouble):
         quoted += _other_agent_errors(data, trouble, reason)
     return Testimony(reason, headline, quoted, to_explain)
 
@@ -178,7 +178,7 @@ def _concerns_trouble(data: ClusterData, trouble: Trouble, line: ProgramMessage)
     In a bundle, another program's line must name something that the resource uses.
     """
     if line.origin is not MessageOrigin.BYSTANDER or not (
-        trouble.failure and line.source and line.source.file in data.gathered
+        trouble.failure and line.source and line.source.file in data.collected
     ):
         return True
     values = (parameters_of(data, trouble.resource) or {}).values()

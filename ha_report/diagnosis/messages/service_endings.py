@@ -22,7 +22,7 @@ from ha_report.diagnosis.cause import (
     ProgramMessage,
 )
 from ha_report.diagnosis.messages.program_messages import messages_of
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.message_form import LogLevel, is_shutdown_request

@@ -22,7 +22,7 @@ from ha_report.diagnosis.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.messages.program_messages import messages_in
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
-from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.lines.collected_sections import collected_sections
 from ha_report.logs.lines.named_things import Error
 
 _FULL_PERCENT = 100
@@ -80,7 +80,7 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
 def _with_largest_directory(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
     """Return a fault with the deepest directory that holds more than half of what is used."""
     heading = f"inodes {disk.mount}" if disk.of_inodes else f"space {disk.mount}"
-    lines = gathered_sections(inquiry.data, inquiry.node, "culprits.txt").get(heading, [])
+    lines = collected_sections(inquiry.data, inquiry.node, "culprits.txt").get(heading, [])
     sizes = [(int(match[1]), match[2], line) for line in lines if (match := _USAGE.fullmatch(line.text))]
     total = next((size for size, path, _ in sizes if path == disk.mount), 0)
     large = [entry for entry in sizes if entry[1] != disk.mount and 0 < total < 2 * entry[0]]

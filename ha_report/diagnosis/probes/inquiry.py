@@ -18,7 +18,7 @@ from ha_report.cluster.time_tolerances import RECENT_PAST
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.advice.command_type import concrete_values
-from ha_report.evidence.gather import LazyEvidence, evidence_on
+from ha_report.evidence.on_trouble import LazyEvidence, evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.last_state import resource_location

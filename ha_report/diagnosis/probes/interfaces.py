@@ -116,7 +116,7 @@ def _interface_down_fault(inquiry: Inquiry, network: NodeNetwork, address: str) 
     fact = inquiry.fact(Phrase("The interface {nic} is down on {node}.", **words), *down.values())
     effect = inquiry.fact(
         Phrase(
-            "When the files were gathered {interfaces} was administratively down: it keeps its address, but has no"
+            "When the files were collected {interfaces} was administratively down: it keeps its address, but has no"
             " route.",
             interfaces=Phrase("{names} of {node}", names=words["nic"], node=inquiry.node),
         )

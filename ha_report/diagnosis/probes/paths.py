@@ -27,7 +27,7 @@ from ha_report.diagnosis.probes.file_systems import probe_mount
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.files.needed_paths import PATH_KINDS
 from ha_report.knowledge.confidence import POSSIBLE
-from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.lines.collected_sections import collected_sections
 
 _TEXT_SUFFIXES = (".conf", ".cfg", ".cnf", ".ini", ".json", ".toml", ".xml", ".yaml", ".yml", ".pem", ".key")
 
@@ -144,7 +144,7 @@ def _dangling_link_fault(inquiry: Inquiry, path: str) -> Fault | None:
 
 def missing_link_target(data: ClusterData, node: str, path: str) -> tuple[str, Source] | None:
     """Return the absolute target of a dangling link, and the line that shows it; None for any other path."""
-    lines = gathered_sections(data, node, "culprits.txt").get("links", ())
+    lines = collected_sections(data, node, "culprits.txt").get("links", ())
     links = [(*line.text.partition("\t")[::2], Source(line.file, line.line)) for line in lines]
     links += [(row.word(0), row.word(1), row.source) for row in system_of(data, node).needs if row.kind == "link"]
     for link, target, source in links:

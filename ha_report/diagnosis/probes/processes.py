@@ -16,7 +16,7 @@ from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.evidence.voice import voice_of
 from ha_report.history.nodes.lock_holders import held_locks
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.lines.collected_sections import collected_sections
 from ha_report.logs.lines.named_things import Error
 
 _KILL = lazy_compile(r"(?:\S*/)?kill (?!-0 |-(?:SIG)?(?:CONT|HUP|USR\d) )")
@@ -35,7 +35,7 @@ def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
     for lock in held_locks(inquiry.data, inquiry.node):
         if lock.path in paths or posixpath.dirname(lock.path) in paths:
             words = {"process": lock.program, "path": lock.path, "node": inquiry.node}
-            fact = Phrase("{process} still held it on {node} when the files were gathered.", **words)
+            fact = Phrase("{process} still held it on {node} when the files were collected.", **words)
             step = Phrase("On {node}, let {process} finish, or stop it. Do not delete the lock while it runs:", **words)
             confidence = CERTAIN if is_proved else LIKELY
             yield Fault(
@@ -80,7 +80,7 @@ def _line_of_last_start(inquiry: Inquiry, unit: str | None, pattern: re.Pattern[
     """Return a matching line that a unit's processes wrote at its last start before the logs begin."""
     if unit is None:
         return None
-    for line in gathered_sections(inquiry.data, inquiry.node, "last_starts.txt").get(unit, ()):
+    for line in collected_sections(inquiry.data, inquiry.node, "last_starts.txt").get(unit, ()):
         if pattern.search(line.text) and inquiry.data.fields_of(line.text).program != "systemd":
             return Source(line.file, line.line)
     return None

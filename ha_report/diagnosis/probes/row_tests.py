@@ -104,7 +104,7 @@ def _missing_constraints(data: ClusterData, name: str, provider: str) -> dict[st
 
 
 def _verify_not_mounted(inquiry: Inquiry) -> TestResult:
-    """Test whether the file system that /etc/fstab has for the path was not mounted when the files were gathered."""
+    """Test whether the file system that /etc/fstab has for the path was not mounted when the files were collected."""
     probe = probe_mount(inquiry, inquiry.subject) if inquiry.subject else NOT_KNOWN
     if fault := probe.fault:
         return TestResult(
@@ -224,7 +224,7 @@ def _existed_before(inquiry: Inquiry, status: PathStatus) -> bool:
 
 
 def account_missing(inquiry: Inquiry) -> TestResult:
-    """Test whether the node has no user with the name of the subject; groups are not gathered."""
+    """Test whether the node has no user with the name of the subject; groups are not collected."""
     is_group = any("group " in message.words.lower() for message in inquiry.messages)
     if is_group or not inquiry.subject:
         return _UNKNOWN
@@ -249,7 +249,7 @@ def port_taken(inquiry: Inquiry) -> TestResult:
     if probe.state is not ProbeState.SOUND:
         return _from_probe(inquiry, probe, port)
     fact = Phrase(
-        "When the files were gathered, nothing listened on port {port} on {node}.", port=port, node=inquiry.node
+        "When the files were collected, nothing listened on port {port} on {node}.", port=port, node=inquiry.node
     )
     return TestResult(holds=False, fact=fact, is_sure=False)
 
@@ -286,7 +286,7 @@ def no_space(inquiry: Inquiry) -> TestResult:
     if fullest is None or fullest.used_percent >= NEARLY_FULL_PERCENT:
         return _UNKNOWN
     words = {"node": inquiry.node, "percent": str(fullest.used_percent)}
-    fact = Phrase("When the files were gathered, df showed no more than {percent} % in use on {node}.", **words)
+    fact = Phrase("When the files were collected, df showed no more than {percent} % in use on {node}.", **words)
     return TestResult(holds=False, fact=fact, sources=(fullest.source,), is_sure=False)
 
 
@@ -314,7 +314,7 @@ def no_memory(inquiry: Inquiry) -> TestResult:
         return _UNKNOWN
     available, line = sizes["Available"]
     words = {"node": inquiry.node, "size": f"{available // 1024:,}"}
-    fact = Phrase("When the files were gathered, {size} MiB were available on {node}.", **words)
+    fact = Phrase("When the files were collected, {size} MiB were available on {node}.", **words)
     return TestResult(holds=False, fact=fact, sources=(Source(file, line),))
 
 
@@ -339,7 +339,7 @@ def _is_node_data_relevant(inquiry: Inquiry) -> bool:
 
 def _exists_now_result(inquiry: Inquiry, name: str, source: Source) -> TestResult:
     fact = Phrase(
-        "{node} had {name} when the files were gathered: it may have been added since.", node=inquiry.node, name=name
+        "{node} had {name} when the files were collected: it may have been added since.", node=inquiry.node, name=name
     )
     return TestResult(holds=False, fact=fact, sources=(source,), is_sure=False)
 

@@ -9,7 +9,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.activities import Activity, activities_before
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
 from ha_report.evidence.waited.wait_words import program_of
-from ha_report.logs.lines.gathered_sections import gathered_lines
+from ha_report.logs.lines.collected_sections import collected_lines
 from ha_report.logs.lines.named_things import Message
 from ha_report.logs.reader.recorder_lines import RecorderLine
 
@@ -21,7 +21,7 @@ _UNSENT = lazy_compile(r"tcp +ESTAB +\d+ +(?P<bytes>[1-9]\d*) +\S+ +(?P<peer>\S+
 
 
 class PipeEnd(NamedTuple):
-    """The process that had a named pipe among its arguments when the files were gathered."""
+    """The process that had a named pipe among its arguments when the files were collected."""
 
     program: str
     sources: tuple[Source, ...]
@@ -48,7 +48,7 @@ def other_end_of(data: ClusterData, node: str, wait: LastingWait) -> PipeEnd | N
     if kind_of(last) != "fifo" or not (path := last.word("object")):
         return None
     rows = (
-        (line, _PROCESS.match(line.text)) for line in gathered_lines(data, node, "sysstats.txt") if path in line.text
+        (line, _PROCESS.match(line.text)) for line in collected_lines(data, node, "sysstats.txt") if path in line.text
     )
     users = [(line, row) for line, row in rows if row and _is_other_user(row["command"], path, last)]
     if not users:
@@ -58,7 +58,7 @@ def other_end_of(data: ClusterData, node: str, wait: LastingWait) -> PipeEnd | N
     if len(programs) != 1:
         return None
     end = PipeEnd(programs.pop(), (Source(line.file, line.line),))
-    for socket in gathered_lines(data, node, "sockets.txt"):
+    for socket in collected_lines(data, node, "sockets.txt"):
         if (stuck := _UNSENT.match(socket.text)) and f"pid={row['pid']}," in stuck["users"]:
             return PipeEnd(end.program, (*end.sources, Source(socket.file, socket.line)), stuck["peer"], stuck["bytes"])
     return end

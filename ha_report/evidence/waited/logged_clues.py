@@ -20,7 +20,7 @@ from ha_report.evidence.said import first_of_each_shape
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.voice import voice_of
 from ha_report.history.nodes.boots import boots_by_node
-from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.lines.collected_sections import collected_sections
 from ha_report.logs.reader.jobs import (
     cron_runs,
     finished_unit_in,
@@ -74,7 +74,7 @@ def long_job_clues(data: ClusterData, trouble: Trouble, run: TimeRange) -> Itera
         needs = {
             need.word(0): need for need in system_of(data, trouble.node).needs if need.resource == trouble.resource
         }
-        for line in gathered_sections(data, trouble.node, "culprits.txt").get(f"job {job.name}", ()):
+        for line in collected_sections(data, trouble.node, "culprits.txt").get(f"job {job.name}", ()):
             for path in (word for word in line.text.split() if word in needs and _LOCK_FILE.search(word)):
                 clauses.append(Phrase("both it and {resource} use {path}", resource=trouble.resource, path=path))
                 proof += (line, data.quotes.evidence(needs[path].source))

@@ -71,7 +71,7 @@ def _with_node_name(data: ClusterData, change: Change) -> Change:
 
 def _input_begin_us(data: ClusterData) -> int:
     """Return the earliest time that the input covers; older modification times of files are not reported."""
-    times = (data.gathered_since_us, *(interval.begin_us for interval in all_run_intervals(data)[:1]))
+    times = (data.collected_since_us, *(interval.begin_us for interval in all_run_intervals(data)[:1]))
     return min((time_us for time_us in times if time_us is not None), default=END_OF_TIME)
 
 

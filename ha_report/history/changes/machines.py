@@ -26,7 +26,7 @@ _SYSTEM_DIRECTORY = lazy_compile(
 _WRAPPERS = lazy_compile(
     r"^(?:(?:\S*/)?(?:(?:timeout|nice|ionice|nohup|setsid|env)(?: -\S+| [\d.]+[smhd]?| \w+=\S*){0,8} (?=[/a-z])|(?:ba|da)?sh (?=/))){1,4}"
 )
-_WATCH_SCRIPT = "/var/lib/ha-report/gather"  # by which `watch` gathers a bundle
+_WATCH_SCRIPT = "/var/lib/ha-report/gather"  # by which `watch` collects a bundle
 # Commands that only read, and shells, as sudo does not log what is typed into them.
 _READ_ONLY_COMMAND = lazy_compile(
     r"(?:cat|less|more|head|tail|[ez]?grep|zcat|ls|stat|df|du|ps|top|ss|netstat|lsof|id|true|test|dmesg|journalctl|diff"

@@ -13,7 +13,7 @@ class SavedCib(NamedTuple):
 
     file: str
     revision: Revision
-    seen_us: int  # when the scheduler saved it, or when it was gathered
+    seen_us: int  # when the scheduler saved it, or when it was collected
     last_seen_us: int  # likewise, for the last file with this epoch
     written_us: int | None  # of its last change, if the node's zone is that of the logs
     is_input: bool  # the file is a scheduler input

@@ -141,8 +141,8 @@ def _boot_reports(data: ClusterData, node: str, journal_boots: list[ListedBoot])
 def _logged_since_us(data: ClusterData) -> int | None:
     """Return when the logs of a bundle begin.  Its scheduler inputs and the logs of its services can be much older."""
     logs = (file for file in data.inputs if file.is_log and not file.path.endswith("service_logs.txt"))
-    times = (file.first_time_us - ROUNDING for file in logs if file.path in data.gathered and file.first_time_us)
-    return last_of(min(times, default=None), data.gathered_since_us)
+    times = (file.first_time_us - ROUNDING for file in logs if file.path in data.collected and file.first_time_us)
+    return last_of(min(times, default=None), data.collected_since_us)
 
 
 def _has_wrong_clock(data: ClusterData, boot_event: TimedEvent) -> bool:

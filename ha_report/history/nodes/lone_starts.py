@@ -23,7 +23,7 @@ def is_alone(data: ClusterData, times: LogTimes, node: str, time_us: int) -> boo
     """Say whether a node was alone at a time, by its own log and that of a node that would have seen it join."""
     starts = (start for start in _lone_starts(data).overlapping(time_us, time_us) if start.departure.node == node)
     witnesses = {report.writer for start in starts for report in start.departure.reports if report.writer}
-    # The logs of one gathering end a little apart.
+    # The logs of one collection end a little apart.
     return any(times.covers(each, time_us) or times.covers(each, time_us - ONE_COLLECTION) for each in witnesses)
 
 

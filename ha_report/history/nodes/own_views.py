@@ -32,7 +32,7 @@ def without_states(snapshot: Snapshot) -> Snapshot:
 
 
 def views_of_cluster(snapshots: Sequence[Snapshot]) -> list[Snapshot]:
-    """Return the snapshots without the own views of nodes, if the last gathering has a status from a partition with quorum."""
+    """Return the snapshots without the own views of nodes, if the last collection has a status from a partition with quorum."""
     timed = [snapshot for snapshot in snapshots if snapshot.time_us and not snapshot.input_name]
     last = [snapshot for snapshot in timed if follows_within(snapshot, timed[-1], ONE_COLLECTION)]
     quorate = next((each for each in reversed(last) if each.cluster.quorum and each.cluster.dc), None)

@@ -59,8 +59,8 @@ def _failed_start(data: ClusterData, resource: str, node: str, unit: Unit) -> Un
     if not (failed := _FAILED_COMMAND.search(command.value)):
         return None
     starts = _successful_starts(data, resource, node)
-    gathered_us = next((file.time_us for file in data.facts if file.file == state.source.file), None)
-    if starts and time_or_end(starts[0]) - ROUNDING > (gathered_us or END_OF_TIME):
+    collected_us = next((file.time_us for file in data.facts if file.file == state.source.file), None)
+    if starts and time_or_end(starts[0]) - ROUNDING > (collected_us or END_OF_TIME):
         return None  # the properties describe an earlier start
     since_us, output = _first_time_and_output(data, resource, node, unit.name, starts)
     return UnnoticedFailedStart(

@@ -32,7 +32,7 @@ from ha_report.history.operations.folded_failures import failures, lines_of_agen
 from ha_report.history.operations.model import Failure
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.logs.lines.agent_lines import agent_message
-from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.lines.collected_sections import collected_sections
 
 # "timeout=20000ms", or as pcmk__readable_interval() writes it: "after 20s", "within 1m40s".
 _TIMEOUT = lazy_compile(r"(?:timeout=|after |within )((?:\d{1,12}(?:\.\d{1,3})?(?:ms|[dhms])){1,4}|\d{1,12})\b")
@@ -131,7 +131,7 @@ def texts_of_good_starts(data: ClusterData, resource: str) -> set[str]:
     texts = {
         _AGENT_LEVEL.sub("", data.fields_of(line.text).message)
         for node in known_nodes(data)
-        for line in gathered_sections(data, node, "last_starts.txt").get(resource, ())
+        for line in collected_sections(data, node, "last_starts.txt").get(resource, ())
     }
     for node, started_us in _good_starts(data, resource):
         begin_us = started_us - DEFAULT_TIMEOUT

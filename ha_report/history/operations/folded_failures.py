@@ -188,7 +188,7 @@ def _pasted_by_resource(data: ClusterData) -> dict[str, list[Event]]:
 
 
 def _only_pasted(data: ClusterData, lines: Iterable[Event]) -> list[Event]:
-    pasted = (_with_printed_level(event) for event in lines if event.file not in data.gathered)
+    pasted = (_with_printed_level(event) for event in lines if event.file not in data.collected)
     return [event for event in pasted if not is_noise(event)]
 
 

@@ -20,8 +20,8 @@ def _begin_of_logs(data: ClusterData) -> int | None:
     status_files = {snapshot.file for snapshot in data.snapshots}
     logs = (entry for entry in data.inputs if entry.path not in status_files)
     begins = {entry.path: entry.first_time_us for entry in logs if entry.first_time_us is not None}
-    gathered = [time_us for path, time_us in begins.items() if path in data.gathered]
-    return min(gathered or begins.values(), default=None)
+    collected = [time_us for path, time_us in begins.items() if path in data.collected]
+    return min(collected or begins.values(), default=None)
 
 
 def is_outdated(data: ClusterData, finding: Finding) -> bool:

@@ -47,7 +47,7 @@ def node_messages(
 def service_messages(
     data: ClusterData, node: str | None, period: TimeRange, own_logs: Callable[[str], bool]
 ) -> list[LogMessage]:
-    """Return the last messages of a period in some services' own logs, and in the gathered statuses of units."""
+    """Return the last messages of a period in some services' own logs, and in the collected statuses of units."""
     files = _service_logs_of(data, node)
     latest = log_reader(data).messages(whole_seconds(period), files=files, own_logs=own_logs, backwards=True)
     return [message for message in islice(latest, MAX_MESSAGES) if _is_of_node(data, message, node)][::-1]
@@ -157,7 +157,7 @@ def _is_system_log(file: InputFile) -> bool:
 
 
 def _is_of_node(data: ClusterData, message: LogMessage, node: str | None) -> bool:
-    """Say whether a node may have written a message.  A log on shared storage is gathered where that is mounted by then."""
+    """Say whether a node may have written a message.  A log on shared storage is collected where that is mounted by then."""
     if node is None or message.node in (node, None):
         return True
     return message.origin is not None and is_below(message.origin, *cluster_mounts(data))

@@ -10,8 +10,8 @@ _MAX_COMPRESSED_LINES = 10_000  # a longer compressed file is not unpacked a sec
 
 @per_cluster
 def pasted_text(data: ClusterData) -> dict[str, list[Evidence]]:
-    """Return the last lines of each file that no collector gathered, without routine lines of cron and logins."""
-    pasted_files = (entry for entry in data.inputs if entry.skipped is None and entry.path not in data.gathered)
+    """Return the last lines of each file that no collector collected, without routine lines of cron and logins."""
+    pasted_files = (entry for entry in data.inputs if entry.skipped is None and entry.path not in data.collected)
     return {entry.path: _last_lines(data, entry) for entry in pasted_files}
 
 

@@ -1,6 +1,6 @@
 """Finds the unit of a job that systemd names only by its description, as it does on RHEL and SLES.
 
-The unit's settings tell it, if they were gathered.  Otherwise the log does: when a service ends, systemd logs the result
+The unit's settings tell it, if they were collected.  Otherwise the log does: when a service ends, systemd logs the result
 under the unit's name, and in the next line the end of the job.  A long job that neither names goes by its description.
 
 Sources: src/core/job.c and unit.c of systemd 239 to 252; units/ of the same; lib/services/systemd.c of Pacemaker.

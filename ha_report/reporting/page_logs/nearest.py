@@ -29,7 +29,7 @@ class Focus(NamedTuple):
 
     time_us: int
     end_us: int
-    is_told: bool = False  # the headline is about it
+    is_main: bool = False  # the headline is about it
 
 
 class Surroundings:
@@ -39,7 +39,7 @@ class Surroundings:
         self.centre_us = _whole_second(focus.time_us)  # the copies of a message are matched within a second
         self.begin_us = self.centre_us - BASELINE_LOOK_BACK
         self.end_us = max(focus.end_us, focus.time_us) + TROUBLE_ONSET
-        self.is_told = focus.is_told
+        self.is_main = focus.is_main
         self.messages: list[LogMessage] = []  # the nearest first
         self.first_signs: list[LogMessage] = []  # unusual ones from before those
         self.unrelated: Counter[str] = Counter()  # lines that were passed over, by program
@@ -118,12 +118,12 @@ def read_around(
     bounded = _BoundedReader(reader, scope, max(len(surroundings), 1))
     for around in surroundings:
         around.keep_within(asked)
-    told_first = sorted(surroundings, key=lambda around: (not around.is_told, -around.centre_us))
-    turns = deque((around, bounded.outwards(around)) for around in told_first)
+    main_first = sorted(surroundings, key=lambda around: (not around.is_main, -around.centre_us))
+    turns = deque((around, bounded.outwards(around)) for around in main_first)
     messages_left, characters_left = MAX_MESSAGES, MAX_CHARACTERS
     while turns and messages_left > 0 and characters_left > 0:
         around, messages = turns.popleft()
-        share = max(len(turns), 1) if around.is_told else 1
+        share = max(len(turns), 1) if around.is_main else 1
         if taken := list(islice(messages, min(share, messages_left))):
             around.messages += taken
             messages_left -= len(taken)
@@ -171,7 +171,7 @@ def _without_overlaps(focuses: Iterable[Focus]) -> list[Surroundings]:
     for around in map(Surroundings, sorted(focuses)):
         if surroundings and around.centre_us - surroundings[-1].centre_us <= SETTLED:
             surroundings[-1].end_us = max(surroundings[-1].end_us, around.end_us)
-            surroundings[-1].is_told |= around.is_told
+            surroundings[-1].is_main |= around.is_main
         else:
             surroundings.append(around)
     for earlier, later in pairwise(surroundings):

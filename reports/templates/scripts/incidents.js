@@ -12,7 +12,7 @@
   const panelOf = (tab) => document.getElementById(tab.hash.slice(1));
   const numberOf = (tab) => tab.hash.split("-")[1];
   const tabWith = (number) => tabs.find((tab) => numberOf(tab) === number);
-  const told = tabs.find((tab) => panelOf(tab).querySelector("h1"));
+  const mainTab = tabs.find((tab) => panelOf(tab).querySelector("h1"));
 
   const open = (chosen) => {
     for (const tab of tabs) {
@@ -47,7 +47,7 @@
   const choose = (tab) => {
     open(tab);
     selectTime(tab);
-    address.set("incident", tab === told ? null : numberOf(tab));
+    address.set("incident", tab === mainTab ? null : numberOf(tab));
     tab.focus();
   };
 
@@ -92,12 +92,12 @@
     }
   };
   const asked = tabWith(address.get("incident"));
-  open(asked ?? told);
+  open(asked ?? mainTab);
   if (address.get("t") === null) {
     if (asked) {
       selectTime(asked);
     } else if (!haReport.timeline?.focus) {
-      showInTimeline(told, false);
+      showInTimeline(mainTab, false);
     }
   }
   follow();

@@ -41,5 +41,5 @@
     }
   });
   widener.firstElementChild.addEventListener("click", () => narrow());
-  showIncident(story.dataset.told);
+  showIncident(story.dataset.main);
 })();

@@ -26,7 +26,7 @@ ATTACKS = {
     "link that climbs": ([link("passwd", "../../../../etc/passwd")], "points outside"),
     "link to nothing": ([link("dangling", "not-there")], "leads nowhere"),
     "link to itself": ([link("circle", "circle")], "leads nowhere"),
-    "link to its own folder": ([link("d/loop", ".")], "parent folders"),
+    "link to its own directory": ([link("d/loop", ".")], "parent directories"),
     "link with a very long target": ([link("l", "t" * 5000)], "too long"),
     "hard link out": ([link("shadow", "/etc/shadow", tarfile.LNKTYPE)], "absolute"),
     "hard link that climbs": ([link("shadow", "../archive", tarfile.LNKTYPE)], "points outside"),
@@ -69,7 +69,7 @@ def test_an_existing_link_in_the_destination_is_not_followed(unpacked, tmp_path)
     (tmp_path / "into").mkdir()
     (tmp_path / "into/node01").symlink_to("..")
     done = unpacked(tar_of(member("node01/evil", b"x")))
-    assert [refusal.why for refusal in done.refused] == ["a file is in the place of its parent folder"]
+    assert [refusal.why for refusal in done.refused] == ["a file is in the place of its parent directory"]
 
 
 def test_of_two_members_with_one_name_the_last_counts_and_the_first_is_named(unpacked):

@@ -63,7 +63,7 @@ def test_the_jobs_of_the_window_are_described_after_a_failure(node):
     assert " gzip\n" in said
 
 
-def test_the_descriptions_of_started_services_are_gathered_unless_they_are_command_lines(node):
+def test_the_descriptions_of_started_services_are_collected_unless_they_are_command_lines(node):
     said = node.sh("""
         journalctl() { printf 'UNIT=%s\\n' tidy.service run-u7.service web.service data.mount; }
         systemctl() { echo "$*"; }

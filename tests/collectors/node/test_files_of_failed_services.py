@@ -19,7 +19,7 @@ pytestmark = pytest.mark.bulk
 UNIT = 'class="systemd" type="ledger"'
 
 
-def test_a_file_that_a_setting_names_is_gathered_unless_it_may_hold_logins(node):
+def test_a_file_that_a_setting_names_is_collected_unless_it_may_hold_logins(node):
     rules, logins = (node.write(f"etc/app/{name}", "x") for name in ("rules", "list"))
     with_config(node, f"filter = '{rules}'\nauth_file = {logins}\nstore = {node.write('data/rows', 'x')}\n")
     assert list(node.files()) == ["/app/app.conf", "/etc/app/rules"]
@@ -127,7 +127,7 @@ def test_a_log_that_is_not_a_usual_one_keeps_the_lines_near_a_failure_too(node):
 
 
 @pytest.mark.parametrize(("parent", "found"), [("clone", ["/srv/db/log/today.log"]), ("group", [])])
-def test_a_replica_s_logs_are_gathered_without_a_failure_but_only_those_of_its_account(node, parent, found):
+def test_a_replica_s_logs_are_collected_without_a_failure_but_only_those_of_its_account(node, parent, found):
     if os.getuid():
         pytest.skip("needs root, to give files to another account")
     node.write("work/cib.xml", f'<{parent} id="c">\n<primitive id="r" class="ocf" type="pgsql"/>\n</{parent}>\n')
@@ -139,7 +139,7 @@ def test_a_replica_s_logs_are_gathered_without_a_failure_but_only_those_of_its_a
 
 
 @pytest.mark.parametrize(
-    ("text", "is_gathered"),
+    ("text", "is_collected"),
     [
         ("Time\t\t    Id Command\tArgument\n", False),
         ("\t\t    12 Query\tSELECT 1\n", False),
@@ -147,6 +147,6 @@ def test_a_replica_s_logs_are_gathered_without_a_failure_but_only_those_of_its_a
         ("[ERROR] 12 Query was interrupted\n", True),
     ],
 )
-def test_a_query_log_is_left_out_whatever_its_name(node, text, is_gathered):
+def test_a_query_log_is_left_out_whatever_its_name(node, text, is_collected):
     log = node.write("var/log/db/node01.log", text)
-    assert ("node01.log" in node.sh(f"logs_of_other_nodes {log}; true")) == is_gathered
+    assert ("node01.log" in node.sh(f"logs_of_other_nodes {log}; true")) == is_collected

@@ -44,7 +44,7 @@ def test_a_boot_ended_in_the_window_if_the_time_until_the_next_one_touches_it(no
         ("pstore_messages", "var/lib/systemd/pstore/{}/001/dmesg.txt"),
     ],
 )
-def test_the_end_of_a_crash_is_gathered_unless_it_is_older_than_the_window(node, command, name):
+def test_the_end_of_a_crash_is_collected_unless_it_is_older_than_the_window(node, command, name):
     os.utime(node.write(name.format(1), "old\n"), (1e9, 1e9))
     node.write(name.format(2), "line\n" * 50_000 + "Kernel panic\n")
     said = node.sh(command)

@@ -299,7 +299,7 @@ def test_a_node_is_asked_for_the_paths_that_only_others_have_listed(tmp_path, ru
     assert not (tmp_path / "ran").exists()
 
 
-def test_a_log_that_a_configuration_names_is_gathered_unless_it_came_already(node):
+def test_a_log_that_a_configuration_names_is_collected_unless_it_came_already(node):
     usual, other = (node.write(f"var/log/{name}.log", f"line of {name}\n") for name in ("usual", "other"))
     node.write("work/service_logs.txt", f"==> {usual}\nline of usual\n")
     text = node.run(f"configured_paths() {{ one_per_line {usual} {other}; }}; {ITEMS['more_service_logs.txt'].command}")

@@ -55,7 +55,7 @@ def test_a_very_long_line_is_left_out_and_the_next_keeps_its_number(node):
 
 
 @pytest.mark.parametrize(
-    ("status", "choice", "is_gathered"),
+    ("status", "choice", "is_collected"),
     [
         ("", "failed", False),
         (FAILED.replace('"1"', '"0"'), "failed", False),
@@ -67,17 +67,17 @@ def test_a_very_long_line_is_left_out_and_the_next_keeps_its_number(node):
         (FAILED, "none", False),
     ],
 )
-def test_the_option_and_the_failures_decide_whose_files_are_gathered(node, status, choice, is_gathered):
+def test_the_option_and_the_failures_decide_whose_files_are_collected(node, status, choice, is_collected):
     with_config(node, "a", status=status)
-    assert bool(node.files(service_config=choice)) == is_gathered
+    assert bool(node.files(service_config=choice)) == is_collected
 
 
-@pytest.mark.parametrize(("seconds", "is_gathered"), [(60, True), (7200, False)])
-def test_a_failure_that_was_cleaned_up_counts_within_the_window(node, seconds, is_gathered):
+@pytest.mark.parametrize(("seconds", "is_collected"), [(60, True), (7200, False)])
+def test_a_failure_that_was_cleaned_up_counts_within_the_window(node, seconds, is_collected):
     with_config(node, "a", status="")
     line = "node01 pacemaker-attrd[5] notice: Setting fail-count-r#start_0[node01]: (unset) -> INFINITY"
     node.write("var/log/pacemaker/pacemaker.log", f"{ago(seconds, '%b %d %H:%M:%S')} {line}\n")
-    assert bool(node.files()) == is_gathered
+    assert bool(node.files()) == is_collected
 
 
 def test_the_agent_names_files_by_its_defaults_its_text_and_its_name(node):
@@ -98,7 +98,7 @@ def test_a_resource_has_the_files_of_its_template(node):
 
 
 @pytest.mark.parametrize(("file_mode", "folder_mode"), [(0o640, 0o755), (0o644, 0o750)])
-def test_a_file_that_not_every_account_may_read_is_gathered_only_on_request(node, file_mode, folder_mode):
+def test_a_file_that_not_every_account_may_read_is_collected_only_on_request(node, file_mode, folder_mode):
     with_config(node, "a", file_mode)
     (node.root / "app").chmod(folder_mode)
     assert node.files() == {"/app/app.conf (not gathered: not every account may read it)": ""}
@@ -109,7 +109,7 @@ def test_a_file_that_not_every_account_may_read_is_gathered_only_on_request(node
     ("name", "text"),
     [("rndc.key", "hidden"), ("a.conf", "-----BEGIN EC PRIVATE KEY-----\nhidden"), ("b.conf", "hidden\x01\x02")],
 )
-def test_keys_are_never_gathered_not_even_through_a_link(node, name, text):
+def test_keys_are_never_collected_not_even_through_a_link(node, name, text):
     with_config(node, "include link.conf")
     (node.root / "app/link.conf").symlink_to(node.write(name, text))
     said = node.sh("service_configurations", service_config="all")

@@ -185,7 +185,7 @@ def test_a_slow_login_is_waited_for_and_a_node_that_is_off_is_not(collect):
     states = {name: node["state"] for name, node in nodes_of(collect.here / "x").items()}
     assert states == {"late": "complete", "busy": "complete", "off": "unreachable"}
     assert "late: waiting for the login" in done.stderr
-    assert "off: not gathered: it does not answer; if it is only slow, raise --ssh-timeout" in done.stderr
+    assert "off: not collected: it does not answer; if it is only slow, raise --ssh-timeout" in done.stderr
     assert (collect.fake / "arguments").read_text().count("-- off ") == 1
 
 

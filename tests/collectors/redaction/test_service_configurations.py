@@ -217,9 +217,9 @@ def test_what_a_node_prints_of_these_files_has_no_secret_once_it_is_masked(node)
     with_config(node, "".join(f'include "{path[1:]}"\n' for path in FILES))
     printed = node.sh("service_configurations")
     clean = masked(printed)
-    gathered = [secret for secret in SECRETS if secret in printed]
-    assert len(gathered) > len(FILES)
-    assert [secret for secret in gathered if secret in clean] == []
+    collected = [secret for secret in SECRETS if secret in printed]
+    assert len(collected) > len(FILES)
+    assert [secret for secret in collected if secret in clean] == []
     assert clean.count("\n") == printed.count("\n")
     for setting in ("listen 443 ssl;", "bind-address = 0.0.0.0", "server cache1 10.0.0.1:6379 check", "User=orders"):
         assert setting in clean

@@ -63,7 +63,7 @@ def test_without_a_failure_the_program_is_only_checked(program):
 def test_the_program_gets_the_verdict_on_the_new_bundle(program, tmp_path, monkeypatch):
     monkeypatch.setattr(installation, "HOME", tmp_path)
     monkeypatch.setattr(watch, "SETTLE_S", 0)
-    monkeypatch.setattr(watch, "_gather_bundle", lambda dest, **_: shutil.copytree(demo.path("nic"), dest))
+    monkeypatch.setattr(watch, "_collect_bundle", lambda dest, **_: shutil.copytree(demo.path("nic"), dest))
     monkeypatch.setattr(os, "nice", int)
     monkeypatch.setattr(watch.syslog, "syslog", lambda _level, _text: None)
     done = CliRunner().invoke(watch.watch, ["gather", "--then", str(program)], input="r_ip start on node02\n")

@@ -74,7 +74,7 @@ def test_a_node_that_was_shut_down_is_no_failure(alert):
 
 def test_the_syslog_says_why_sudo_refused(alert):
     [line] = alert(MONITOR, sudo="echo 'sudo: a password is required' >&2; exit 1")
-    assert line.endswith("r_ip monitor on node01: no bundle was gathered: sudo: a password is required")
+    assert line.endswith("r_ip monitor on node01: no bundle was collected: sudo: a password is required")
 
 
 def test_an_incident_begins_with_what_has_not_failed_before(tmp_path):

@@ -1,4 +1,4 @@
-"""`ha-report watch list`, and the gathering where it is not switched on."""
+"""`ha-report watch list`, and the collection where it is not switched on."""
 
 import subprocess
 from datetime import datetime, timezone
@@ -41,7 +41,7 @@ def test_the_latest_bundle_is_listed_last(home):
     assert CliRunner().invoke(watch, ["list"]).stdout.splitlines() == sorted(map(str, folders))
 
 
-def test_a_failure_after_it_was_switched_off_gathers_nothing(home):
+def test_a_failure_after_it_was_switched_off_collects_nothing(home):
     done = CliRunner().invoke(watch, ["gather"], input="start of r_ip failed on node01\n")
     assert (done.exit_code, done.output, home.exists()) == (0, "", False)
 

@@ -1,4 +1,4 @@
-"""Healthy clusters of tests/lab/kinds, gathered after `kinds maintain`, raise no alarm."""
+"""Healthy clusters of tests/lab/kinds, collected after `kinds maintain`, raise no alarm."""
 
 import pytest
 from click.testing import CliRunner

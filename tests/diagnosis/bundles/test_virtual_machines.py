@@ -34,7 +34,7 @@ def proof_of(finding):
     [
         ("oom-kill", "web", "Memory cgroup out of memory: Killed process 2967 (nginx)"),
         ("unit-apparmor", "web", "/etc/nginx/conf.d/upload.conf"),
-        ("busy", "web", "/etc/nginx/conf.d/upload.conf"),  # unit-apparmor again, gathered from loaded nodes
+        ("busy", "web", "/etc/nginx/conf.d/upload.conf"),  # unit-apparmor again, collected from loaded nodes
         ("sbd-disk-lost", None, "/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_sbd"),
     ],
 )
@@ -58,7 +58,7 @@ def test_a_node_whose_kernel_panicked_was_lost_without_a_shutdown():
     )
 
 
-def test_what_collect_gathers_from_healthy_machines_has_no_finding_above_a_notice():
+def test_what_collect_collects_from_healthy_machines_has_no_finding_above_a_notice():
     report = report_of("set-up-web")
     assert {finding["severity"] for finding in report["findings"]} == {"notice"}
     assert (report["state"]["nodes_online"], report["state"]["resources_running"]) == (2, 3)

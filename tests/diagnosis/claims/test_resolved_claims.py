@@ -37,7 +37,7 @@ STOPPED_BY_SCHEDULE = {
 
 
 def as_in_a_bundle(data):
-    return replace(data, gathered=frozenset(entry.path for entry in data.inputs))
+    return replace(data, collected=frozenset(entry.path for entry in data.inputs))
 
 
 @pytest.mark.parametrize(

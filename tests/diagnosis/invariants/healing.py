@@ -52,11 +52,11 @@ def recovery_of(data):
 
 
 def _drbd_statuses(data):
-    """Return a healthy replacement for each gathered status of DRBD: it has no time, so no later file supersedes it."""
+    """Return a healthy replacement for each collected status of DRBD: it has no time, so no later file supersedes it."""
     return {
         connection.source.file: DRBD_CONNECTED.format(device=connection.device)
         for _, connection in drbd_connections(data)
-        if connection.source.file in data.gathered
+        if connection.source.file in data.collected
     }
 
 

@@ -28,12 +28,12 @@ FILES = {
         (probe_unit, "a.service", "b.service"),
     ],
 )
-def test_a_probe_answers_only_for_a_node_whose_files_were_gathered(tmp_path, probe, sound, broken):
+def test_a_probe_answers_only_for_a_node_whose_files_were_collected(tmp_path, probe, sound, broken):
     (tmp_path / "node02").mkdir()
     for name, text in FILES.items():
         (tmp_path / "node02" / name).write_text(text)
     with data_of(tmp_path) as data:
-        gathered, other = (inquiry_into(data, "books", node) for node in ("node02", "node01"))
-        assert probe(gathered, sound).state is ProbeState.SOUND
-        assert probe(gathered, broken).fault.culprit == str(broken)
+        collected, other = (inquiry_into(data, "books", node) for node in ("node02", "node01"))
+        assert probe(collected, sound).state is ProbeState.SOUND
+        assert probe(collected, broken).fault.culprit == str(broken)
         assert probe(other, broken).state is ProbeState.UNKNOWN

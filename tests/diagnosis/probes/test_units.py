@@ -153,7 +153,7 @@ DENIALS = {
         "cannot open /srv/a/db",
         '"/srv/a/db w,"',
     ),
-    "parent folder": (
+    "parent directory": (
         'avc:  denied  { search } for comm="ledgerd" name="a" scontext=u:r:httpd_t:s0 tcontext=u:r:default_t:s0',
         "cannot open /srv/a/db",
         "restorecon -Rv /srv/a",
@@ -192,7 +192,7 @@ def test_what_apparmor_denies_without_a_path_gets_a_rule_of_its_kind(bundle, rec
     assert "$ apparmor_parser --replace /etc/apparmor.d/opt.books.ledgerd" in finding.remedy
 
 
-@pytest.mark.parametrize("record", [DENIALS["parent folder"][0] + " permissive=1", DENIALS["port"][0]])
+@pytest.mark.parametrize("record", [DENIALS["parent directory"][0] + " permissive=1", DENIALS["port"][0]])
 def test_a_denial_that_was_not_enforced_or_is_of_something_else_explains_nothing(bundle, record):
     log = failed_start(f"kernel: audit: {record}", "ledgerd[7]: cannot open /srv/a/db: Permission denied")
     assert "SELinux" not in first_of(bundle(log)).title

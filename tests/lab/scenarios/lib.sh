@@ -51,7 +51,7 @@
 #   joined NODE                     until node01 sees it online
 #   rebooted NODE BOOT              until it has booted anew; take BOOT=$(boot_id NODE) before
 # Other
-#   collect NAME                    gather a bundle now; replay gathers `bundle` after the script
+#   collect NAME                    collect a bundle now; replay collects `bundle` after the script
 #   ha_report ARGS...               the tool under test, $HA_REPORT [that of .venv]; results belong in $OUT
 #   lab ARGS...                     tests/lab/unitlab, as in `lab power node01 off` or `lab link node02 down`
 #   die TEXT

@@ -1,7 +1,7 @@
 """Runs `ha-report status` in the middle of a history, and keeps all that the cluster sent it.
 
 A question is a folder in `asked/` of its run.  `question.json` has the occasion, the node, the times and the output of each
-query, and `in/bundle.tar.xz` the files that were gathered, if any.  `replay.py` gives the same answers to later code.
+query, and `in/bundle.tar.xz` the files that were collected, if any.  `replay.py` gives the same answers to later code.
 """
 
 import json

@@ -1,4 +1,4 @@
-"""One run: a lab comes up, the events of a seed happen while the recorders look on, and a bundle is gathered."""
+"""One run: a lab comes up, the events of a seed happen while the recorders look on, and a bundle is collected."""
 
 import json
 import os
@@ -40,7 +40,7 @@ def start_cluster(stage: Stage) -> None:
 
 
 def collect(stage: Stage, folder: Path) -> None:
-    """Gather a bundle as the cluster's owner would, who first sees to it that a node can be reached."""
+    """Collect a bundle as the cluster's owner would, who first sees to it that a node can be reached."""
 
     def reachable() -> list[str]:
         return [n for n in stage.recorder.having("ssh", "link") if n in stage.plan.nodes and n not in stage.left_out]
@@ -59,7 +59,7 @@ def collect(stage: Stage, folder: Path) -> None:
         command += ["--ssh-config", str(stage.lab.directory / "ssh_config"), f"{scratch}/bundle"]
         result = stage.do(f"collect {node}", lambda: execute(command, os.environ | {"TZ": "UTC"}, "", 240))
         if not Path(scratch, "bundle.tar.xz").exists():
-            raise LabBroke(f"no bundle was gathered: {result.output.strip()[-300:]}")
+            raise LabBroke(f"no bundle was collected: {result.output.strip()[-300:]}")
         shutil.move(Path(scratch, "bundle.tar.xz"), folder)
 
 

@@ -97,7 +97,7 @@ class Recording:
 
     @property
     def collected(self) -> Moment:
-        """While the bundle was gathered.  What happened then may be in some of its files, and not in others."""
+        """While the bundle was collected.  What happened then may be in some of its files, and not in others."""
         return self.did("collect")[-1].moment
 
     def did(self, *words: str) -> list[Action]:

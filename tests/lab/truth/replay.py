@@ -14,7 +14,7 @@ from unittest import mock
 from click.testing import CliRunner, Result
 
 from collectors import live_status
-from ha_report.commands import status_gathering
+from ha_report.commands import status_collection
 from ha_report.commands.main import main
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
@@ -31,15 +31,15 @@ def status(node: str, *options: str) -> Result:
 def record(folder: Path, occasion: str, node: str, ssh_config: str) -> None:
     """Run the command against the lab.  `begin` and `end` enclose all that it learnt of the cluster's state."""
     notes: dict[str, Any] = {"occasion": occasion, "node": node, "begin": time.time(), "outputs": {}}
-    real_output, real_gather = live_status.remote_output, status_gathering.gather
+    real_output, real_collect = live_status.remote_output, status_collection.collect
 
     def remote_output(command: tuple[str, ...], asked: str, access: Any) -> bytes | None:
         output = real_output(command, asked, access)
         notes["outputs"][f"{asked} {command[0]}"] = output and output.decode()
         return output
 
-    def gather(dest: Path, *arguments: Any) -> NoReturn:
-        real_gather(dest, *arguments)
+    def collect(dest: Path, *arguments: Any) -> NoReturn:
+        real_collect(dest, *arguments)
         notes["end"] = time.time()
         (folder / BUNDLE).parent.mkdir()
         with tarfile.open(folder / BUNDLE, "w:xz", preset=0) as archive:
@@ -48,7 +48,7 @@ def record(folder: Path, occasion: str, node: str, ssh_config: str) -> None:
 
     with (
         mock.patch.object(live_status, "remote_output", remote_output),
-        mock.patch.object(status_gathering, "gather", gather),
+        mock.patch.object(status_collection, "collect", collect),
     ):
         try:
             status(node, "--ssh-config", ssh_config, *AS_JSON)
@@ -66,14 +66,14 @@ def replay(question: Path, *options: str) -> Result:
             raise UserError(f"{asked} did not answer.")
         return notes["outputs"][key] and notes["outputs"][key].encode()
 
-    def gather(dest: Path, *_arguments: Any) -> bundle_format.Manifest:
+    def collect(dest: Path, *_arguments: Any) -> bundle_format.Manifest:
         if not (question / BUNDLE).exists():
-            raise UserError("No files were gathered.")
+            raise UserError("No files were collected.")
         return bundle_format.load(unpack(question, Form.WHOLE, dest.parent).rename(dest))
 
     with (
         mock.patch.object(live_status, "remote_output", remote_output),
-        mock.patch.object(status_gathering, "gather", gather),
+        mock.patch.object(status_collection, "collect", collect),
         mock.patch("time.time", return_value=notes["begin"]),
     ):
         return status(notes["node"], *options)

@@ -50,7 +50,7 @@ def test_the_log_names_a_job_or_else_its_description_does(tmp_path, lines, expec
     assert runs_in(tmp_path, lines) == expected
 
 
-def test_the_gathered_settings_name_a_job_that_has_not_ended(tmp_path):
+def test_the_collected_settings_name_a_job_that_has_not_ended(tmp_path):
     (tmp_path / "red").mkdir()
     (tmp_path / "red/units.txt").write_text("# ha-report: units\nId=backup.service\nDescription=Nightly backup\n")
     assert runs_in(tmp_path, [STARTING]) == [("backup.service", False)]

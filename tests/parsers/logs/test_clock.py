@@ -17,7 +17,7 @@ def stamp(month, day, second=0, year=0, offset_s=None):
 
 
 def settled(stamps, collected):
-    """Return the years that the times of one file get, gathered at `collected`."""
+    """Return the years that the times of one file get, collected at `collected`."""
     clock = FileClock()
     naive = [clock.read(stamp)[0] for stamp in stamps]
     years = years_to_add(max(naive), collected)

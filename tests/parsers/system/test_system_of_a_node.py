@@ -84,7 +84,7 @@ def test_a_log_of_packages_alone_is_nothing_to_report_on(tmp_path):
         pass
 
 
-def test_checksums_of_a_node_that_was_gathered_later_are_not_compared(read):
+def test_checksums_of_a_node_that_was_collected_later_are_not_compared(read):
     line = "# ha-report: paths\n-rw-r-----\tuid=7(UNKNOWN)\tgid=0(root)\t1\t2\t-\t{}-0123\t/etc/key\n".format
     keys = {"node01": "aa", "node02": "aa", "node03": "bb"}
     files = {f"{node}/paths.txt": line(key) for node, key in keys.items()}

@@ -72,7 +72,7 @@ def test_the_nodes_are_compared_by_settings_and_modes_but_not_by_state(read):
 
 
 @pytest.mark.parametrize("name", ["boots", "crash", "bonds", "sar", "jobs", "data-folders", "service-config"])
-def test_what_is_gathered_for_people_is_known_and_makes_no_events(read, name):
+def test_what_is_collected_for_people_is_known_and_makes_no_events(read, name):
     text = f"# ha-report: {name}\n<html>&lt;a&gt; &lt;b&gt;\n\x1b[31m{CLUSTER.replace('notice', 'error')}"
     data, _ = read({"node01/file.txt": text})
     entry = data.inputs[0]

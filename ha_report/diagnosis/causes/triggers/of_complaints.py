@@ -8,7 +8,7 @@ from ha_report.cluster.time_tolerances import PROCESS_REACTION, TROUBLE_ONSET
 from ha_report.common.times import end_of_moment
 from ha_report.diagnosis.causes.triggers.model import Complaint, Trigger
 from ha_report.evidence.activities import activities_before, activity_of_change
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.used_things import used_things
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.logs.reader.input_logs import end_of_logs

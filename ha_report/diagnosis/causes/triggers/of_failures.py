@@ -25,7 +25,7 @@ from ha_report.diagnosis.messages.service_endings import EndedBy, service_end, w
 from ha_report.diagnosis.probes.paths import missing_link_target
 from ha_report.diagnosis.symptom_match import classify_message, error_class_symptom, subjects_of
 from ha_report.evidence.activities import Activity, edits_accounts, is_file_change, was_running
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.history.failure_onset import onset_of

@@ -12,7 +12,7 @@ from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.causes.triggers.model import Loss, Trigger
 from ha_report.evidence.activities import activity_of_change
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 
 _NETWORK_WORDS = lazy_compile(

@@ -17,7 +17,7 @@ from ha_report.diagnosis.probes.units.unit_inquiry import (
     is_drop_in,
     is_set_by_command,
 )
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 
 _NONZERO_EXIT = r"process exited, code=\w+,? status=(?!0\b)(?P<status>\d+)"

@@ -22,7 +22,7 @@ from ha_report.diagnosis.cause import MessageOrigin
 from ha_report.diagnosis.messages.deciding_line import leads_of
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, UNIT_SETTING_FAULT, Fault, Inquiry
 from ha_report.diagnosis.symptom_match import classify_message
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_later

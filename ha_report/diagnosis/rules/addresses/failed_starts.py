@@ -181,7 +181,7 @@ def _no_route_cause(attempts: list[Attempt]) -> Iterator[str]:
     for attempt in attempts:
         if attempt.had_segment and not attempt.fault:
             yield Phrase(
-                "When the files were gathered {node} had such an interface; it came up too late for this start.",
+                "When the files were collected {node} had such an interface; it came up too late for this start.",
                 node=attempt.node,
             )
 

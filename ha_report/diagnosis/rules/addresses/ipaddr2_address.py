@@ -16,7 +16,7 @@ from ha_report.cluster.model.core import Event, Snapshot, Source, base_name
 from ha_report.cluster.nodes.node_network import (
     Ip,
     NodeNetwork,
-    are_gathered_together,
+    are_collected_together,
     base_interface_name,
     ip_of,
     last_networks,
@@ -208,7 +208,7 @@ def _network_at_snapshot(data: ClusterData, snapshot: Snapshot, node: str) -> No
     """Return the network of `node` that was collected together with the snapshot."""
     folder = snapshot.file.rpartition("/")[0].rpartition("/")[0]
     for network in networks_of(data, node):
-        if network.gathering == folder and are_gathered_together([snapshot.time_us, network.time_us]):
+        if network.collection == folder and are_collected_together([snapshot.time_us, network.time_us]):
             return network
     return None
 

@@ -11,7 +11,7 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.ip_addresses import address_resources, duplicate_addresses
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import Event, Source
-from ha_report.cluster.nodes.node_network import NodeNetwork, are_gathered_together, base_interface_name, last_networks
+from ha_report.cluster.nodes.node_network import NodeNetwork, are_collected_together, base_interface_name, last_networks
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -211,8 +211,8 @@ def _collision_finding(data: ClusterData, failures: list[Failure]) -> Finding:
 
 def _are_simultaneous(networks: list[NodeNetwork]) -> bool:
     """Say whether the files were collected together, so that they show the same moment."""
-    one_folder = len({network.gathering for network in networks}) == 1
-    return one_folder and are_gathered_together(network.time_us for network in networks)
+    one_folder = len({network.collection for network in networks}) == 1
+    return one_folder and are_collected_together(network.time_us for network in networks)
 
 
 def _up_twice_finding(

@@ -169,7 +169,7 @@ def _unnoticed_failure_finding(data: ClusterData, dead: list[DeadService], end_c
         ),
         LIKELY,
         Phrase(
-            "It was not running when the files were gathered. In maintenance mode, the cluster does not restart it."
+            "It was not running when the files were collected. In maintenance mode, the cluster does not restart it."
         ),
     )
     draft = Finding(

@@ -125,9 +125,9 @@ def _line_of(event: Event, writer: str | None) -> PastedLine:
 
 def _unresolved_lines(data: ClusterData, error_groups: Sequence[_ErrorGroup]) -> list[PastedLine]:
     """Return the error lines after which the cluster did not recover, except from resources with a logged result."""
-    gathered = (group.first for group in error_groups[:_MAX_EVIDENCE] if group.first.line.file in data.gathered)
+    collected = (group.first for group in error_groups[:_MAX_EVIDENCE] if group.first.line.file in data.collected)
     lines = (
-        line for line in gathered if not cluster_recovered_after(data, line.source, line.event and line.event.time_us)
+        line for line in collected if not cluster_recovered_after(data, line.source, line.event and line.event.time_us)
     )
     with_results = {base_name(event.resource) for event in controller_operation_events(data) if event.resource}
     # Fence plugins do not name the resource that they belong to.
@@ -164,7 +164,7 @@ def _is_warning(line: PastedLine) -> bool:
 def _selected_harmless_errors(data: ClusterData) -> list[Event]:
     """Return the harmless errors if the input contains nothing else: the user must have selected them."""
     errors = _errors(data)
-    if not errors or len(errors) < len(cluster_events(data)) or data.snapshots or data.gathered:
+    if not errors or len(errors) < len(cluster_events(data)) or data.snapshots or data.collected:
         return []
     lines = (line for text in pasted_text(data).values() for line in text)
     logged = sum(data.fields_of(line.text).program in CLUSTER_DAEMONS for line in lines)
@@ -295,7 +295,7 @@ def _finding(data: ClusterData, error_groups: list[_ErrorGroup]) -> Finding:
             title = counted
     full_message = Phrase("The message: {words}.", words=first.message[:_MAX_MESSAGE_LENGTH].rstrip("."))
     others = (group.first for group in error_groups[1:_MAX_QUOTED] if group.first.message != first.message)
-    if first.line.file in data.gathered or cluster_has_worked(data):
+    if first.line.file in data.collected or cluster_has_worked(data):
         step = Phrase("Read the lines around them in the same log. The first error usually causes the others.")
     else:
         step = Phrase(

@@ -25,7 +25,7 @@ from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
     not_enabled_clause,
     with_requester_named,
 )
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.from_lost_nodes import absence_or_boot_fact, trouble_of_boot
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.facts.all_facts import facts_during

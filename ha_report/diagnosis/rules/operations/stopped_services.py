@@ -26,7 +26,7 @@ from ha_report.diagnosis.findings.from_cause import quotation_part
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.messages.service_endings import shutdown_request_line
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.evidence.gather import evidence_on, evidence_on_failure
+from ha_report.evidence.on_trouble import evidence_on, evidence_on_failure
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.changes.earlier_settings import parameters_at

@@ -27,7 +27,7 @@ from ha_report.diagnosis.messages.deciding_line import (
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
 from ha_report.evidence.adjacent import execution_times_ms
-from ha_report.evidence.gather import evidence_on_failure
+from ha_report.evidence.on_trouble import evidence_on_failure
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.changes.earlier_settings import resource_at

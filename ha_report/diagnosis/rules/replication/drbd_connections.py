@@ -101,7 +101,7 @@ def _may_status_be_outdated(data: ClusterData, statuses: list[DrbdStatus]) -> bo
         return False
     files = [status.source.file for status in statuses]
     files += [run.source.file for run in run_intervals_of(data, failed[0].resource)[-1:]]
-    return not all(file in data.gathered for file in files)
+    return not all(file in data.collected for file in files)
 
 
 def _parts(data: ClusterData, device: str, *, reported_not_installed: bool) -> Iterator[Part]:

@@ -175,11 +175,11 @@ def drbd_unhealthy(data: ClusterData) -> Iterator[Finding]:
     stale = {copy.device for copy in stale_copies(data)}
     for device, ends in grouped(unhealthy_connections(data), lambda end: end[1].device).items():
         has_own_rule = any(row.state == STANDALONE or not row.has_quorum for _, row in ends)
-        untold = [(node, row) for node, row in ends if not (is_connected(row) and device in stale)]
-        if untold and not has_own_rule:
-            untold.sort(key=lambda end: end[1].role != "Primary")
-            yield _connection_finding(data, *untold[0])._replace(
-                evidence=quotes(data, [row.source for _, row in untold])
+        unreported = [(node, row) for node, row in ends if not (is_connected(row) and device in stale)]
+        if unreported and not has_own_rule:
+            unreported.sort(key=lambda end: end[1].role != "Primary")
+            yield _connection_finding(data, *unreported[0])._replace(
+                evidence=quotes(data, [row.source for _, row in unreported])
             )
 
 

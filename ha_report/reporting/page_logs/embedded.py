@@ -1,4 +1,4 @@
-"""Gathers the lines and files for a page, within its limit of size."""
+"""Collects the lines and files for a page, within its limit of size."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -104,13 +104,13 @@ def _other_files(data: ClusterData, reader: LogReader) -> list[InputFile]:
 
 def _focuses(data: ClusterData, report: Report) -> Iterator[Focus]:
     """Yield the incidents that the page tells, and the time of its headline or else the end of the logs."""
-    last_us, finding, told = end_of_logs(data), report.headline.finding, report.main_incident
-    for entry in (told, *(tab.entry for tab in report.tabs)):
+    last_us, finding, main = end_of_logs(data), report.headline.finding, report.main_incident
+    for entry in (main, *(tab.entry for tab in report.tabs)):
         if entry and entry.begin.time_us:
-            yield Focus(entry.begin.time_us, entry.end_us or last_us, is_told=entry is told)
+            yield Focus(entry.begin.time_us, entry.end_us or last_us, is_main=entry is main)
     if finding and finding.time:
-        yield Focus(microseconds(finding.time), microseconds(finding.time), is_told=True)
-    if told is None or told.begin.time_us is None:
+        yield Focus(microseconds(finding.time), microseconds(finding.time), is_main=True)
+    if main is None or main.begin.time_us is None:
         yield Focus(last_us, last_us)
 
 

@@ -7,7 +7,7 @@ _HEADING, _MAX_LINES = "==> ", 5000
 
 
 @per_cluster
-def gathered_sections(data: ClusterData, node: str, name: str) -> dict[str, list[Evidence]]:
+def collected_sections(data: ClusterData, node: str, name: str) -> dict[str, list[Evidence]]:
     """Return the lines below each heading of the file with that name."""
     sections: dict[str, list[Evidence]] = {}
     for file in (entry.path for entry in data.inputs if entry.node == node and entry.path.endswith(f"/{name}")):
@@ -20,7 +20,7 @@ def gathered_sections(data: ClusterData, node: str, name: str) -> dict[str, list
     return sections
 
 
-def gathered_lines(data: ClusterData, node: str, name: str) -> list[Evidence]:
+def collected_lines(data: ClusterData, node: str, name: str) -> list[Evidence]:
     """Return the first lines of a node's files with that name."""
     named = (entry for entry in data.inputs if entry.path.endswith(f"/{name}"))
     files = (entry.path for entry in named if entry.node == node or f"/{entry.path}".endswith(f"/{node}/{name}"))

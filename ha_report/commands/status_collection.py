@@ -1,4 +1,4 @@
-"""Gathers a temporary bundle for the commands that read the running cluster, without the files that only people read."""
+"""Collects a temporary bundle for the commands that read the running cluster, without the files that only people read."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -17,7 +17,7 @@ from ha_report.commands.status_scope import Scope
 from ha_report.errors import NotANode, UserError
 from ha_report.files.bundle_format import UNREACHABLE, Manifest
 
-# Other views of the CIB and of the interfaces, and what is gathered for developers.
+# Other views of the CIB and of the interfaces, and what is collected for developers.
 _NOT_NEEDED = {
     *(item.file for item in collected_items.EXTRAS),
     *("crm_simulate.txt", "crm_mon_o.txt", "crm_mon_rn.txt", "members.txt", "fence_devices.txt", "ifconfig.txt"),
@@ -26,8 +26,8 @@ _NOT_NEEDED = {
 _ITEMS = frozenset({*collected_items.ITEMS.keys() - _NOT_NEEDED, "logs", "pengine/"})
 
 
-def gather(dest: Path, scope: Scope, cib: bytes | None, login: Login) -> Manifest:
-    """Gather into `dest`.  Raises UserError if no node sends anything."""
+def collect(dest: Path, scope: Scope, cib: bytes | None, login: Login) -> Manifest:
+    """Collect into `dest`.  Raises UserError if no node sends anything."""
     window = [f"{name}={time}" for name, time in (("--from", scope.begin), ("--to", scope.end)) if time]
     options = parse_options([*window, *login.arguments(), "--quick", "--quiet", str(dest)])
     access = login.access
