@@ -245,7 +245,7 @@ def test_failed_starts_on_all_nodes_explain_the_wait(incidents):
         lines += [result(second, "start", "error", node), result(second + 1, "stop", node=node)]
         lines.append(line(second, "red", ban.format(node), "pacemaker-schedulerd"))
     [waited] = incidents(*lines)
-    assert "After its failed start, web was barred from blue" in [reason["text"] for reason in waited["reasons"]]
+    assert "After its failed start, web was banned from blue" in [reason["text"] for reason in waited["reasons"]]
 
 
 def test_each_outage_of_an_incident_has_its_own_phases(tmp_path):

@@ -97,7 +97,7 @@ def _check_fail_counts(data: ClusterData) -> Verdicts:
             continue
         names = [node.name for node in banned]
         yield Violation(
-            "barred",
+            "banned",
             [cib.source(fail_count(cib.cluster, instance, node).line) for node in banned],
             [CLEAN_UP, *(cleanup(data, name, node) for node in names)],
             at_most=failing_if(service.has_no_spare_but(names) and not instance.failure_timeout_ms),

@@ -25,7 +25,7 @@ _START_STEP_KINDS = {
     FactKind.RAN: "started",
     FactKind.UNSEEN: "not-seen",
     FactKind.RAN_TWICE: "double",
-    FactKind.BANNED: "barred",
+    FactKind.BANNED: "barred",  # the released name
     FactKind.CLEANED_UP: "cleaned",
 }
 END_STEP_KINDS = {

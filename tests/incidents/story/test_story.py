@@ -72,12 +72,12 @@ def test_the_usage_of_a_command_is_no_reason():
 
 
 def test_causes_precede_effects_in_logs_with_whole_seconds():
-    barred = event(35, "x", kind="banned-by-failures", resource="r_ip", node="node02", line=1)
+    banned = event(35, "x", kind="banned-by-failures", resource="r_ip", node="node02", line=1)
     plan = event(
         35, "x", kind="action-planned", resource="r_ip", operation="Recover", value="Started node02 -> node01", line=2
     )
     failed = FAILED_START._replace(time=BEGIN.replace(second=35))
-    assert story_of([plan, barred], failed_operations=[failed]) == [
+    assert story_of([plan, banned], failed_operations=[failed]) == [
         "r_ip failed to start on node02 ([findif] failed)",
         "r_ip was banned from node02",
     ]

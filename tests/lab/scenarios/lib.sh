@@ -47,7 +47,7 @@
 #   settle [NODE]                   until the cluster is idle, as NODE [node01] sees it; never ends the script
 #   running RESOURCE NODE           until it runs there
 #   failed RESOURCE NODE            until it has failed there
-#   barred RESOURCE NODE            until it may no longer run there: a start failed, or the default threshold is reached
+#   banned RESOURCE NODE            until it may no longer run there: a start failed, or the default threshold is reached
 #   joined NODE                     until node01 sees it online
 #   rebooted NODE BOOT              until it has booted anew; take BOOT=$(boot_id NODE) before
 # Other
@@ -160,7 +160,7 @@ await() {
 settle() { on "${1:-node01}" 'sleep 1; timeout 70 crm_resource --wait' </dev/null >/dev/null 2>&1 || true; }
 running() { await "$2" "crm_resource --locate -r $1 | grep -q 'running on: $2'"; }
 failed() { await "$2" "crm_failcount -G -r $1 -N $2 | grep -q 'value=[1-9I]'"; settle "$2"; }
-barred() {
+banned() {
     local limit
     limit=$(on "$2" 'crm_attribute --type rsc_defaults -n migration-threshold -G -q -d 1000000' </dev/null)
     await "$2" "count=\$(crm_failcount -G -q -r $1 -N $2); [ \$count = INFINITY ] || [ \$count -ge $limit ]"

@@ -123,14 +123,14 @@ def arrivals(world: World) -> Iterator[Step]:
 
 
 def ended_a_wait(world: World, action: Action) -> bool:
-    """Say whether a service had been barred from all nodes for a while when something was done to it."""
+    """Say whether a service had been banned from all nodes for a while when something was done to it."""
     parent = parent_of(action.words[1])
     service = MEMBERS.get(parent, [parent])[-1]
-    barred = all_of(
+    banned = all_of(
         world.banned_by_failures(service, node) | world.constrained(f"cli-ban-{parent}-on-{node}")
         for node in world.recording.nodes
     )
-    waits = (barred & world.down(service)).surely
+    waits = (banned & world.down(service)).surely
     return any(
         wait.latest - wait.earliest > tolerances.SHOWN_S and action.moment.meets(wait, tolerances.SHOWN_S)
         for wait in waits
@@ -176,7 +176,7 @@ def states(world: World) -> Iterator[Step]:
         for service in SERVICES:
             for ban in world.banned_by_failures(service, node).readings():
                 what = f"the failures of {service} on {node}"
-                yield Step(f"{what} barred it", ban.widest, ("banned",), OBSTACLE, node, service)
+                yield Step(f"{what} banned it", ban.widest, ("banned",), OBSTACLE, node, service)
                 if ban.end.earliest < math.inf:
                     yield Step(f"{what} were erased", ban.end, ("end of banned",), RESPONSE, node, service)
     for period in all_of(world.without_quorum(node) | ~world.member(node) for node in world.recording.nodes).possibly:

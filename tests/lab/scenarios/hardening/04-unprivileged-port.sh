@@ -1,7 +1,7 @@
 #!/bin/bash
 # Cause: a drop-in on node01 alone runs lighttpd as www-data, without CAP_NET_BIND_SERVICE. At the restart it cannot
 #   bind port 80.
-# Down: nothing; web runs on node02, and node01 is barred.
+# Down: nothing; web runs on node02, and node01 is banned.
 # Cure: add AmbientCapabilities or remove the drop-in, and clean up.
 # The labels are model-labelled.
 # shellcheck source=tests/lab/scenarios/lib.sh

@@ -16,5 +16,5 @@ remote-control:
 END
 TIMEOUT=40s service dns systemd:nsd
 admin node01 'crm_resource -r vip_dns -p ip -v 192.168.200.53'
-barred dns node01
-barred dns node02
+banned dns node01
+banned dns node02

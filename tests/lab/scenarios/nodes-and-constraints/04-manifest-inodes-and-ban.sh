@@ -32,4 +32,4 @@ service manifest systemd:manifest
 admin node01 'crm_resource --ban -r g_manifest -N node02'
 sleep 8
 on node01 'touch /var/spool/manifest/msg-{1..600}.ack 2>/dev/null'
-barred manifest node01
+banned manifest node01

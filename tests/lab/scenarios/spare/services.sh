@@ -10,7 +10,7 @@ audit() {
     collect before
     ha_report audit "$OUT/before" >"$OUT/audit.txt" || die "the audit failed"
 }
-fails_on_the_spare() { audit; standby node01 on; barred "$1" node02; }
+fails_on_the_spare() { audit; standby node01 on; banned "$1" node02; }
 freeze_node01() { on node01 'journalctl --sync; systemctl kill --signal STOP corosync'; }
 fencing_fails() { await node02 'crm_mon -1 | grep -q "^Failed Fencing Actions"'; }
 
