@@ -344,8 +344,13 @@ def _logged_spans(data: ClusterData, node: str) -> list[SpanUs]:
 
 @per_cluster
 def collected_since_us(data: ClusterData) -> int | None:
-    """Return when the logs begin.  The tails of services' logs and of earlier boots may be older, and do not count."""
-    logs = (entry for entry in data.inputs if entry.is_log and not entry.path.endswith(_TAILS))
+    """Return when the logs begin.  The tails of services' logs and of earlier boots may be older, and do not count.
+
+    Nor does a log without events that is given beside a bundle.
+    """
+    logs = [entry for entry in data.inputs if entry.is_log and not entry.path.endswith(_TAILS)]
+    if any(entry.path in data.collected for entry in logs):
+        logs = [entry for entry in logs if entry.path in data.collected or entry.events]
     return first_of(*(entry.first_time_us for entry in logs))
 
 

@@ -9,6 +9,7 @@ from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.all_incidents import incidents_of
+from tests.support.all_cases import each_case
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
 from tests.support.timed_logs import line, logs, write
@@ -90,3 +91,12 @@ def test_a_recorded_failure_does_not_begin_the_incident_of_a_later_crash():
     assert [fact.kind for fact in failure.facts] == [FactKind.FAILED]
     assert (crash.troubles[0].kind, crash.lasts) == (FactKind.ABSENT, True)
     assert crash.begin == crash.troubles[0].begin
+
+
+@pytest.mark.long
+@each_case(["field/machines/sbd-disk-lost--collect"])
+def test_an_unrelated_log_beside_a_bundle_does_not_move_the_start_of_its_logs(case):
+    with case.copy() as folder:
+        (folder / "other.log").write_text("2026-12-26T14:00:00+00:00 node2 puppet-agent[7]: Applied catalog\n" * 3)
+        with data_of(folder) as data:
+            assert [each.begin for each in incidents_of(data)] == [each.begin for each in incidents_of(case.data)]
