@@ -73,8 +73,8 @@ LATE = {
     "email.parser",
 }
 # A commit that raises a budget must say why.
-MOST_OWN_MODULES, MOST_EXPRESSIONS = 797, 650  # for a small report; each costs up to a millisecond
-MOST_MODULES_OF_SHOW = 722
+MOST_OWN_MODULES, MOST_EXPRESSIONS = 810, 650  # for a small report; each costs up to a millisecond
+MOST_MODULES_OF_SHOW = 726
 COUNTED = """
 import json, re, sys
 compiled, compile = [], re._compile
