@@ -172,7 +172,7 @@ class Tools:
         everything: Annotated[bool, Field(description="Also the details of advice, and checks that passed.")] = False,
         skip: Skip = 0,
     ) -> str:
-        """Say whether the next failover will work: rehearses the loss of each node and checks the set-up. It is about the
+        """Say whether the next failover will work: simulates the loss of each node and checks the set-up. It is about the
         future, and does not explain an outage.
         """  # noqa: D205
         return analysis_tools.audit(self._catalogue[bundle], skip, everything=everything)

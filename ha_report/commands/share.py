@@ -84,7 +84,7 @@ def share(
     force: bool,
     quiet: bool,
 ) -> None:
-    """Write an anonymised archive and a text for a public bug report.
+    """Write an anonymised archive and text for a public bug report.
 
     A SOURCE is anything that show reads. The archive has its files and the report; secrets are masked, and
     hosts, people and addresses get pseudonyms. Nothing is sent anywhere. With --incident, --from or --to, the

@@ -113,7 +113,7 @@ class VersionRow(NamedTuple):
 
 
 class NodeLossRow(NamedTuple):
-    """The rehearsed loss of one node, from the last state in the bundle."""
+    """The simulated loss of one node, from the last state in the bundle."""
 
     bundle: Bundle
     node: Annotated[str, "that is lost"]
