@@ -27,7 +27,7 @@ COMMAND_GROUPS = {
         "diff": "Show what changed between two bundles from the same cluster.",
     },
     "Write and share a report": {
-        "share": "Write an anonymised archive and a text for a public bug report.",
+        "share": "Write an anonymised archive and text for a public bug report.",
         "analyze": "Write an incident report from bundles, logs and status output.",
         "redact": "Copy a bundle or file, masking its secrets.",
     },
