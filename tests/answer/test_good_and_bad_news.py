@@ -2,12 +2,14 @@
 
 import pytest
 
+from ha_report.answer.chosen_evidence import _adds_to_quotation
 from ha_report.answer.headline import opening_statement, sequels_of
 from ha_report.answer.healthy_headline import is_healthy, no_failure_headline
 from ha_report.answer.plan import restores_service
 from ha_report.answer.remaining_risks import remaining_risk_lines
 from ha_report.answer.state_lines import outage_lines
 from ha_report.answer.subject import Question, Subject, choose_subject
+from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
@@ -16,7 +18,8 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.present_state import present_state
-from ha_report.results.finding import Claim, ClaimScope, Finding, StateAtEnd, Topic
+from ha_report.results.finding import Aspect, Claim, ClaimScope, Finding, Part, StateAtEnd, Topic
+from ha_report.results.trouble_evidence import Clue
 from ha_report.wording.statements import Statement
 from tests.incidents.pacemaker_lines import idle, result, said
 from tests.support.timed_logs import at, line, logs
@@ -134,3 +137,29 @@ def test_a_workaround_restores_a_service_but_starting_a_spare_node_does_not():
     start = Finding(restore=("$ crm cluster start",), restores_only_nodes=True)
     assert not restores_service(start)
     assert restores_service(start._replace(workaround=("$ crm resource move shop",)))
+
+
+@pytest.mark.parametrize(
+    ("spare", "is_down"),
+    [
+        pytest.param([], True, id="the only device"),
+        pytest.param(["primitive pdu stonith:fence_apc"], False, id="a second device"),
+        pytest.param(["property have-watchdog=true stonith-watchdog-timeout=10s"], False, id="a watchdog"),
+    ],
+)
+def test_a_failed_fence_device_puts_fencing_in_doubt_only_if_nothing_else_can_fence(tmp_path, spare, is_down):
+    files = {
+        "messages": [result(600, "start", "error", "ipmi"), result(601, "stop", name="ipmi"), idle(END)],
+        "crm_mon.txt": [*STATUS, "  * ipmi\t(stonith:fence_ipmilan):\t Stopped"],
+        "crm_configure.txt": ["node 1: blue", "node 2: red", "primitive ipmi stonith:fence_ipmilan", *spare],
+    }
+    with logs(tmp_path, files) as data:
+        assert present_state(data).is_fencing_down is is_down
+
+
+@pytest.mark.parametrize(("program", "is_shown"), [("systemd", False), ("backup", True)])
+def test_beside_a_services_own_error_the_stop_of_its_unit_is_no_news(program, is_shown):
+    error = Evidence("blue/service_logs.txt", 3, "FATAL: the data directory is locked")
+    finding = Finding(parts=(Part(Aspect.SAID, error.text, (error,), "shop", error.text),))
+    stop = Clue("Stopping shop", (Evidence("blue/messages", 9, f"{program}[1]: Stopping shop"),), program=program)
+    assert _adds_to_quotation(stop, finding) is is_shown

@@ -3,10 +3,13 @@
 import pytest
 
 from ha_report.answer.remaining_risks import resources_without_replica
+from ha_report.copies.states import copy_at
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.replicas import replica_statements
 from tests.copies.replicated_clusters import CRASH, STARTS, cluster, data_status
-from tests.support.timed_logs import line, logs
+from tests.support.timed_logs import at, line, logs
 from tests.vendors.vendor_clusters import result
 
 RESTART = [result(610, "start", "db"), result(620, "promote", "db")]
@@ -48,3 +51,20 @@ def test_a_standby_could_not_take_over_only_if_it_was_stale_and_no_other_did(
     with logs(tmp_path, cluster("pgsql", roles, log=log, parameters="rep_mode=sync")) as data:
         texts = [each.text for incident in incidents_of(data) for each in replica_statements(data, incident)]
     assert any("node02 could not take over" in text for text in texts) is was_refused
+
+
+def replica_texts(data):
+    return " ".join(each.text for incident in incidents_of(data) for each in replica_statements(data, incident))
+
+
+def test_a_stale_replica_is_called_refused_only_if_its_agent_is_known_to_refuse_it(tmp_path):
+    log = [*STARTS, line(300, "kernel: drbd r0/0 drbd0 node02: pdsk( UpToDate -> Outdated )"), *CRASH, *RESTART]
+    with logs(tmp_path, cluster("drbd", log=log, parameters="drbd_resource=r0")) as data:
+        assert copy_at(data, "db", "node02", at(600)).counts_as_broken
+        assert replica_texts(data) == ""
+
+
+def test_nothing_is_said_on_the_replicas_of_an_unknown_agent(tmp_path):
+    with logs(tmp_path, cluster("Stateful", log=[*STARTS, *CRASH, *RESTART])) as data:
+        assert facts_of(data, FactKind.NOT_PROMOTED)
+        assert replica_texts(data) == ""

@@ -8,7 +8,11 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.model import FactKind
+from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.before_the_logs import split_at_crash
+from ha_report.incidents.trouble_pieces import trouble_pieces
+from tests.incidents.small_cluster import fenced, lost
 from tests.support.all_cases import each_case
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
@@ -100,3 +104,29 @@ def test_an_unrelated_log_beside_a_bundle_does_not_move_the_start_of_its_logs(ca
         (folder / "other.log").write_text("2026-12-26T14:00:00+00:00 node2 puppet-agent[7]: Applied catalog\n" * 3)
         with data_of(folder) as data:
             assert [each.begin for each in incidents_of(data)] == [each.begin for each in incidents_of(case.data)]
+
+
+@pytest.mark.parametrize(("onset", "groups"), [(Onset.PANIC, 2), (Onset.FENCED, 1)])
+def test_a_recorded_failure_is_set_apart_from_a_crash_but_not_from_a_fencing(onset, groups):
+    with data_of(ROOT / "tests/data/machines/kernel-panic") as data:
+        pieces = [
+            piece._replace(trouble=piece.trouble.with_onset(onset)) if piece.trouble.onset else piece
+            for piece in trouble_pieces(data)
+        ]
+        assert len(split_at_crash(data, pieces)) == groups
+
+
+@pytest.mark.parametrize(("operation", "groups"), [("monitor_10000", 2), ("stop_0", 1)])
+def test_a_node_that_is_reset_for_a_recorded_failed_stop_did_not_crash_by_itself(tmp_path, operation, groups):
+    failure = (
+        f"  * shop_{operation} on red 'error' (1): call=9, status='complete', last-rc-change='2026-11-23 11:51:50Z'"
+    )
+    log = [
+        idle(NOON - 480),
+        *lost(NOON - 470, "red", "blue"),
+        fenced(NOON - 465, "red", "blue"),
+        idle(NOON),
+    ]
+    shown = status(["Failed Resource Actions:", failure], nodes=("Online: [ blue ]", "OFFLINE: [ red ]"))
+    with logs(tmp_path, {"blue/messages": log, "blue/crm_mon.txt": shown}) as data:
+        assert len(split_at_crash(data, trouble_pieces(data))) == groups

@@ -5,7 +5,6 @@ from itertools import pairwise
 import pytest
 
 from ha_report.common.times import SECOND, utc
-from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.build_account import account_of
@@ -17,42 +16,13 @@ from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.fence_races import race_statements
 from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere
 from ha_report.incidents.service_downtime import service_outages
-from ha_report.incidents.their_findings import findings_by_number
 from ha_report.incidents.unseen_time import unseen_us
 from ha_report.results.finding import Finding
 from tests.incidents.pacemaker_lines import idle, plan, result, said
-from tests.support.timed_logs import at, line, logs
+from tests.incidents.small_cluster import cluster, edit, fenced, links_of, lost
+from tests.support.timed_logs import at, line
 
 pytestmark = pytest.mark.bulk
-
-CONFIGURATION = [
-    "node 1: blue",
-    "node 2: red",
-    *(f"primitive {name} ocf:heartbeat:Dummy op monitor interval=15s timeout=25s" for name in ("disk", "shop", "mail")),
-    "group store disk shop",
-]
-
-
-def cluster(folder, *lines, settings=()):
-    running = (result(0, "start", name=name) for name in ("disk", "shop", "mail"))
-    return logs(folder, {"messages": sorted([*running, *lines]), "crm_configure.txt": [*CONFIGURATION, *settings]})
-
-
-def links_of(data):
-    [incident] = incidents_of(data)
-    findings = findings_by_number(data, findings_of(data)).get(incident.number, [])
-    return account_of(data, incident, findings, course_of(data, incident)).links
-
-
-def lost(second, node, seen_by):
-    return [
-        line(second, "corosync[5]: [TOTEM ] Failed to receive the leave message. failed: 2", seen_by),
-        said(second, f"Node {node} state is now lost", node=seen_by),
-    ]
-
-
-def fenced(second, node, by):
-    return said(second, f"Peer {node} was terminated (reboot) by {by} on behalf of pacemaker-controld.9: OK", node=by)
 
 
 @pytest.mark.parametrize(("action", "is_race"), [("reboot", True), ("on", False)])
@@ -147,11 +117,7 @@ def test_a_start_without_a_result_is_still_running_only_if_the_logs_end_soon(tmp
 def test_a_database_that_is_demoted_disabled_and_promoted_again_has_one_outage(tmp_path, between, outages):
     def role(second, value):
         path = "/cib/configuration/resources/clone[@id='db-clone']/meta_attributes[@id='db-clone-meta_attributes']"
-        edit = f"+  {path}/nvpair[@id='db-clone-meta_attributes-target-role']:  @value={value}"
-        texts = f"Diff: --- 0.{second}.0 2", f"Diff: +++ 0.{second + 1}.0 (null)", edit
-        return [
-            line(second + turn / 1000, f"pacemaker-based[7]:  info: {text}", "blue") for turn, text in enumerate(texts)
-        ]
+        return edit(second, f"+  {path}/nvpair[@id='db-clone-meta_attributes-target-role']:  @value={value}")
 
     settings = ["primitive db ocf:heartbeat:pgsql", "clone db-clone db meta promotable=true"]
     log = [result(0, "start", name="db"), result(1, "promote", name="db"), idle(2), *role(599, "Stopped")]

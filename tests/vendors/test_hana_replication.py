@@ -5,11 +5,13 @@ import re
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.replicas import replica_statements
 from ha_report.views.build_report import build_report
 from reports.exports.report_json import document_without_events
 from reports.postmortem.as_markdown import render
 from tests.support.cluster_data import data_of, diagnosed
-from tests.support.timed_logs import line, write
+from tests.support.timed_logs import line, logs, write
 from tests.vendors.vendor_clusters import NODES, report, result, sudo
 
 pytestmark = pytest.mark.bulk
@@ -155,6 +157,24 @@ def test_a_past_recovery_is_judged_by_the_state_of_its_time(tmp_path, log, prefe
     text = report(tmp_path, cluster(*sites, log, parameters=f"PREFER_SITE_TAKEOVER={preference}"))
     assert words in text
     assert "force a takeover" not in text
+
+
+@pytest.mark.parametrize(
+    ("parameters", "sites", "log"),
+    [
+        pytest.param("", (PRIMARY, SECONDARY), RESTART, id="it is not set"),
+        pytest.param("PREFER_SITE_TAKEOVER=false", (FORMER, SECONDARY), CRASH, id="nothing was restarted"),
+    ],
+)
+def test_a_preference_is_blamed_only_for_a_restart_that_it_asks_for(tmp_path, parameters, sites, log):
+    with logs(tmp_path, cluster(*sites, [IN_SYNC, *log], parameters=parameters)) as data:
+        [statement] = replica_statements(data, incidents_of(data)[0])
+    assert "replication did not prevent a takeover" in statement.text
+
+
+def test_a_site_that_took_over_is_not_said_to_have_been_unable_to(tmp_path):
+    with logs(tmp_path, cluster(SECONDARY, PRIMARY, [changed(300, "4:P:x", "1:P:x", "roles"), *TAKEOVER])) as data:
+        assert not [each for each in replica_statements(data, incidents_of(data)[0]) if "could not" in each.text]
 
 
 def test_the_past_state_of_angi_is_read_from_logged_diffs(tmp_path):

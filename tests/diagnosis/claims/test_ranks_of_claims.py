@@ -8,7 +8,10 @@ from ha_report.diagnosis.claims.ranking import OutageRelevance, Urgency, ranks_o
 from ha_report.diagnosis.engine import rules
 from ha_report.facts.of_failures import failure_ids
 from ha_report.history.operations.folded_failures import failures
-from ha_report.results.finding import Claim, Finding, Topic
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.results.finding import Claim, ClaimLinks, Finding, Topic
+from tests.incidents.pacemaker_lines import idle, result
+from tests.incidents.small_cluster import recovery
 from tests.support.timed_logs import CONTROLLER, MIDNIGHT, line, logs, started
 
 STOPPED = ["Online: [ node01 node02 ]", "", "Full List of Resources:", "  * shop\t(ocf:heartbeat:Dummy):\t Stopped"]
@@ -72,3 +75,31 @@ def test_a_clean_up_lets_a_resource_try_again_but_does_not_repair_a_fencing(tmp_
         of_resource, of_fencing = Finding("start-failed", resource="shop"), Finding("fencing-failed")
         assert rank_of(data, of_resource._replace(claim=claim)).outage is OutageRelevance.MAY_KEEP_ONE_DOWN
         assert rank_of(data, of_fencing._replace(claim=claim)).outage is OutageRelevance.KEEPS_ONE_DOWN
+
+
+def test_a_fault_that_keeps_one_service_down_is_not_past_because_another_recovered_from_it(tmp_path):
+    log = [*recovery(600, "shop")[:2], *recovery(3000, "mail"), *recovery(6000, "web")[:2]]
+    running = [result(0, "start", name=name) for name in ("shop", "mail", "web")]
+    roles = {"shop": "Stopped", "mail": "Started blue", "web": "Stopped"}
+    status = ["Online: [ blue ]", "Full List of Resources:"]
+    status += [f"  * {name}\t(ocf:heartbeat:Dummy):\t {role}" for name, role in roles.items()]
+    configuration = ["node 1: blue", *(f"primitive {name} ocf:heartbeat:Dummy" for name in roles)]
+    files = {"messages": [*running, *log, idle(7000)], "crm_mon.txt": status, "crm_configure.txt": configuration}
+    with logs(tmp_path, files) as data:
+        assert [incident.lasts for incident in incidents_of(data)] == [True, False, True]
+        full_disk = Finding("disk-full", claim=KEEPS_SHOP_DOWN._replace(links=ClaimLinks(incidents=(1, 2))))
+        assert rank_of(data, full_disk).outage is OutageRelevance.KEEPS_ONE_DOWN
+
+
+@pytest.mark.parametrize(("also_affected", "is_over"), [((), True), (("web",), False)])
+def test_in_a_failure_list_a_resource_that_runs_does_not_end_a_fault_that_stopped_another(
+    tmp_path, also_affected, is_over
+):
+    failure_list = [
+        "Failed Resource Actions:",
+        "  * db_monitor_10000 on node01 'promoted' (8): call=9, status='complete'",
+        "  * web_start_0 on node01 'error' (1): call=12, status='complete'",
+    ]
+    finding = Finding("monitor-failed", resource="db", node="node01", claim=Claim(resources=also_affected))
+    with logs(tmp_path, {"status.txt": failure_list}) as data:
+        assert (rank_of(data, finding).outage is OutageRelevance.OVER) is is_over

@@ -8,8 +8,9 @@ from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.causal_links import with_causes
 from ha_report.incidents.account.cause_tests import TESTS
-from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part
+from ha_report.results.finding import Aspect, Claim, ClaimLinks, Depth, Finding, Part
 from tests.incidents.pacemaker_lines import result, said
+from tests.incidents.small_cluster import fenced, lost
 from tests.support.timed_logs import at, line, logs
 
 CONFIGURATION = [
@@ -128,3 +129,22 @@ def test_of_two_failures_on_a_node_only_the_failed_stop_led_to_its_fencing(tmp_p
         cause = finding(600, resource=resource, facts=(failure.id,))
         assert TESTS["led_to_its_fencing"](data, cause, finding(660)) is is_cause
         assert not TESTS["led_to_its_fencing"](data, cause, finding(None))
+
+
+def test_a_message_on_a_broken_mount_explains_a_service_that_noticed_it_first(data):
+    message = "cannot open /srv/shop/orders.db"
+    service = unexplained(1995)._replace(parts=(Part(Aspect.SAID, message, words=message),))
+    assert with_causes(data, {1: finding(2000, resource="disk"), 2: service})[2].claim.links.caused_by == 1
+
+
+@pytest.mark.parametrize(
+    ("log", "claim"),
+    [
+        pytest.param([], {"facts": ("fenced-1",)}, id="no line has the reason for the fencing"),
+        pytest.param(lost(600, "blue", "red"), {"links": ClaimLinks(placed_by=("absent-1",))}, id="it names no fact"),
+    ],
+)
+def test_a_finding_on_the_loss_of_a_node_led_to_its_fencing_unless_the_facts_show_otherwise(tmp_path, log, claim):
+    fencing = [said(601, "Requesting fencing (reboot) of node blue", node="red"), fenced(605, "blue", "red")]
+    with logs(tmp_path, {"messages": [*log, *fencing], "crm_configure.txt": CONFIGURATION}) as data:
+        assert TESTS["led_to_its_fencing"](data, finding(600, **claim), finding(660))
