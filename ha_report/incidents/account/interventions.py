@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
-from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, CONSTRAINT, FILE, NODE_KINDS, TICKET
+from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, CONSTRAINT, NODE_KINDS, TICKET
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import ROUNDING, SETTLED, SLOW_COMMAND
 from ha_report.common.phrases import listed
@@ -195,14 +195,10 @@ def _changes_before(data: ClusterData, incident: Incident, end_us: int) -> list[
     nodes = {fact.node for fact in troubles}
     families = {family_of(data, fact.resource) for fact in troubles if fact.resource}
     changes = facts_during(data, (order_of(troubles[-1]), end_us), FactKind.CHANGED)
-    edits = {source for fact in changes if fact.change_kind == FILE for source in fact.sources}
 
     def is_repair(change: Fact) -> bool:
-        # `crm resource ...` and `vi FILE` are left out, since the changes that they made have links of their own.
-        shows_in_effect = change.change_kind == COMMAND and (
-            is_cluster_command(data, change) or edits & set(change.sources)
-        )
-        if shows_in_effect:
+        # `crm resource ...` is left out, since the changes that it made have links of their own.
+        if change.change_kind == COMMAND and is_cluster_command(data, change):
             return False
         if change.change_kind in NODE_KINDS:
             return change.node in nodes
