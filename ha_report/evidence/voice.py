@@ -67,8 +67,7 @@ class Voice:
         # systemd logs as "(name)" until it runs the program.
         if (message.program == "systemd" or message.program[0] == "(") and (unit := _first_unit(message.text)):
             return self.is_own_unit(unit)
-        names = message.program.strip("()").lower(), message.program.rpartition("/")[2].lower()
-        return message.program in self._tags or any(matches_program_name(name, self.names) for name in names)
+        return message.program in self._tags or _has_one_of_names(message.program, self.names)
 
     def shares_tag(self, message: LogMessage) -> bool:
         """Say whether only its tag, such as "sh", makes a message the resource's, and other units use that tag too."""
@@ -90,6 +89,12 @@ class Voice:
 def _first_unit(text: str) -> str | None:
     unit = UNIT.search(text)
     return unit[0] if unit else None
+
+
+@lru_cache(maxsize=1024)
+def _has_one_of_names(program: str, names: frozenset[str]) -> bool:
+    spellings = program.strip("()").lower(), program.rpartition("/")[2].lower()
+    return any(matches_program_name(spelling, names) for spelling in spellings)
 
 
 def voice_of(data: ClusterData, trouble: Trouble) -> Voice:
