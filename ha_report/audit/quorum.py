@@ -11,7 +11,7 @@ from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.audit.simulated_cluster import Baseline
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import corosync_node_list, stack_facts
-from ha_report.cluster.model.configuration import Member, StackFacts
+from ha_report.cluster.model.configuration import Member
 from ha_report.cluster.model.core import Source
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
@@ -84,7 +84,7 @@ def _vote_settings(data: ClusterData) -> Votes:
     provider, model = settings.get("quorum.provider"), settings.get("quorum.device.model")
     expected_votes_facts = next(iter(runtime_facts or [stack for stack in stacks if stack.expected_votes]), None)
     two_node_facts = next((stack for stack in (*runtime_facts, *stacks) if stack.two_node is not None), None)
-    device = _device_votes(runtime_facts[0]) if runtime_facts else None
+    device = runtime_facts[0].device_votes if runtime_facts else None
     breaks_ties = (row := settings.get("quorum.auto_tie_breaker")) is not None and row.value == "1"
     tie_breaker_setting = settings.get("quorum.auto_tie_breaker_node")
     tie_breaker = tie_breaker_setting.value if tie_breaker_setting else "lowest"
@@ -114,13 +114,6 @@ def _vote_settings(data: ClusterData) -> Votes:
         tie_breaker=tie_breaker if breaks_ties else None,
         sources=tuple(sources),
     )
-
-
-def _device_votes(stack: StackFacts) -> int | None:
-    """Return the votes that the quorum device gives; corosync-quorumtool lists one that votes as a member with the id 0."""
-    if stack.device_votes is not None:
-        return stack.device_votes
-    return next((row.votes for row in stack.nodes if row.id == 0), None)
 
 
 def _corosync_member(data: ClusterData, node: Node) -> Member | None:

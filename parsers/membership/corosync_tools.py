@@ -96,13 +96,13 @@ def read_quorumtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     """Add the votes and the members."""
     members: list[Member] = []
     for source, text in lines:
-        if match := _MEMBER.fullmatch(text):
+        if match := DEVICE_ROW.fullmatch(text):  # first, as the row of a device that votes looks like a member's
+            facts.set("device_votes", int(match["votes"]), source)
+        elif match := _MEMBER.fullmatch(text):
             member = Member(match["name"], _node_id(match["id"]), (), int(match["votes"]), source)
             members.append(member)
             local_id = member.id if match["local"] else None
             facts.set("local_id", local_id, source)
-        elif match := DEVICE_ROW.fullmatch(text):
-            facts.set("device_votes", int(match["votes"]), source)
         elif (setting := _SETTING.fullmatch(text)) and _read_setting(setting["name"], setting["value"], source, facts):
             continue
         elif not _TABLE.fullmatch(text):

@@ -158,7 +158,8 @@ def test_quorumtool_writes_node_ids_in_two_ways():
 def test_quorumtool_with_a_quorum_device_names_the_nodes():
     text = "Quorum information\n    Nodeid      Votes    Qdevice Name\n         1          1    A,V,NMW node01 (local)\n         0          1            Qdevice\n"
     facts = read(text)
-    assert [(node.name, node.id) for node in facts.nodes if node.id] == [("node01", 1)]
+    assert [(node.name, node.id) for node in facts.nodes] == [("node01", 1)]
+    assert facts.device_votes == 1
     assert facts.undecoded == ()
 
 
