@@ -81,7 +81,12 @@ PROGRAMS = (
 _ITEM = rf"{_NAME.replace('?P<name>', '')} [0-9][\w.+:~^-]*(?: \([^()]*\))?"
 _LIST = lazy_compile(rf"(?:[A-Za-z ]+: )?(?P<list>{_ITEM}(?:, {_ITEM})+)")
 _LIST_ITEM = lazy_compile(rf"{_NAME} {_VERSION}(?: \([^()]*\))?(?:, )?")
-_DISTRIBUTION = lazy_compile(r"PRETTY_NAME=(?P<quoted>.*)|Distribution: (?P<plain>.+)|Description:\t(?P<lsb>.+)")
+# After "Distribution:", hb_report and crm_report put the output of `lsb_release -d`, or a file's name and its lines.
+_DISTRIBUTION = lazy_compile(
+    r"(?:Distribution: /etc/os-release )?PRETTY_NAME=(?P<quoted>.*)"
+    r"|(?:Distribution: )?Description:\t(?P<lsb>.+)"
+    r"|Distribution: (?!/etc/os-release )(?:/etc/\S+-release )?(?P<plain>.+)"
+)
 _NO_DISTRIBUTION = ("None", "unknown", "")
 _KERNEL = lazy_compile(r"Kernel release: (?P<plain>\S+)|Linux \S+ (?P<uname>[0-9]\S*) .*")
 

@@ -100,6 +100,19 @@ def test_hb_reports_sysinfo_is_read():
     assert facts.kernel == Version("2.6.18-274.el5", Source("file", 10))
 
 
+@pytest.mark.parametrize(
+    "output",
+    [
+        "Description:\tExample Linux 7.6",
+        "/etc/example-release Example Linux 7.6",
+        '/etc/os-release NAME="Example Linux"\nVERSION="7.6"\nPRETTY_NAME="Example Linux 7.6"',
+        '/etc/os-release PRETTY_NAME="Example Linux 7.6"\nNAME="Example Linux"',
+    ],
+)
+def test_the_name_of_a_distribution_does_not_include_where_it_was_found(output):
+    assert read(f"Distribution: {output}").distribution.version == "Example Linux 7.6"
+
+
 def test_a_distribution_that_the_collector_did_not_know_is_none():
     assert read("Distribution: None").distribution is None
 
