@@ -75,7 +75,9 @@ CERTAIN_HOST_PATTERNS = tuple(
     )
 )
 EXPORT = lazy_compile(rb":/(?!/)")  # of NFS, scp and rsync
-BEFORE_EXPORT = lazy_compile(rb"[\s\"'=@](?!ocf-exit-reason|(?:ipv|nfs|ext|sqlite|pkcs)\d+\Z)(" + NAME + rb")\Z")
+BEFORE_EXPORT = lazy_compile(
+    rb"[\s\"'=@](?!ocf-exit-reason|(?:ipv|nfs|ext|sqlite|pkcs|(?i:sha))\d+\Z)(" + NAME + rb")\Z"
+)
 MOUNTS = lazy_compile(rb"\b(?:mount|mounting|nfs4?|scp|rsync) ")
 NUMBERED = lazy_compile(rb"[^._]*\d[^._]*")
 CONTEXT_BYTES = 120  # bytes of context examined on each side of an export

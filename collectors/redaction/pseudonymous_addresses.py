@@ -15,11 +15,18 @@ from dataclasses import dataclass, field
 
 from ha_report.common.safe_regex import lazy_compile
 
-IPV4 = lazy_compile(  # also in the name of a resource: IPaddr_192.0.2.1_start_0, vip10.1.2.3
-    rb"(?=\d)(?:(?<![A-Za-z0-9.])|(?<=[A-Za-z])(?=10\.|172\.|192\.168\.))(?:\d{1,3}\.){3}\d{1,3}(?![A-Za-z0-9]|\.\d)"
+_IN_RING_ID = (
+    rb"(?<=\.)(?=[\da-f.:]{3,39} for this ring)"  # corosync 1 and 2: "sequence id 6ac.192.0.2.1 for this ring"
+)
+_IN_NAME = rb"(?:(?<=[A-Za-z])|(?<=[A-Za-z]\.))(?=10\.|172\.|192\.168\.)"  # of a resource: vip10.1.2.3, vip.10.1.2.3
+_BEFORE_PORT = rb"(?=\.\d{1,5}(?: >|: ))"  # tcpdump: "192.0.2.1.5405 > 192.0.2.2.5405: UDP"
+IPV4 = lazy_compile(
+    rb"(?=\d)(?:(?<![A-Za-z0-9.])|%b|%b)(?:\d{1,3}\.){3}\d{1,3}(?:(?![A-Za-z0-9]|\.\d)|%b)"
+    % (_IN_NAME, _IN_RING_ID, _BEFORE_PORT)
 )
 IPV6 = lazy_compile(
-    rb"(?<![\w:.])(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}){0,7}(?:::)?(?![\w:])|(?<![\w:.])::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
+    rb"(?:(?<![\w:.])|" + _IN_RING_ID + rb")"
+    rb"(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}){0,7}(?:::)?(?![\w:])|(?<![\w:.])::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
 )
 MAC = lazy_compile(rb"(?<![\w:-])[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}(?![\w:-])")
 # Each valid address has such a part, which is much faster to search for.

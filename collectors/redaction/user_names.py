@@ -48,7 +48,7 @@ ACCOUNT_PATTERNS = tuple(
         rb" - " + ACCOUNT + rb" \[\d\d/[A-Z][a-z]{2}/\d{4}:",
         # Databases: MySQL and MariaDB, PostgreSQL with %u@%d in its prefix and in its processes' titles, and Redis.
         rb" user: '(?!unauthenticated')" + ACCOUNT + rb"'",
-        rb"(?:master|source|MASTER|SOURCE) '" + ACCOUNT + rb":\d",
+        rb"(?:master|source(?<![Rr]esource)|MASTER|SOURCE) '" + ACCOUNT + rb":\d",
         rb"_USER ?= ?'" + ACCOUNT + rb"'",
         rb"\] (?:\[\d+-\d+\] )?(" + USER + rb")@[\w\[\]-]{1,64} [A-Z]{3,9}\d?:  ",
         rb"postgres: (?:[\w/.-]{1,64}: )?(?:walsender |wal sender process )?(" + USER + rb") (?:[\w-]{1,64} )?(?:\[local\]|\S{1,253}\(\d+\))",

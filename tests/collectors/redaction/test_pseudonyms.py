@@ -13,6 +13,7 @@ from click.testing import CliRunner
 from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands.main import main
+from tests.collectors.redaction.anonymizing import anonymous
 
 PRIVATE = [ipaddress.ip_network(network) for network in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16")]
 
@@ -123,3 +124,28 @@ def test_a_name_that_only_the_needs_have_is_replaced(row, tmp_path):
     words = (tmp_path / "out/needs.txt").read_text().splitlines()[1].split()
     assert "quillon" not in str(words)
     assert sum(old != new for old, new in zip(row.split(), words, strict=True)) == 1
+
+
+@pytest.mark.parametrize(
+    ("line", "address"),
+    [
+        ("Created or loaded sequence id 1f4.{} for this ring.", "198.51.100.7"),
+        ("Created or loaded sequence id 64.{} for this ring.", "10.20.30.40"),
+        ("Created or loaded sequence id 1fc.{} for this ring.", "fd00:1:2::7"),
+        ("IP {0}.5405 > {0}.5405: UDP, length 74", "198.51.100.7"),
+        ("Result of start operation for vip.{}: ok", "10.20.30.40"),
+    ],
+)
+def test_an_address_next_to_a_dot_gets_its_usual_pseudonym(line, address):
+    found = addresses()
+    assert found.pseudonymise(line.format(address).encode()).decode() == line.format(mapped(found, address))
+    assert str(mapped(found, address)) != address
+
+
+@pytest.mark.parametrize("line", ["OID 1.3.6.1.2.1.10.7.2.1 is unknown", "Resource 'billing:1' is not active"])
+def test_what_only_resembles_an_address_or_an_account_stays(line):
+    assert anonymous(line) == line
+
+
+def test_a_fingerprint_that_starts_with_a_slash_is_masked_and_names_no_host():
+    assert anonymous(f"key is SHA256:/{'a' * 42}") == "key is SHA256:******"
