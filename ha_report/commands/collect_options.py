@@ -11,7 +11,16 @@ from collectors.node.machine_items import SERVICE_CONFIG
 from collectors.node.program import ITEM_TIMEOUT_S
 from ha_report.commands.help_groups import in_group
 from ha_report.commands.login_options import LOGIN_FIELDS, Login, login_options
-from ha_report.commands.options import ANY_PATH, combined, language, logs, note_months, quiet, timezone
+from ha_report.commands.options import (
+    ANY_PATH,
+    check_secret_patterns,
+    combined,
+    language,
+    logs,
+    note_months,
+    quiet,
+    timezone,
+)
 
 WAIT_S = 60
 
@@ -123,7 +132,7 @@ _contents = in_group(
 )  # fmt: skip
 _privacy = in_group(
     "Secrets and names",
-    click.option("-p", "--secret", "secrets", multiple=True, metavar="PATTERN",
+    click.option("-p", "--secret", "secrets", multiple=True, callback=check_secret_patterns, metavar="PATTERN",
                  help="Also mask the values of names that match PATTERN; can be repeated. Always masked: passw.*, secret, token, ..."),
     click.option("-s", "--redact/--no-redact", "--sanitize/--no-sanitize", "sanitize", default=True,
                  help="Mask secrets before anything is written. [default: yes]"),

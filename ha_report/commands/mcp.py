@@ -1,7 +1,6 @@
 """The command `mcp`: lets an AI assistant read and search bundles, with their secrets masked."""
 
 import importlib.util
-import re
 import sys
 from contextlib import ExitStack, suppress
 from datetime import tzinfo
@@ -12,7 +11,7 @@ import click
 from collectors.archives.limits import UnpackLimits
 from collectors.redaction.pseudonyms import SCHEMA
 from ha_report.assistant.bundle_catalogue import BundleCatalogue, choices_in
-from ha_report.assistant.masked_copies import LineKeepingPseudonyms, LineKeepingRedactor
+from ha_report.assistant.masked_copies import LineKeepingPseudonyms
 from ha_report.assistant.open_bundle import BundleOptions
 from ha_report.commands import options
 from ha_report.commands.incomplete_input import print_problems
@@ -30,7 +29,7 @@ _INTERACTIVE_HINT = (
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("sources", nargs=-1, required=True, metavar="SOURCE...", type=click.Path(exists=True))
-@click.option("-p", "--secret", "secrets", multiple=True, metavar="PATTERN",
+@click.option("-p", "--secret", "secrets", multiple=True, callback=options.check_secret_patterns, metavar="PATTERN",
               help="Also mask the values of names that match PATTERN; can be repeated.")  # fmt: skip
 @click.option("--anonymize", is_flag=True, help="Replace hosts, users, IP and MAC addresses with pseudonyms.")
 @click.option("--map", "map_file", type=click.Path(path_type=Path, dir_okay=False), metavar="FILE",
@@ -61,7 +60,6 @@ def mcp(
     if map_file and not anonymize:
         raise click.UsageError("--map lists pseudonyms: add --anonymize.")
     _require_packages()
-    _refuse_wrong_patterns(secrets)
     if map_file:
         _refuse_non_map_file(map_file)
     pseudonyms = LineKeepingPseudonyms() if anonymize else None
@@ -88,14 +86,6 @@ def _require_packages() -> None:
     for module, package in (("mcp", "mcp"), ("re2", "google-re2")):
         if importlib.util.find_spec(module) is None:
             raise MissingExtra(f"{package} is not installed. {install_instructions('what assistants need', PACKAGES)}")
-
-
-def _refuse_wrong_patterns(secrets: tuple[str, ...]) -> None:
-    """Validate the --secret patterns at start-up, rather than at the assistant's first call."""
-    try:
-        LineKeepingRedactor(secrets)
-    except re.error as error:
-        raise click.BadParameter(f"this is not a regular expression: {error}.", param_hint="--secret") from error
 
 
 def _refuse_non_map_file(path: Path) -> None:

@@ -74,6 +74,19 @@ def _parse_unpack_limit(
     return limits_of(gigabytes) if gigabytes else None
 
 
+def check_secret_patterns(
+    _context: click.Context, _parameter: click.Parameter, patterns: tuple[str, ...]
+) -> tuple[str, ...]:
+    """Pass the values of --secret on, if they are regular expressions."""
+    from collectors.redaction.detect import SecretFinder  # noqa: PLC0415 - most commands have no such option
+
+    try:
+        SecretFinder(patterns)
+    except re.error as error:
+        raise click.BadParameter(f"this is not a regular expression: {error.msg}.") from error
+    return patterns
+
+
 def note_months(context: click.Context, _parameter: click.Parameter, text: str | None) -> str | None:
     """Pass a time on, and say once if it counts months: to most other programs, 30m are minutes."""
     match = re.fullmatch(r"-?(\d+)\s*m(?:\s+ago)?", text.strip()) if text else None
@@ -129,7 +142,7 @@ redact = click.option(
     "--redact/--no-redact", default=True, help="Mask passwords, keys and tokens in the output. [default: yes]"
 )
 secrets = click.option(
-    "-p", "--secret", "secrets", multiple=True, metavar="PATTERN",
+    "-p", "--secret", "secrets", multiple=True, callback=check_secret_patterns, metavar="PATTERN",
     help="Also mask the values of names that match PATTERN; can be repeated.",
 )  # fmt: skip
 form = _format_option("text", "json", "nagios", "prometheus")

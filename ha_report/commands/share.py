@@ -59,7 +59,7 @@ class _Anonymised(NamedTuple):
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @options.sources
-@click.option("-o", "--output", type=click.Path(path_type=Path), metavar="NAME",
+@click.option("-o", "--output", type=click.Path(readable=False), metavar="NAME",
               help=f"Write NAME.tar.gz, NAME.txt and NAME.map.json; in a directory, the name is the default. [default: {DEFAULT_NAME}]")  # fmt: skip
 @options.incident
 @options.reading
@@ -70,7 +70,7 @@ class _Anonymised(NamedTuple):
 @with_knowledge
 def share(
     sources: tuple[str, ...],
-    output: Path | None,
+    output: str | None,
     choice: str | None,
     begin: str | None,
     end: str | None,

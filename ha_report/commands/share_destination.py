@@ -32,12 +32,14 @@ class ResultPaths(NamedTuple):
         return self.text.stem
 
 
-def result_paths(output: Path | None) -> ResultPaths:
+def result_paths(output: str | None) -> ResultPaths:
     """Return the paths for the value of -o."""
-    base = output or Path(DEFAULT_NAME)
-    if output and output.is_dir():
-        base = output / DEFAULT_NAME
+    base = Path(output or DEFAULT_NAME)
+    if output and (output.endswith("/") or base.is_dir()):
+        base /= DEFAULT_NAME
     name = base.name.removesuffix(_SUFFIX)
+    if name.startswith("-"):  # it would be an option in the commands that are printed
+        raise click.BadParameter('give a name that does not start with "-"; three files are written.', param_hint="-o")
     if not name or not name.isprintable() or name.lower().endswith(ARCHIVE_SUFFIXES):
         raise click.BadParameter(f"give a name without a suffix, or with {_SUFFIX}.", param_hint="-o")
     return ResultPaths(*(base.with_name(name + suffix) for suffix in (_SUFFIX, ".txt", MAP_SUFFIX)))

@@ -57,7 +57,7 @@ def _versions_by_name(data: ClusterData) -> dict[str, VersionsByNode]:
 
 
 def _package_of(agent: str, known: Mapping[str, VersionsByNode]) -> str:
-    """Return the name of the package that distributions ship an agent in, or a placeholder."""
+    """Return the name of the package that distributions ship an agent in, or else the agent's own name."""
     for regex, names in _AGENT_PACKAGES:
         if match := re.fullmatch(regex, agent):
             candidates = [name.format(*match.groups()).replace("_", "-") for name in names]
@@ -65,7 +65,7 @@ def _package_of(agent: str, known: Mapping[str, VersionsByNode]) -> str:
     service = re.fullmatch(_SERVICE, agent)
     if service and service[1] in known:
         return service[1]
-    return Phrase("package of {agent}", agent=agent)
+    return agent
 
 
 def _rows(name: str, versions: VersionsByNode, nodes: list[str]) -> Iterator[SoftwareVersion]:

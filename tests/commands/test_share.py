@@ -293,6 +293,26 @@ def test_a_mistake_writes_nothing(arguments, status, message):
     assert [(path.name, path.read_text()) for path in Path().iterdir()] == [("log.txt", FAILURE)]
 
 
+@pytest.mark.parametrize("command", [["share", "messages"], ["redact", "messages", "clean"], ["collect", "--dry-run"]])
+def test_a_secret_pattern_that_is_no_regular_expression_is_a_usage_error(command):
+    written("messages", FAILURE)
+    result = run(*command, "-p", "pin(")
+    assert result.exit_code == 2
+    assert "this is not a regular expression: missing )" in result.stderr
+    assert [path.name for path in Path().iterdir()] == ["messages"]
+
+
+def test_a_name_that_ends_with_a_slash_is_a_new_directory():
+    assert run("share", written("messages", FAILURE), "-o", "public/").exit_code == 0
+    assert sorted(path.name for path in Path("public").iterdir()) == RESULTS
+
+
+def test_the_results_cannot_go_to_standard_output():
+    result = run("share", written("messages", FAILURE), "-o", "-")
+    assert result.exit_code == 2
+    assert 'does not start with "-"' in result.stderr
+
+
 def test_a_private_name_for_the_results_is_pointed_out():
     result = run("share", written("messages", FAILURE), "-o", "kyoto7-down.tar.gz")
     assert "kyoto7-down has a real name in it" in result.stderr
@@ -337,7 +357,7 @@ def test_the_versions_that_collect_gets_are_given_by_node_only_where_they_differ
         ("stonith:fence_vmware_rest", "fence-agents-vmware-rest 4.10-1"),
         ("stonith:fence_sbd", "fence-agents unknown"),
         ("systemd:haproxy", "haproxy 2.6-1"),
-        ("lsb:proxy", "package of lsb:proxy unknown"),
+        ("lsb:proxy", "lsb:proxy unknown"),
     ],
 )
 def test_the_package_of_the_failing_agent_is_named(agent, package):
