@@ -28,6 +28,10 @@ class Bundle(NamedTuple):
         """Return the kind of a file, given its path within the source."""
         return self.layout.kind_of(path[len(self.folder) :])
 
+    def has_node_directory(self, folder: str, apparent_layout: Layout) -> bool:
+        """Return whether a directory that looks like another collector's bundle is that of one of its own nodes."""
+        return self.top_level_entry(folder) == folder and self.layout.imitates(apparent_layout)
+
     def top_level_entry(self, path: str) -> str:
         """Return the bundle's top-level entry that contains `path`; a directory ends with a slash."""
         return self.folder + "".join(path[len(self.folder) :].partition("/")[:2])
@@ -87,7 +91,8 @@ def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
     for directory, folders, files in os.walk(top):
         folder = f"{directory[len(top) :]}/".lstrip("/")
         bundles = enclosing.pop(folder, ())
-        if layout := layout_of([*folders, *files]):
+        layout = layout_of([*folders, *files])
+        if layout and not (bundles and bundles[-1].has_node_directory(folder, layout)):
             bundles += (Bundle(folder, layout),)
         folders.sort()
         enclosing.update((f"{folder}{name}/", bundles) for name in folders)

@@ -61,3 +61,13 @@ def test_a_single_file_has_the_name_that_is_given_or_else_its_path(tmp_path):
     path = tmp_path / "ha-log"
     path.write_text("x")
     assert [file.name for name in ("log", "") for file in files_of(path, name)] == ["log", str(path)]
+
+
+@pytest.mark.parametrize("copied", ["crm.conf", "crmsh.log", "ha-log.txt", "hb_uuid.txt"])
+def test_a_file_that_collect_copies_does_not_make_a_node_the_bundle_of_another_collector(tmp_path, copied):
+    for name in ("manifest.json", f"node01/{copied}", "node01/permissions.txt", "sos/sos_commands/date/date"):
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).touch()
+    files = {file.name: file for file in files_of(tmp_path, "")}
+    assert files["node01/permissions.txt"].kind == "system-listing"
+    assert files["sos/sos_commands/date/date"].bundles[-1].layout.name == "sos report"
