@@ -22,7 +22,7 @@ note_collectors() {
 is_own_command() {
     case "$1 " in
     *python*[/\ ]ha[-_]report\ collect\ * | *python*[/\ ]ha[-_]report\ status\ *) ;;
-    *python*[/\ ]ha[-_]report\ audit\ * | *python*[/\ ]ha[-_]report\ watch\ collect\ *) ;;
+    *python*[/\ ]ha[-_]report\ audit\ * | *python*[/\ ]ha[-_]report\ watch\ gather\ *) ;;
     *'sh /var/lib/ha-report/alert '* | *'sudo -n /var/lib/ha-report/gather '*) ;;
     *) return 1 ;;
     esac

@@ -48,8 +48,9 @@ def test_systemctl_lists_no_process_of_a_collection(tmp_path, waiting_shell, she
     assert node.run(f"without_own_processes <{node.write('status', kept + ours)}", shell) == kept
 
 
-def test_ha_report_and_its_children_are_omitted_but_their_parent_shells_stay(tmp_path):
+@pytest.mark.parametrize("command", ["collect", "status", "audit", "watch gather --keep 5"])
+def test_ha_report_and_its_children_are_omitted_but_their_parent_shells_stay(tmp_path, command):
     kept = "PID PPID COMMAND\n9000001 1 tmux new ha-report status\n"
-    ours = "9000002 9000001 /usr/bin/python3 /usr/bin/ha-report status\n9000003 9000002 ssh node02\n"
+    ours = f"9000002 9000001 /usr/bin/python3 /usr/bin/ha-report {command}\n9000003 9000002 ssh node02\n"
     node = Node(tmp_path)
     assert node.run(f"without_own_rows <{node.write('ps', kept + ours)}") == kept
