@@ -191,7 +191,7 @@ class Unpacker(ABC):
         if ".." in parts:
             raise Refused("its path points outside the archive")
         if len(parts) > self.limits.depth:
-            raise BeyondLimit(f"it is nested deeper than {self.limits.depth} folders")
+            raise BeyondLimit(f"it is nested deeper than {self.limits.depth} directories")
         return parts
 
     def ensure_folder(self, parts: tuple[str, ...]) -> Path:
@@ -230,7 +230,7 @@ class Unpacker(ABC):
     def write(self, archive: Any, member: tarfile.TarInfo, destination: Path) -> None:
         """Write the contents of `member`, up to damage."""
         if not member.isfile():
-            raise Refused(f"it is not a file, folder or link (type {member.type!r})")
+            raise Refused(f"it is not a file, directory or link (type {member.type!r})")
         if member.issparse():
             if why := self.source.exceeded_limit(member.size):
                 raise BeyondLimit(f"it is sparse, and with it {why}")

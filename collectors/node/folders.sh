@@ -53,7 +53,7 @@ changed_in_window() {
 plain_files() {
     local file
     for file in "$2"*; do
-        if [ -h "$file" ]; then leave_out "$1/$file" 'a link; in this folder none is followed'; continue; fi
+        if [ -h "$file" ]; then leave_out "$1/$file" 'a link; in this directory none is followed'; continue; fi
         case $file in
         *.last) ;;
         *[!A-Za-z0-9._@+=:,~/-]*) [ ! -e "$file" ] || leave_out "$1/$file" 'a bundle cannot have a file of this name' ;;

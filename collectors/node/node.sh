@@ -246,7 +246,7 @@ on_dc() {
     on_dc_name=$(dc)
     [ "$on_dc_name" != "$this_node" ] || return 0
     case " $nodes " in *" $on_dc_name "*) ;; *) return 0 ;; esac
-    echo "it is in the folder of the DC, $on_dc_name" >&2
+    echo "it is in the directory of the DC, $on_dc_name" >&2
     exit 127
 }
 
@@ -260,7 +260,7 @@ make_work() {
         dd if=/dev/zero of="$work/probe" bs=65536 count=64 2>/dev/null && { rm -f "$work/probe"; return 0; }
         rm -rf "$work"
     done
-    echo 'no room for a temporary folder of 4 MB in /dev/shm, /run, /tmp or /var/tmp' >&2
+    echo 'no room for a temporary directory of 4 MB in /dev/shm, /run, /tmp or /var/tmp' >&2
     return 1
 }
 

@@ -133,7 +133,7 @@ resolve_link() {
         # shellcheck disable=SC2046  # five words
         set -- $(stat -c '%f %h %Z %u %U' "./$step")
         [ "${1-} ${2-}" = 'a1ff 1' ] && [ "$3" -lt $((link_time - 1)) ] ||
-            leave_out "${PWD%/}/$step" 'a new link in a folder that other accounts can write' || return
+            leave_out "${PWD%/}/$step" 'a new link in a directory that other accounts can write' || return
         note_account "$4" "$5"
     fi
     case $account:$leaf in :/*) leaf=${leaf#/}; cd / || return ;; esac
@@ -180,7 +180,7 @@ opened() {
     opened_rc=$?
     case $opened_rc:$account in
     77:?*) not_permitted "$reached" ;;
-    77: | 78:*) leave_out "$reached" 'a link in a folder that other accounts can write' ;;
+    77: | 78:*) leave_out "$reached" 'a link in a directory that other accounts can write' ;;
     *) return $opened_rc ;;
     esac
 }

@@ -130,7 +130,7 @@ DEEP = "a/" * 120 + "ha-log"
 
 @pytest.mark.parametrize(
     ("name", "why"),
-    [(DEEP, "it is nested deeper than 100 folders"), ("../ha-log", "its path points outside the archive")],
+    [(DEEP, "it is nested deeper than 100 directories"), ("../ha-log", "its path points outside the archive")],
 )
 def test_an_archive_of_which_everything_is_refused_says_why(write, name, why):
     write({"packed": tar_of(member(name, RESULT))})
@@ -143,4 +143,4 @@ def test_members_beyond_a_limit_are_a_problem_also_where_others_are_read(write):
     write({"packed": tar_of(member("ha-log", RESULT), member(DEEP, RESULT), member(f"{DEEP}.1", RESULT))})
     files, [problem], _ = read("packed")
     assert files == ["ha-log"]
-    assert problem.endswith("(and 1 more) was left in the archive: it is nested deeper than 100 folders")
+    assert problem.endswith("(and 1 more) was left in the archive: it is nested deeper than 100 directories")

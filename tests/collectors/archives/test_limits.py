@@ -19,7 +19,7 @@ def test_the_depth_limit_is_exact(unpacked, tmp_path):
     done = unpacked(tar_of(member("a/b/log"), member("a/b/c/log")), UnpackLimits(depth=3))
     assert files_below(tmp_path / "into") == ["a/b/log"]
     assert [(refusal.name, refusal.why) for refusal in done.refused] == [
-        ("a/b/c/log", "it is nested deeper than 3 folders")
+        ("a/b/c/log", "it is nested deeper than 3 directories")
     ]
 
 

@@ -31,9 +31,12 @@ ATTACKS = {
     "hard link out": ([link("shadow", "/etc/shadow", tarfile.LNKTYPE)], "absolute"),
     "hard link that climbs": ([link("shadow", "../archive", tarfile.LNKTYPE)], "points outside"),
     "hard link to nothing": ([link("l", "not-there", tarfile.LNKTYPE)], "not an earlier member"),
-    "character device": ([member("null", type=tarfile.CHRTYPE, devmajor=1, devminor=3)], "not a file, folder or link"),
-    "block device": ([member("sda", type=tarfile.BLKTYPE, devmajor=8)], "not a file, folder or link"),
-    "fifo, which would hang a reader": ([member("pipe", type=tarfile.FIFOTYPE)], "not a file, folder or link"),
+    "character device": (
+        [member("null", type=tarfile.CHRTYPE, devmajor=1, devminor=3)],
+        "not a file, directory or link",
+    ),
+    "block device": ([member("sda", type=tarfile.BLKTYPE, devmajor=8)], "not a file, directory or link"),
+    "fifo, which would hang a reader": ([member("pipe", type=tarfile.FIFOTYPE)], "not a file, directory or link"),
 }
 
 
