@@ -66,7 +66,7 @@ def link(path, target):
 
 
 @pytest.fixture
-def collect(run, node):
+def read_paths(run, node):
     """Return a function that reads paths in all the ways there are; it gives the files, and the paths that were left out."""
 
     def collected(shell, folder, *paths, before=""):
@@ -90,12 +90,12 @@ def leaks(files):
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-def test_links_to_what_only_root_may_read_are_left_out_and_named(shell, collect, service, private):
+def test_links_to_what_only_root_may_read_are_left_out_and_named(shell, read_paths, service, private):
     link(service / "last.log", private / "hidden.log")
     link(service / "middle", private)
     os.link(private / "hidden.log", service / "hard.log")
     paths = [service / name for name in ("last.log", "middle/hidden.log", "hard.log", "own.log")]
-    files, left_out = collect(shell, service, *paths, before="head() { case $* in '-n 3') cat ;; *) command head \"$@\" ;; esac; }")  # fmt: skip
+    files, left_out = read_paths(shell, service, *paths, before="head() { case $* in '-n 3') cat ;; *) command head \"$@\" ;; esac; }")  # fmt: skip
     assert leaks(files) == []
     assert left_out == {str(service / name) for name in ("last.log", "middle", "hard.log")}
     assert b"middle/hidden" not in files["list_files.txt"]
@@ -104,11 +104,11 @@ def test_links_to_what_only_root_may_read_are_left_out_and_named(shell, collect,
     }  # fmt: skip
 
 
-def test_a_link_to_what_the_account_may_read_is_followed_with_its_rights(collect, node, service):
+def test_a_link_to_what_the_account_may_read_is_followed_with_its_rights(read_paths, node, service):
     link(service / "current.log", "own.log")
     made = int((service / "current.log").lstat().st_ctime)  # the link stays new, however slow the machine is
     clock = f'date() {{ case $1 in +%s) echo {made} ;; *) command date "$@" ;; esac; }}'
-    files, left_out = collect(["dash"], service / "none", service / "current.log", before=clock)
+    files, left_out = read_paths(["dash"], service / "none", service / "current.log", before=clock)
     assert (files.get("current.log"), bool(left_out)) == ((OWN, False) if node.follows else (None, True))
 
 
@@ -148,7 +148,7 @@ main
 
 
 @pytest.mark.parametrize("node", [NODES["folder of the group"]])
-def test_in_a_folder_of_a_group_roots_logs_come_and_an_old_link_has_its_owners_rights(collect, service, private):
+def test_in_a_folder_of_a_group_roots_logs_come_and_an_old_link_has_its_owners_rights(read_paths, service, private):
     """So it is in /var/log of Ubuntu."""
     (service / "root.log").write_bytes(b"root's\n")
     (service / "root.log").chmod(0o600)
@@ -157,16 +157,16 @@ def test_in_a_folder_of_a_group_roots_logs_come_and_an_old_link_has_its_owners_r
     link(service / "current.log", "own.log")
     paths = [service / name for name in ("root.log", "theirs.log", "moved/hidden.log", "current.log")]
     later = 'date() { case $1 in +%s) echo $(($(command date +%s) + 9)) ;; *) command date "$@" ;; esac; }'
-    files, left_out = collect(["dash"], service / "none", *paths, before=later)
+    files, left_out = read_paths(["dash"], service / "none", *paths, before=later)
     assert [files.get(path.name) for path in paths] == [b"root's\n", None, SECRET, OWN]
     assert left_out == {str(service / "theirs.log")}
 
 
 @pytest.mark.parametrize("node", [NODES["own directory"]])
-def test_a_name_with_a_line_break_forges_no_line(collect, service, tmp_path):
+def test_a_name_with_a_line_break_forges_no_line(read_paths, service, tmp_path):
     """The sizes and times of the list of logs get into $((...)), where bash runs commands."""
     (service / f"own.log.1\n9 {int(time.time())} 1:1 x").write_bytes(OWN)
-    files, left_out = collect(["bash", "--posix"], service, service / "own.log")
+    files, left_out = read_paths(["bash", "--posix"], service, service / "own.log")
     assert {name for name in files if not name.endswith(".txt")} == {"own.log", "below/own.log"}
     assert {path.partition("?")[0] for path in left_out} == {f"{tmp_path}/service/own.log.1"}
 
