@@ -204,6 +204,11 @@ class ClusterData:
         return self.collected
 
     @property
+    def gathered_since_us(self) -> int | None:
+        """The released name of `collected_since_us`."""
+        return self.collected_since_us
+
+    @property
     def collected_since_us(self) -> int | None:
         """The first time in the files.  A file that is given beside a bundle does not extend the bundle's period."""
         times = (file.first_time_us for file in self.inputs if file.path in self.collected and file.first_time_us)

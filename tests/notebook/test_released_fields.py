@@ -53,3 +53,9 @@ def test_the_released_import_paths_give_the_classes_that_load_returns():
     assert type(loaded.incident) is incident.Incident
     assert type(loaded.incident.snapshots[0]) is core.Snapshot
     assert type(loaded.conclusions[0]) is finding.Finding
+
+
+def test_the_former_names_of_what_was_collected_give_the_same_values():
+    data = ha_report.load(ROOT / "ha_report/demo/nic").incident
+    assert data.collected
+    assert (data.gathered, data.gathered_since_us) == (data.collected, data.collected_since_us)
