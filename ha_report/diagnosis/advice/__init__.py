@@ -40,7 +40,6 @@ from ha_report.diagnosis.advice.fixed_commands import (
 )
 from ha_report.diagnosis.advice.logs_and_checks import (
     agent_log,
-    boot_history,
     check,
     diagnostic_steps,
     journal,

@@ -8,7 +8,7 @@ from ha_report.cluster.config.lookups import corosync_node_list
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, token_timeout, token_timeout_at
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import boot_history, cluster_daemons, journal, start_cluster, system
+from ha_report.diagnosis.advice import cluster_daemons, journal, start_cluster, system
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import BrokenLink
@@ -37,7 +37,7 @@ def unexplained_reset_steps(data: ClusterData, end: BootEnd) -> Iterator[str]:
 def previous_boot_steps(data: ClusterData, node: str, time_us: int) -> Iterator[str]:
     """Yield the steps to read what a machine logged before it went down."""
     yield Phrase("Find out what happened to {node}: power, hardware, kernel, hypervisor or network:", node=node)
-    yield from (boot_history(data).on(node), journal(data, time_us).on(node))
+    yield from (system.BOOT_HISTORY.on(node), journal(data, time_us).on(node))
 
 
 def stall_steps(data: ClusterData, node: str, seconds: float | None, time_us: int | None = None) -> Iterator[str]:

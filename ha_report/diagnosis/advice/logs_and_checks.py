@@ -199,11 +199,6 @@ def kernel_log(data: ClusterData, _resource: str, time_us: str | int | None = No
     return journal(data, around_us, JOURNAL_KERNEL_FILTER)
 
 
-def boot_history(_data: ClusterData) -> Command:
-    """Return the command that lists when a node was booted, shut down or crashed."""
-    return Command("last -x -F | head")
-
-
 def nfs_exports(_data: ClusterData, _resource: str, device: str) -> Command | None:
     """Return the command that lists the exports of a file server; None for a device that is not on another machine."""
     server, colon, _ = device.rpartition(":/")

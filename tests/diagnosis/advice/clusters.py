@@ -55,7 +55,6 @@ CALLS = {
     "add_monitor": [("r_st",)],
     "agent_log": [("r_app",)],
     "allow_more_time": [("st_apc", "power_timeout", "40"), ("r_app", "op_sleep", "60", "2min")],
-    "boot_history": [()],
     "check": [("r_app",)],
     "cleanup": [("r_app", "node01"), ("r_app", None)],
     "clear_bans": [("r_app",)],

@@ -10,7 +10,7 @@ from ha_report.cluster.config.lookups import sbd_settings
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import SbdSlot
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, lost_node_steps
+from ha_report.diagnosis.advice import cluster_daemons, fence_devices, lost_node_steps, system
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
@@ -78,7 +78,7 @@ def _remedy(data: ClusterData, node: str, sender: str | None, *, sbd_refuses: bo
         yield from lost_node_steps(data, node, sender, fenced=True)
         return
     yield Phrase("Find out why {node} was fenced, and fix the cause:", node=node)
-    yield boot_history(data)
+    yield system.BOOT_HISTORY
     if sbd_refuses is None:
         yield Phrase("Check whether {node} has SBD_STARTMODE=clean. Otherwise sbd clears the slot itself:", node=node)
         yield cluster_daemons.SBD_SETTINGS
@@ -119,7 +119,7 @@ def _history_finding(data: ClusterData, fencing: Fencing) -> Finding:
         remedy=(
             Phrase("Provide the cluster logs for that time from all nodes."),
             Phrase("On {node}:", node=fencing.node),
-            boot_history(data),
+            system.BOOT_HISTORY,
         ),
     )
     return decided_finding(data, trouble, draft, offer)
