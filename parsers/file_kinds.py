@@ -56,7 +56,7 @@ _LINE_NUMBER_IN_REASON = lazy_compile(
 )  # at which reading ended
 _UNMARKED_OWN_FILES = ("report.md", "postmortem.md", "events.csv")  # only their neighbours show that they are ours
 _MAX_KEY_BYTES = 1 << 16
-_PER_HOST_FORMATS = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}
+_PER_HOST_FORMATS = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions", "system-release"}
 
 
 @dataclass(eq=False, repr=False)
