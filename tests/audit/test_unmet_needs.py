@@ -105,9 +105,9 @@ HIDDEN = (
     "Will fail.*libjemalloc.so.2; node02 does not",
     "Will fail.*db-vip resolves to 192.168.200.50 on node01, but does not resolve",
     "Will fail.*will not work on node02.*listen on 192.168.100.101, which only node01 has",
-    "Will fail.*tinyproxy may not write to /var/log/tinyproxy/tinyproxy.log",
+    "Will fail.*tinyproxy cannot write to /var/log/tinyproxy/tinyproxy.log",
     "Will fail.*tls.crt does not match the key",
-    "Will fail.*rds may not read /etc/rds/licence.key.*getfacl",
+    "Will fail.*rds cannot read /etc/rds/licence.key.*getfacl",
     "Will fail: If node01 is lost, rtsp runs.*ip_unprivileged_port_start",
     "Will fail.*/var/lib/rota is full",
     "Will fail.*python3 .* is using port 8081",
@@ -127,7 +127,7 @@ def test_each_hidden_fault_is_reported_once_in_six_lines():
 
 
 def test_why_answers_with_the_same_tests():
-    assert "rds may not read" in " ".join(run("why", BUNDLES / "stale.tar.xz", "rds", "node02").stdout.split())
+    assert "rds cannot read" in " ".join(run("why", BUNDLES / "stale.tar.xz", "rds", "node02").stdout.split())
 
 
 def test_a_failure_without_any_message_is_explained_by_an_unmet_need(tmp_path):
@@ -135,7 +135,7 @@ def test_a_failure_without_any_message_is_explained_by_an_unmet_need(tmp_path):
     result = r'\1_failure_0" operation_key="rds_start_0" operation="start" transition-key="1:9:0:a" call-id="99" rc-code="1" op-status="0" interval="0" \2/'
     folder = edited(tmp_path, access("/etc/rds/licence.key", "es", "rds"), ("node01/cib.xml", failed, result))
     (folder / "node01/crm_mon.txt").unlink()
-    assert "rds may not read /etc/rds/licence.key" in " ".join(run("show", folder).stdout.split())
+    assert "rds cannot read /etc/rds/licence.key" in " ".join(run("show", folder).stdout.split())
 
 
 @pytest.mark.parametrize(
@@ -151,7 +151,7 @@ def test_without_the_tests_the_headline_claims_no_success(tmp_path, changes, sta
 PROXY, REDIS = "/etc/haproxy/haproxy.cfg", "/etc/redis/redis.conf"
 UNMET = {
     "one fault of many services": ([gone("/usr/bin/python3.11")], "will fail.* podcast, rota, rds, rtsp and playout run nowhere"),
-    "a mode": ([access("/opt/rds/bin/rds", "esr"), (SPARE, "(/opt/rds/bin/rds root root) 755", r"\1 644")], "will fail.*may not execute.*chmod 755"),
+    "a mode": ([access("/opt/rds/bin/rds", "esr"), (SPARE, "(/opt/rds/bin/rds root root) 755", r"\1 644")], "will fail.*cannot execute.*chmod 755"),
     "noexec": ([access("/opt/rds/bin/rds", "esr"), mounted("node02", "/opt/rds", "noexec")], "will fail.*mounted noexec"),
     "a group": ([access(REDIS, "es", "redis"), (SPARE, r"(id\t-\tredis \S+) .*", r"\1 gid=9(x)"), ("node02/accounts.txt", "redis\t.*\n", "")], "will fail.*Add redis to the group redis"),
     "a file that root may read": ([access("/etc/tinyproxy/tinyproxy.conf", "es", "tinyproxy")], "at risk.*unless root reads"),
@@ -188,7 +188,7 @@ UNMET = {
     "a misspelt setting": ([added(HOME, "digest rds /etc/a k 1 1 - 1 1"), added(SPARE, "digest rds /etc/a k 2 2 - 2 1")], "at risk.*may be misspelt"),
     "an optional file with a secret": (optional_file(secrets="1"), "at risk.*has /etc/default/rds"),
     "an optional file with a path": (optional_file("names rds /etc/rds/licence.key /etc/default/rds"), "at risk.*has /etc/default/rds"),
-    "a directory of all services": (pid_file_of("tinyproxy"), "will fail.*may not write to /run .*of its own.$"),
+    "a directory of all services": (pid_file_of("tinyproxy"), "will fail.*cannot write to /run .*of its own.$"),
     "a library without a package": (only_at_home("/opt/a.so", "code rds /opt/a.so process", "library - a.so /opt/a.so"), "will fail.*Copy /opt/a.so.*run ldconfig"),
     "a UID that is taken": ([(name, r"\brds(\s)(uid=.*)", rf"rds\1missing\n{start}other\1\2") for name, start in ((SPARE, "id\t-\t"), ("node02/accounts.txt", ""))], "will fail(?!.*useradd).*belongs to other"),
     "a limit": ([added(SPARE, "files rds 2000 -"), ("node02/units.txt", r"LimitNOFILE=\d+", "LimitNOFILE=1024")], "will fail.* rds runs.*needs 2000"),

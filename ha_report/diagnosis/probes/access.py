@@ -133,12 +133,12 @@ def _denial_fault(inquiry: Inquiry, name: str, status: PathStatus, letter: str) 
     path, account = status.path, _account(inquiry, inquiry.node, name, status)
     words = {"path": path, "node": inquiry.node, "account": name, "rights": owner_and_mode_of(status)}
     title = Phrase("the permissions of {path} deny {account} access", **words)
-    sentence = Phrase("On {node}, {account} may not read {path} ({rights}).", **words)
+    sentence = Phrase("On {node}, {account} cannot read {path} ({rights}).", **words)
     if letter == "w":
-        sentence = Phrase("On {node}, {account} may not write to {path} ({rights}).", **words)
+        sentence = Phrase("On {node}, {account} cannot write to {path} ({rights}).", **words)
     elif letter == "x" and status.kind == "file":
         title = Phrase("{path} is not executable", **words)
-        sentence = Phrase("On {node}, {account} may not execute {path} ({rights}).", **words)
+        sentence = Phrase("On {node}, {account} cannot execute {path} ({rights}).", **words)
     fault = _uid_mismatch_fault(inquiry, account, path) if status.owner != name else None
     fault = fault or _other_rights(inquiry, status)
     if (
