@@ -69,8 +69,9 @@ def _is_sign_of(first: Fact, fact: Fact) -> bool:
     if fact.node != first.node:
         return False
     is_simultaneous = first.time_us is not None and order_of(fact) - order_of(first) <= APPROXIMATE_TIME
+    is_same_operation = first.operation is not None and fact.operation is first.operation
     # A full disk or a frozen machine fails the same operation of several resources at once.
-    failed_alike = is_simultaneous and fact.operation is first.operation and fact.resource != first.resource
+    failed_alike = is_simultaneous and is_same_operation and fact.resource != first.resource
     return failed_alike or fact.kind is FactKind.HUNG
 
 
