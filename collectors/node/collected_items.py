@@ -58,7 +58,8 @@ STATUS = (
     # Status 124 means that it hung, so a retry would hang too.
     Item("cib.xml", f"step cibadmin -Q -l || {{ [ $? != 124 ] && step cibadmin -Q; }} || copy {CIB_ON_DISK}", LOGS_CALL),
     # Pacemaker 2.0.3 and later; before, --as-xml.
-    Item("crm_mon.xml", "crm_mon -1 --output-as=xml -r -f -A || crm_mon --as-xml -r -f", NOTHING, needs="crm_mon"),
+    # A crm_mon that knows --output-as reports its failure in XML, and a second document after that would be malformed.
+    Item("crm_mon.xml", 'crm_mon -1 --output-as=xml -r -f -A || { [ "$(head -c 1 "$box/out/crm_mon.xml")" != "<" ] && crm_mon --as-xml -r -f; }', NOTHING, needs="crm_mon"),
     # It also lists the members, as corosync-quorumtool -l does.
     Item("quorum.txt", "corosync_answers && corosync-quorumtool -s", ASKS_COROSYNC, needs="corosync-quorumtool"),
     Item("RUNNING", f"runs {DAEMONS} && date || exit 127", NOTHING),

@@ -37,6 +37,8 @@ from ha_report.files.interrupts import on_interrupt
 
 UNMASKED_WARNING = "ha-report: secrets are not masked: check the bundle before you share it."
 
+_UNTRUSTED_FILE = "could have put it there"  # in the reason that safe_reading.sh gives
+
 
 @click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
 @collect_options.options
@@ -89,6 +91,12 @@ def _collect(options: CollectOptions) -> None:
 
 def _print_next_step(options: CollectOptions, dest: Path, manifest: Manifest) -> None:
     """Print the command that would collect what is missing, if there is one."""
+    if any(_UNTRUSTED_FILE in file["why"] for node in manifest.nodes for file in node.left_out):
+        click.echo(
+            "If you need a file that another user could have put there, check it, copy it to a directory owned by root, "
+            "and collect again with -E COPY.",
+            err=True,
+        )
     if any(node.denied_items() for node in manifest.nodes):
         click.echo(f"To collect it as root, run: {_retry_command(options._replace(sudo=True), dest)}", err=True)
     elif any(node.state != bundle_format.COMPLETE for node in manifest.nodes):

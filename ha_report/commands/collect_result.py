@@ -1,5 +1,7 @@
 """Finishes a collection: prints the verdict, writes the report, moves the bundle into place and archives it."""
 
+import os
+import sys
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -58,7 +60,16 @@ def finish(options: CollectOptions, folder: Path, dest: Path, manifest: Manifest
         if packer:
             _finish_archive(packer, dest)
             if not options.quiet:
-                click.echo(f"Wrote {archive}.")
+                _print(f"Wrote {archive}.")
+
+
+def _print(text: str) -> None:
+    """Print a text.  If the reader has gone, as `head` does, discard all further output: the files matter more."""
+    try:
+        click.echo(text)
+    except BrokenPipeError:
+        with Path(os.devnull).open("wb") as nowhere:
+            os.dup2(nowhere.fileno(), sys.stdout.fileno())
 
 
 def _finish_archive(packer: BackgroundPacker, dest: Path) -> None:
@@ -89,14 +100,14 @@ def _write_report(options: CollectOptions, folder: Path, dest: Path, manifest: M
     if not options.quiet:
         failures = len(data.failed_operations)
         noun = "operation" if failures == 1 else "operations"
-        click.echo(page_contents_text(options.logs))
-        click.echo(f"Wrote {dest / 'index.html'}: {failures} failed {noun}.")
+        _print(page_contents_text(options.logs))
+        _print(f"Wrote {dest / 'index.html'}: {failures} failed {noun}.")
 
 
 def _print_verdict(report: Report, manifest: Manifest, language: str) -> None:
     """Print the state and the headline; if the cluster is stopped on a node, omit a mere "nothing failed"."""
     stopped = manifest.stopped_nodes()
     if stopped and len(stopped) == len(manifest.nodes):
-        click.echo(f"No cluster runs on {', '.join(stopped)}.")
+        _print(f"No cluster runs on {', '.join(stopped)}.")
     if not stopped or report.headline.severity != "notice":
-        click.echo("\n".join(state_and_headline(report, terminal(language))))
+        _print("\n".join(state_and_headline(report, terminal(language))))

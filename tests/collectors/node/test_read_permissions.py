@@ -200,6 +200,7 @@ def test_the_manifest_and_the_command_name_what_was_left_out(collect, service, p
     why = "the user nobody could have put it there, and may not read it"
     assert done.returncode == PARTIAL
     assert f"node01: left out {service}/x.log: {why}" in done.stderr
+    assert "copy it to a directory owned by root, and collect again with -E" in done.stderr
     assert nodes_of(collect.here / "x")["node01"]["left_out"] == [{"path": f"{service}/x.log", "why": why}]
     assert subprocess.run(["grep", "-rq", SECRET.strip(), collect.here], check=False).returncode == 1
 
