@@ -4,6 +4,8 @@ A fence agent writes to stderr, which the fencer logs under the agent's or the d
 (lib/fencing.py of fence-agents).
 """
 
+from collections.abc import Iterable, Iterator
+
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.configured_tolerances import fence_agent_run_us, one_fencing_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, file_rank, time_or_end
@@ -20,20 +22,36 @@ _NOISE = lazy_compile(
     r"^\s*$|^\s+(?:File|raise|return|self\.)|^During handling|Please use '-h' for usage|^[\s^~]*$"
     r"|Deprecat|InsecureRequestWarning|warnings\.warn|Ignoring (?:unknown )?option|Delay \d+ second|\bsetlocale: "
 )
+_PYTHON_WARNING = lazy_compile(r"\S:\d+: \w*Warning: ")  # as warnings.formatwarning writes it
 
 
 @per_cluster
 def fence_agent_messages(data: ClusterData) -> list[Event]:
     """Return what fence agents report, in order of time; each text once for each second."""
     distinct: dict[tuple[str, str | None, int | None], Event] = {}
-    for event in sorted(
+    in_file_order = sorted(
         events_of(data, *_AGENT_MESSAGE_KINDS), key=lambda event: (file_rank(event.file), event.file, event.line)
-    ):
+    )
+    for event in _without_python_warnings(in_file_order):
         text = fence_agent_text(event)
         if (event.kind != "agent-error" or is_from_fence_agent(event)) and text and not _NOISE.search(text):
             second = None if event.time_us is None else event.time_us // CLOCK_SKEW
             distinct.setdefault((text, event.writer, second), event)
     return sorted(distinct.values(), key=lambda event: (time_or_end(event), event.file, event.line))
+
+
+def _without_python_warnings(events: Iterable[Event]) -> Iterator[Event]:
+    """Drop each warning of Python, and the indented line of source code that the same process prints next."""
+    just_warned = set()
+    for event in events:
+        process = (event.file, event.writer, event.value, event.pid)
+        if _PYTHON_WARNING.search(event.text):
+            just_warned.add(process)
+            continue
+        is_source_line = process in just_warned and "[   " in event.text
+        just_warned.discard(process)
+        if not is_source_line:
+            yield event
 
 
 def fence_agent_messages_before(data: ClusterData, result: Event) -> list[Event]:

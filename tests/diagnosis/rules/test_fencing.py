@@ -275,3 +275,13 @@ def test_a_failed_fencing_names_the_devices_that_had_failed_before(first, tmp_pa
     finding = first(start.format("st-alpha") + start.format("st-beta") + fencing)
     assert "the start of its fence device st-alpha had already failed" in finding.title
     assert "These fence devices also failed: st-beta." in finding.cause
+
+
+@pytest.mark.parametrize("category", ["DeprecationWarning", "SyntaxWarning", "UserWarning"])
+def test_a_python_warning_and_its_source_line_are_no_error_of_a_fence_agent(first, category):
+    said = (f"/usr/sbin/fence_house:5: {category}: this is old", "  from pipes import quote")
+    log = "".join(f"{AT} pacemaker-controld[97]:  warning: fence_house[266] stderr: [ {line} ]\n" for line in said)
+    error = f"{AT} pacemaker-fenced[95]:  warning: fence_house[266] stderr: [ Failed: the outlet is on fire ]"
+    finding = first(log + error)
+    assert finding.title.endswith("fence_house reports an error on beta: the outlet is on fire")
+    assert [line.line for line in finding.evidence] == [3]
