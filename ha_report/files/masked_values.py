@@ -15,6 +15,10 @@ TOO_MANY_SECRETS = Phrase(
     "The files contain too many secrets to remember. Some may be unmasked where nothing labels them."
 )
 MASKED = lazy_compile(r"\*{6}(?:~(?P<run>[a-z]{4})?\d{1,9})?")
+REPLACED_DIGEST_PREFIX = "00000000"  # of what stands in for one of Pacemaker's digests
+CHANGED_PARAMETERS = (
+    "ha-report-parameters-changed"  # an attribute of a failure, which says what its real digests showed
+)
 
 
 def are_comparable(texts: Iterable[str]) -> bool:
@@ -22,6 +26,11 @@ def are_comparable(texts: Iterable[str]) -> bool:
     return (
         len({match["run"] for text in texts if "~" in text for match in MASKED.finditer(text) if "~" in match[0]}) <= 1
     )
+
+
+def has_numbered_mask(text: str) -> bool:
+    """Return whether a text has a mask with a number."""
+    return any("~" in match[0] for match in MASKED.finditer(text))
 
 
 def without_numbers(text: str) -> str:

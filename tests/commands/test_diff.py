@@ -7,6 +7,7 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
+from tests.placement.cibs import cib, primitive, settings
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
@@ -227,3 +228,19 @@ def test_a_file_without_an_ending_is_still_replaced(tmp_path):
     assert diff(DEMO, DEMO, "-o", tmp_path / "changes").exit_code == 1
     assert diff(DEMO, DEMO, "-o", tmp_path / "changes", "--force").exit_code == 0
     assert (tmp_path / "changes").read_text().startswith("<!doctype html>")
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "differs"),
+    [
+        ("--password ******~uibx1", "--password ******~uxjk1", False),
+        ("--password ******~uibx1", "--password ******~uxjk2", False),
+        ("--password ******~uibx1", "--password Summer2026x", False),
+        ("--password ******~uibx1", "--password ******~uibx2", True),
+        ("--password ******~uibx1", "--password ******~uxjk1 --verbose", True),
+    ],
+)
+def test_the_numbers_of_masks_count_only_within_one_run(tmp_path, old, new, differs):
+    for name, value in (("old.xml", old), ("new.xml", new)):
+        (tmp_path / name).write_text(cib(primitive("app", settings({"cmdline_options": value}, "instance_attributes"))))
+    assert ("Configuration" in changes(tmp_path / "old.xml", tmp_path / "new.xml")) == differs

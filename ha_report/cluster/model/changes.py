@@ -6,6 +6,7 @@ from ha_report.cluster.model.core import TRUE, Source
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
+from ha_report.files.masked_values import are_comparable, has_numbered_mask, without_numbers
 
 SETTING, RESOURCE, CONSTRAINT, OBJECT = "setting", "resource", "constraint", "object"  # object: a node, a tag, an alert
 TICKET, RULE, PACKAGE, FILE, COMMAND, BOOT, KERNEL = "ticket", "rule", "package", "file", "command", "boot", "kernel"
@@ -226,6 +227,9 @@ def values_differ(before: str | None, after: str | None) -> bool:
     """Return whether two values are known to differ; where only one file has a secret masked, it may be the same."""
     if before is None or after is None or before == after:
         return before != after
+    if has_numbered_mask(before) and has_numbered_mask(after):
+        return are_comparable([before, after]) or without_numbers(before) != without_numbers(after)
+    before, after = without_numbers(before), without_numbers(after)
     return not (_matches_masked(before, after) or _matches_masked(after, before))
 
 
