@@ -222,7 +222,7 @@ class BundleCleaner:
     def copy_file(self, path: Path, target: Path, file: str) -> None:
         """Write a file without its secrets, compressed as before; a damaged one up to the damage."""
         counts: Counter[str] = Counter()
-        renamed = self.pseudonyms.pseudonymise if self.pseudonyms else None
+        renamed = self.pseudonyms.pseudonymise_file if self.pseudonyms else None
         blocks = _blocks(path)
         head = next(blocks, b"")
         if head.startswith(UNSUPPORTED_ARCHIVES):
@@ -238,8 +238,7 @@ class BundleCleaner:
         else:
             if path not in self._without_secrets:
                 read = reader(self.redactor.first_pass(file, read, counts))
-            masked = self.redactor.second_pass(file, read, counts, by_line=renamed is not None)
-            compressed_files.write(target, map(renamed, masked) if renamed else masked, mtime)
+            compressed_files.write(target, self.redactor.last_pass(file, read, counts, renamed), mtime)
         if counts:
             self.redacted[file] = counts
 

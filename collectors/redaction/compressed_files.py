@@ -71,18 +71,19 @@ def write_masked(
     `pseudonymise` replaces the names in the content with pseudonyms.
     """
     contents, mtime = received.plain.take(), received.plain.mtime
+    changed_before = redactor.digests.changed_lines if redactor else 0
     if redactor:
-        contents = redactor.second_pass(
-            received.name, reader(contents), received.redacted, by_line=pseudonymise is not None
-        )
-    if pseudonymise:
+        contents = redactor.last_pass(received.name, reader(contents), received.redacted, pseudonymise)
+    elif pseudonymise:
         contents = map(pseudonymise, contents)
     if received.packed is None:
         write(path, contents, mtime)
         return
     masked = HeldFile(received.plain.store, mtime)
     masked.fill(contents)
-    if received.redacted or received.problem or pseudonymise:
+    has_other_digests = redactor is not None and redactor.digests.changed_lines > changed_before
+    is_changed = bool(received.redacted or pseudonymise) or has_other_digests
+    if is_changed or received.problem:
         write(path, masked.take(), mtime, received.compression)
     else:
         write(path, received.packed.take(), mtime)

@@ -13,6 +13,7 @@ from pathlib import PurePath
 from collectors.redaction.block_reader import reader
 from collectors.redaction.detect import MASK, Secret, SecretFinder, apply_masks, embedded_secrets
 from collectors.redaction.excerpts import Excerpts
+from collectors.redaction.exposing_digests import ExposingDigests
 from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
 from collectors.redaction.patterns.logged_calls import CALL_ARGUMENTS, LOGGED_LOGIN
@@ -55,6 +56,7 @@ class Redactor:
     def __init__(self, patterns: Sequence[str] = (), *, uses_run_id: bool = True) -> None:
         self.known = KnownSecrets()
         self.excerpts = Excerpts()
+        self.digests = ExposingDigests()
         self.finder = SecretFinder(patterns)
         self.settings = SettingsMask(self.finder, uses_run_id=uses_run_id)
         self._damaged_files: set[str] = set()
@@ -88,7 +90,9 @@ class Redactor:
         if has_configuration(name, head[:HEAD_BYTES]):
             yield from self._learn_configuration(head, read)
         else:
-            yield from self._mask_blocks(name, read, self.find_and_remember, counts)
+            for block in self._mask_blocks(name, read, self.find_and_remember, counts):
+                self.digests.learn(block)
+                yield block
 
     def _learn_configuration(self, head: bytes, read: Read) -> Iterator[bytes]:
         """Pass a configuration file through unchanged, remembering its secrets."""
@@ -161,6 +165,20 @@ class Redactor:
             yield from iter(lambda: read(BLOCK), b"")
             return
         yield from self._mask_blocks(name, read, lambda text: [*find_known(text, lookup), *lines.within(text)], counts)
+
+    def last_pass(
+        self, name: str, read: Read, counts: Counter[str], pseudonymise: Callable[[bytes], bytes] | None
+    ) -> Iterator[bytes]:
+        """Yield a file as it is written into a bundle: after `second_pass`, and without digests of masked values."""
+        if pseudonymise:  # which replaces all digests
+            return map(pseudonymise, self.second_pass(name, read, counts, by_line=True))
+        if self.digests.are_present:
+            blocks = self.second_pass(name, read, counts, by_line=True)
+            return (self.digests.replace(block, self._has_known_secret) for block in blocks)
+        return self.second_pass(name, read, counts)
+
+    def _has_known_secret(self, text: bytes) -> bool:
+        return any(find_known(text, self.known.lookup()))
 
     def _mask_settings(self, name: str, head: bytes, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Yield a file with all configuration values masked, except those known to be harmless."""

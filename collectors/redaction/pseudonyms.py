@@ -14,6 +14,7 @@ from itertools import count
 
 from collectors.redaction.common_words import COMMON, SYSTEM_USERS
 from collectors.redaction.detect import Secret
+from collectors.redaction.digests import DigestReplacer, with_changed_parameters_marked
 from collectors.redaction.host_names import HOST_NAME_CHARACTER, hosts_in, hosts_in_setting, is_private
 from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
@@ -71,6 +72,7 @@ class Pseudonyms:
     clusters: dict[bytes, bytes] = field(default_factory=dict)  # only those that `learn_cluster` was given
     system_accounts: SystemAccounts = field(default_factory=SystemAccounts)
     resources: set[bytes] = field(default_factory=set)  # they stay, unless a host or user has the same name
+    _digests: DigestReplacer = field(default_factory=DigestReplacer)
     _users: dict[bytes, bytes] = field(default_factory=dict)
     _accounts: dict[bytes, None] = field(default_factory=dict)  # without a pseudonym so far
     _qualified_hosts: dict[bytes, bytes] = field(
@@ -184,7 +186,8 @@ class Pseudonyms:
             self.domains.setdefault(name.lower(), b"domain%d.example" % (len(self.domains) + 1))
 
     def pseudonymise(self, text: bytes) -> bytes:
-        """Replace all known names and addresses, and mask the fingerprints of keys and the bodies of certificates."""
+        """Replace all known names, addresses and digests, and mask the fingerprints of keys and the bodies of certificates."""
+        text = self._digests.replace(text)
         if b"SHA256:" in text:
             text = FINGERPRINT.sub(b"SHA256:******", text)
         pieces, copied_to = [], 0
@@ -198,6 +201,10 @@ class Pseudonyms:
         if self.domains and b".example" in text:
             text = QUALIFIED.sub(self._replace_qualified_host, text)
         return self.addresses.pseudonymise(CERTIFICATE.sub(rb"\1******\2", text))
+
+    def pseudonymise_file(self, text: bytes) -> bytes:
+        """Like `pseudonymise`, for a block of a file that may be analysed later."""
+        return self.pseudonymise(with_changed_parameters_marked(text))
 
     def certificates_in(self, text: bytes) -> Iterator[Secret]:
         """Yield the bodies of certificates, which `pseudonymise` would replace with a single line."""

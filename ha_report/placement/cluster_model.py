@@ -29,6 +29,7 @@ class ClusterModel:
     has_fencing: bool = False  # there is a fence device
     no_quorum_policy: str = "stop"
     histories: dict[tuple[str, str], Element] = field(default_factory=dict)  # lrm_resource by node and id
+    outdated_failures: list[Element] = field(default_factory=list)  # lrm_rsc_op whose parameters have changed since
 
     def node(self, name: str | None) -> Node | None:
         """Return the node with a name, ignoring case."""

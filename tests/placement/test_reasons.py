@@ -137,8 +137,15 @@ def test_an_expired_failure_no_longer_counts():
 
 @pytest.mark.parametrize(
     ("parameters", "counts"),
-    [({"ip": "192.0.2.1"}, True), ({"ip": "192.0.2.2"}, False), ({"ip": "192.0.2.2", "password": "******"}, True)],
-    ids=["same", "changed", "masked"],
+    [
+        ({"ip": "192.0.2.1"}, True),
+        ({"ip": "192.0.2.2"}, False),
+        ({"ip": "192.0.2.2", "password": "******"}, True),
+        ({"cmdline_options": "--password ******~uibx1 --verbose"}, True),
+        ({"cmdline_options": "******~uibx1"}, True),
+        ({"url": "https://ann:******@db/"}, True),
+    ],
+    ids=["same", "changed", "masked", "masked argument", "numbered mask", "masked login"],
 )
 def test_a_failure_counts_until_the_parameters_change(parameters, counts):
     digest = hashlib.md5(b' <parameters ip="192.0.2.1"/>\n', usedforsecurity=False).hexdigest()

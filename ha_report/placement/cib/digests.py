@@ -9,6 +9,7 @@ from collections.abc import Mapping
 
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.files.masked_values import CHANGED_PARAMETERS, MASKED, REPLACED_DIGEST_PREFIX
 from ha_report.placement.cib.elements import add_settings
 from ha_report.placement.cib.operations import configured_operation, interval_of
 from ha_report.placement.cib.resources import parameters_on
@@ -24,10 +25,12 @@ _DEFAULT_TIMEOUT_MS = 20_000
 
 def parameters_changed_since(cluster: ClusterModel, resource: Resource, node: Node, entry: Element) -> bool:
     """Return whether an operation would get other parameters now than it had."""
+    if CHANGED_PARAMETERS in entry.attrib:
+        return True
     parameters = _digest_parameters(cluster, resource, node, entry)
-    if any(_MASKED_VALUE.fullmatch(value) for value in parameters.values()):
+    if _has_mask(parameters):
         return _public_parameters_changed(parameters, entry)
-    restart_digest, full_digest = entry.attrib.get("op-restart-digest"), entry.attrib.get("op-digest")
+    restart_digest, full_digest = _real_digest(entry, "op-restart-digest"), _real_digest(entry, "op-digest")
     if restart_digest is not None:
         restart_names = entry.attrib.get("op-force-restart")
         names = parameters if restart_names is None else restart_names.split(" ")
@@ -36,11 +39,25 @@ def parameters_changed_since(cluster: ClusterModel, resource: Resource, node: No
     return full_digest is not None and _digest(parameters) != full_digest
 
 
+def _has_mask(parameters: Mapping[str, str]) -> bool:
+    """Return whether a value is masked, as a whole or in part."""
+    return any(_MASKED_VALUE.fullmatch(value) or MASKED.search(value) for value in parameters.values())
+
+
+def _real_digest(entry: Element, name: str) -> str | None:
+    """Return a digest of a result; None if it has none, or if masking has replaced it."""
+    digest = entry.attrib.get(name)
+    return None if digest is None or digest.startswith(REPLACED_DIGEST_PREFIX) else digest
+
+
 def _public_parameters_changed(parameters: Mapping[str, str], entry: Element) -> bool:
     """Return whether the non-secret parameters changed; used when the collector has masked the secret ones."""
-    secrets, recorded_digest = entry.attrib.get("op-secure-params", "").split(" "), entry.attrib.get("op-secure-digest")
+    secrets, recorded_digest = (
+        entry.attrib.get("op-secure-params", "").split(" "),
+        _real_digest(entry, "op-secure-digest"),
+    )
     public_parameters = {name: value for name, value in parameters.items() if name not in secrets}
-    if recorded_digest is None or any(_MASKED_VALUE.fullmatch(value) for value in public_parameters.values()):
+    if recorded_digest is None or _has_mask(public_parameters):
         return False
     without_timeout = {
         name: value for name, value in public_parameters.items() if name != "CRM_meta_timeout"

@@ -126,6 +126,7 @@ def _apply_expiry(cluster: ClusterModel, result: Result) -> bool:
     may_be_retried = is_last_failure and result.task in ("start", "monitor")
     if may_be_retried and parameters_changed_since(cluster, resource, node, result.entry):
         resource.cleared_on.add(node.id)
+        cluster.outdated_failures.append(result.entry)
     return False
 
 

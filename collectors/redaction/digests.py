@@ -1,0 +1,55 @@
+"""Replaces Pacemaker's digests, against which anyone could test guesses at a masked value or a real name.
+
+They are unsalted MD5 sums: of a resource's parameters (lib/pengine/pe_digest.c), or of the whole CIB
+(lib/common/digest.c).
+"""
+
+import hmac
+import re
+import secrets
+from collections.abc import Container
+
+from collectors.redaction.structure.cib_elements import parse_cib
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.files.masked_values import CHANGED_PARAMETERS, REPLACED_DIGEST_PREFIX
+
+# A whole digest, or the start of one in a line that was cut off.
+_DIGEST = lazy_compile(
+    rb"(?<![0-9A-Za-z])(?P<whole>[0-9a-f]{32})(?![0-9A-Za-z])"
+    rb"""|(?P<label>digest(?:=\\?["']?|=&quot;|: ))(?P<start>[0-9a-f]{4,31})(?![0-9A-Za-z])"""
+)
+_OPERATION_TAG = lazy_compile(rb"<lrm_rsc_op(?=\s)")
+
+
+class DigestReplacer:
+    """Replaces equal digests with equal ones, by a keyed hash whose key is never stored."""
+
+    def __init__(self) -> None:
+        self._key = secrets.token_bytes(32)
+
+    def replace(self, text: bytes, kept: Container[bytes] = ()) -> bytes:
+        """Return a text of the same length, in which all that looks like an MD5 sum is replaced, except for `kept`."""
+
+        def replacement(match: re.Match[bytes]) -> bytes:
+            digest = match["whole"] or match["start"]
+            return match[0] if digest in kept else (match["label"] or b"") + self._stand_in(digest)
+
+        return _DIGEST.sub(replacement, text)
+
+    def _stand_in(self, digest: bytes) -> bytes:
+        prefix = REPLACED_DIGEST_PREFIX.encode()
+        if digest.startswith(prefix):
+            return digest
+        return (prefix + hmac.digest(self._key, digest, "sha256").hex().encode())[: len(digest)]
+
+
+def with_changed_parameters_marked(text: bytes) -> bytes:
+    """Mark the failures in a CIB whose digests show that the parameters changed since; replaced digests cannot."""
+    if b"_last_failure_0" not in text or (root := parse_cib(text)) is None:
+        return text
+    from ha_report.placement.schedule import outdated_failures  # noqa: PLC0415 - slow to import, and rarely needed
+
+    outdated = {id(entry) for entry in outdated_failures(root) if CHANGED_PARAMETERS not in entry.attrib}
+    is_outdated = (id(entry) in outdated for entry in root.iter("lrm_rsc_op"))
+    mark = b' %b="true"' % CHANGED_PARAMETERS.encode()
+    return _OPERATION_TAG.sub(lambda tag: tag[0] + mark if next(is_outdated, False) else tag[0], text)
