@@ -13,9 +13,13 @@ from dataclasses import dataclass, field
 from itertools import count
 
 from collectors.redaction.common_words import COMMON, SYSTEM_USERS
+from collectors.redaction.descriptions import Descriptions
 from collectors.redaction.detect import Secret
 from collectors.redaction.digests import DigestReplacer, with_changed_parameters_marked
+from collectors.redaction.full_names import full_names_in, names_from_login
+from collectors.redaction.hidden_words import HiddenWords
 from collectors.redaction.host_names import HOST_NAME_CHARACTER, hosts_in, hosts_in_setting, is_private
+from collectors.redaction.organisations import is_registry, organisation_of
 from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
 from collectors.redaction.settings.keywords import is_in_vocabulary
@@ -70,11 +74,15 @@ class Pseudonyms:
     hosts: dict[bytes, bytes] = field(default_factory=dict)
     domains: dict[bytes, bytes] = field(default_factory=dict)
     clusters: dict[bytes, bytes] = field(default_factory=dict)  # only those that `learn_cluster` was given
+    organisations: dict[bytes, bytes] = field(default_factory=dict)  # the labels of domains that name their owners
+    descriptions: Descriptions = field(default_factory=Descriptions)
+    hidden_words: HiddenWords = field(default_factory=HiddenWords)
     system_accounts: SystemAccounts = field(default_factory=SystemAccounts)
     resources: set[bytes] = field(default_factory=set)  # they stay, unless a host or user has the same name
     _digests: DigestReplacer = field(default_factory=DigestReplacer)
     _users: dict[bytes, bytes] = field(default_factory=dict)
     _accounts: dict[bytes, None] = field(default_factory=dict)  # without a pseudonym so far
+    _full_names: dict[bytes, bytes] = field(default_factory=dict)  # in lower case, each with its account
     _qualified_hosts: dict[bytes, bytes] = field(
         default_factory=dict
     )  # other hosts, each with the pseudonym of its domain
@@ -95,12 +103,13 @@ class Pseudonyms:
         for name in _matched_names(HOSTS_FILE if file.endswith("hosts") else HOSTS, text):
             self.learn_host(name)
         for name in _matched_names(DOMAINS, text):
-            self._learn_domain(name)
+            self._learn_domain(name, is_of_node=True)
 
     def learn_anywhere(self, text: bytes) -> None:
         """Note what any part of a file can name: users, other hosts, and how long the prefixes of networks are."""
         self.addresses.learn(text)
         self.system_accounts.learn(text)
+        self.descriptions.learn(text)
         self.resources.update(RESOURCE.findall(text))
         for name in dict.fromkeys(accounts_in(text)):
             self.learn_account(name)
@@ -109,6 +118,8 @@ class Pseudonyms:
                 self._learn_user(mailbox)
             if is_private(domain):
                 self._learn_other_host(domain)
+        for account, full_name in dict.fromkeys(full_names_in(text)):
+            self._learn_full_name(account, full_name)
         for name in dict.fromkeys(_matched_names(HOSTS_ANYWHERE, b"\n" + text)):
             self.learn_host(name)
         for name in dict.fromkeys(hosts_in(text)):
@@ -150,6 +161,16 @@ class Pseudonyms:
             and not name.startswith(SYSTEM_PREFIXES)
         ):
             self._accounts[name] = None
+            for full_name in names_from_login(name):
+                self._full_names.setdefault(full_name.lower(), name)
+
+    def _learn_full_name(self, account: bytes, name: bytes) -> None:
+        """Note a person's name.  If the account stays, as root and info do, the name gets a pseudonym of its own."""
+        if account not in self._accounts and account not in self._users:
+            account = name.removesuffix(b" <").removesuffix(b" &lt;")
+            self._accounts[account] = None
+        for spelling in (name, name.decode("utf-8", "replace").upper().encode()):  # bytes.lower() knows only ASCII
+            self._full_names.setdefault(spelling.lower(), account)
 
     def learn_cluster(self, name: bytes) -> None:
         """Note the name of the cluster, unless it is also a word of logs, such as the default hacluster."""
@@ -164,14 +185,14 @@ class Pseudonyms:
         if KEPT_HOSTS.fullmatch(name) or not host:
             return
         if domain and not domain.replace(b".", b"").isdigit():
-            self._learn_domain(domain)
+            self._learn_domain(domain, is_of_node=True)
         if host not in self.hosts and (host not in COMMON or NUMBERED.fullmatch(host)):
             self.hosts[host] = self._new_host()
 
     def _learn_other_host(self, name: bytes) -> None:
         """Note a host that is not a node.  A plain word such as www is replaced only in front of its domain."""
         host, _, domain = name.lower().partition(b".")
-        if b"." in domain:
+        if b"." in domain and not is_registry(domain):
             self._learn_domain(domain)
         elif domain and host not in self.hosts:
             self._learn_domain(name)
@@ -181,19 +202,21 @@ class Pseudonyms:
     def _new_host(self) -> bytes:
         return next(name for name in self._host_names if name not in self.hosts)
 
-    def _learn_domain(self, name: bytes) -> None:
+    def _learn_domain(self, name: bytes, *, is_of_node: bool = False) -> None:
         if b"." in name and not KEPT_HOSTS.fullmatch(name):
             self.domains.setdefault(name.lower(), b"domain%d.example" % (len(self.domains) + 1))
+            if label := organisation_of(name.lower(), is_of_node=is_of_node):
+                self.organisations.setdefault(label, b"org%d" % (len(self.organisations) + 1))
 
     def pseudonymise(self, text: bytes) -> bytes:
         """Replace all known names, addresses and digests, and mask the fingerprints of keys and the bodies of certificates."""
         text = self._digests.replace(text)
         if b"SHA256:" in text:
             text = FINGERPRINT.sub(b"SHA256:******", text)
+        text = self.descriptions.replaced(text)
+        spans = _outside_markup(text, [*self._names_in(text), *self.hidden_words.spans_in(text)])
         pieces, copied_to = [], 0
-        for begin, end, pseudonym in sorted(
-            _outside_markup(text, self._names_in(text)), key=lambda span: (span[0], -span[1])
-        ):
+        for begin, end, pseudonym in sorted(spans, key=lambda span: (span[0], -span[1])):
             if begin >= copied_to:
                 pieces += [text[copied_to:begin], pseudonym]
                 copied_to = end
@@ -216,21 +239,30 @@ class Pseudonyms:
     def _names_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
         """Yield the span and pseudonym of each name.  A host may be part of a resource id; a user must be a whole word."""
         users = self.users
-        if len(self._names) != len(users) + len(self.domains) + len(self.hosts) + len(self.clusters):
-            self._names = [*self.hosts, *self.domains, *self.clusters, *users]
+        tables = (self.hosts, self.domains, self.clusters, self.organisations, self._full_names, users)
+        if len(self._names) != sum(map(len, tables)):
+            self._names = [name for table in tables for name in table]
             self._find = text_finder([name.lower().decode("latin-1") for name in self._names])
         if not self._find:
             return
         for number, begin, end in self._find(text.lower().decode("latin-1")):
             name, before, after = self._names[number], text[max(0, begin - 1) : begin], text[end : end + 1]
-            if (before.isalnum() and not URL_ESCAPE.fullmatch(text, max(0, begin - 3), begin)) or after.isalnum():
+            if before.isalnum() and not URL_ESCAPE.fullmatch(text, max(0, begin - 3), begin):
                 continue
-            if pseudonym := self.hosts.get(name) or self.domains.get(name) or self.clusters.get(name):
+            person = users.get(self._full_names.get(name, b""))
+            if person and name.endswith((b" <", b" &lt;")):  # a single word, which is a name only before an address
+                yield begin, begin + name.rindex(b" "), person
+            elif after.isalnum():
+                continue
+            elif pseudonym := self._pseudonym_of_place(name) or person:
                 yield begin, end, pseudonym
-            elif text[begin:end] == name:
+            elif name in users and text[begin:end] == name:
                 is_word = before not in (b"_", b".", b"-") and after not in (b"_", b"-")
                 if is_word or name in self.resources:  # as in shop_start_0 and fail-count-shop
                     yield begin, end, users[name]
+
+    def _pseudonym_of_place(self, name: bytes) -> bytes | None:
+        return self.hosts.get(name) or self.domains.get(name) or self.clusters.get(name) or self.organisations.get(name)
 
     def _replace_qualified_host(self, match: re.Match[bytes]) -> bytes:
         """Return a name in a known domain with a pseudonym for its host, unless it has one."""
@@ -256,8 +288,12 @@ class Pseudonyms:
             "users": self.users,
             "addresses": self.addresses.known,
         }
-        if self.clusters:
-            tables["clusters"] = self.clusters
+        optional = {
+            "clusters": self.clusters,
+            "organisations": self.organisations,
+            "words": self.hidden_words.pseudonyms,
+        }
+        tables |= {what: table for what, table in optional.items() if table}
         decoded_tables = {
             what: {
                 name.decode("utf-8", "replace"): pseudonym.decode()

@@ -141,9 +141,25 @@ logs = click.option(
 redact = click.option(
     "--redact/--no-redact", default=True, help="Mask passwords, keys and tokens in the output. [default: yes]"
 )
+
+
+def _check_hidden_words(_context: click.Context, _option: click.Parameter, words: tuple[str, ...]) -> tuple[str, ...]:
+    from collectors.redaction.hidden_words import why_not_hidden  # noqa: PLC0415 - few commands have the option
+
+    words = tuple(word.strip() for word in words)
+    for word in words:
+        if reason := why_not_hidden(word):
+            raise click.BadParameter(f"{word!r} cannot be hidden: {reason}.")
+    return words
+
+
 secrets = click.option(
     "-p", "--secret", "secrets", multiple=True, callback=check_secret_patterns, metavar="PATTERN",
     help="Also mask the values of names that match PATTERN; can be repeated.",
+)  # fmt: skip
+hidden_words = click.option(
+    "--hide", "hidden_words", multiple=True, callback=_check_hidden_words, metavar="WORD",
+    help="Also replace WORD, in any case, even inside the names of resources and files; can be repeated.",
 )  # fmt: skip
 form = _format_option("text", "json", "nagios", "prometheus")
 report_form = _format_option("text", "markdown", "json", "nagios", "prometheus")

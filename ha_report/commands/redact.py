@@ -13,6 +13,7 @@ from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive_file
 from collectors.archives.unpack import unpack
 from collectors.redaction.clean_bundle import EARLIER_REPORT, RECORD, BundleCleaner, files_of
+from collectors.redaction.hidden_words import HiddenWords
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import options
@@ -35,23 +36,30 @@ MAX_LISTED, MAX_LISTED_IN_ERROR = 100, 5  # files that were left out
 @options.secrets
 @click.option("--anonymize", is_flag=True,
               help="Replace hosts, users, IP and MAC addresses with pseudonyms, and list them in OUT.map.json.")  # fmt: skip
+@options.hidden_words
 @options.unpack_limit
 @options.quiet
 def redact(
-    source: Path, out: Path, secrets: tuple[str, ...], anonymize: bool, limits: UnpackLimits | None, quiet: bool
+    source: Path,
+    out: Path,
+    secrets: tuple[str, ...],
+    anonymize: bool,
+    hidden_words: tuple[str, ...],
+    limits: UnpackLimits | None,
+    quiet: bool,
 ) -> None:
     """Copy a bundle or file, masking its secrets.
 
     BUNDLE is a directory or tar archive from ha-report, hb_report, crm report, crm_report or sos, or a single
     file, such as a log. It is not changed. OUT is a new directory, a new archive if its name ends in
-    .tar.xz, .tar.gz, .tar.zst, .tar.bz2 or .tar, or a new file if BUNDLE is a single file.
+    .tar.xz, .tar.gz, .tar.zst, .tar.bz2 or .tar, or a new file if BUNDLE is a single file. --hide implies --anonymize.
 
     \b
     ha-report redact hb_report-Mon.tar.bz2 clean.tar.xz
     ha-report redact --anonymize incident clean.tar.xz
     ha-report redact /var/log/pacemaker/pacemaker.log clean.log
     """  # noqa: D301 - click needs a literal backspace
-    pseudonyms = Pseudonyms() if anonymize else None
+    pseudonyms = Pseudonyms(hidden_words=HiddenWords(hidden_words)) if anonymize or hidden_words else None
     _refuse_existing_output(out, pseudonyms)
     _refuse_unreadable(source)
     try:

@@ -50,7 +50,7 @@ class _Anonymised(NamedTuple):
     """What is known of the copy once it is written."""
 
     subject: ReportSubject
-    pseudonym_map: str
+    suffixes: frozenset[str]  # of the files
     kept_names: list[str]
     is_shortened: bool
     notes: list[str]
@@ -64,6 +64,7 @@ class _Anonymised(NamedTuple):
 @options.incident
 @options.reading
 @options.secrets
+@options.hidden_words
 @options.logs
 @click.option("-Z", "--force", is_flag=True, help="Replace the three files if they exist.")
 @options.quiet
@@ -80,6 +81,7 @@ def share(
     limits: UnpackLimits | None,
     jobs: int | None,
     secrets: tuple[str, ...],
+    hidden_words: tuple[str, ...],
     logs: str,
     force: bool,
     quiet: bool,
@@ -87,7 +89,8 @@ def share(
     """Write an anonymised archive and text for a public bug report.
 
     A SOURCE is anything that show reads. The archive has its files and the report; secrets are masked, and
-    hosts, people and addresses get pseudonyms. Nothing is sent anywhere. With --incident, --from or --to, the
+    hosts, logins and addresses get pseudonyms. The names of resources and files stay, as does other text in
+    logs, unless you --hide them. Nothing is sent anywhere. With --incident, --from or --to, the
     logs are cut to that time, plus as much as the diagnosis needs.
 
     \b
@@ -107,11 +110,13 @@ def share(
         ) as (data, problems):  # fmt: skip
             progress.opening("Replacing names")
             window = asked.for_logs(data.window_us, data.zone)
-            copy = _anonymise(data, roots, window, choice, zone, Redactor(secrets), scratch, bundle)
+            pseudonyms = pseudonyms_for(data, hidden_words)
+            cleaner = BundleCleaner(Redactor(secrets), pseudonyms, scratch)
+            copy = _anonymise(data, roots, window, choice, zone, cleaner, bundle)
         progress.writing()
         report, incident = _add_report(bundle, copy.subject, zone, language, logs, scratch)
         text = bug_report.render(report, language, files.archive.name, _show_command(files.archive, incident))
-        write_shared_files(files, bundle, text, copy.pseudonym_map)
+        write_shared_files(files, bundle, text, pseudonyms.as_json())
     if not quiet:
         terminal = options.terminal(language)
         summary = summary_lines(files, _contents(report, copy), options.terminal("en"))
@@ -129,17 +134,15 @@ def _anonymise(
     window: Window,
     choice: str | None,
     zone: tzinfo | None,
-    redactor: Redactor,
-    scratch: Path,
+    cleaner: BundleCleaner,
     bundle: Path,
 ) -> _Anonymised:
     """Write the anonymised copy of the open sources into the new directory `bundle`."""
     incident = None if choice is None else chosen_incident(data, choice, zone)
     if incident is None and window != ALL_TIMES and not _has_lines_in(data, window):
         raise UserError("The logs have no lines of that time.\n`ha-report list` shows which time they cover.")
-    subject, files, pseudonyms = subject_of(data, incident), chosen_files(data, roots), pseudonyms_for(data)
+    subject, files, scratch = subject_of(data, incident), chosen_files(data, roots), cleaner.scratch
     periods = list(periods_to_try(data, window, incident))
-    cleaner = BundleCleaner(redactor, pseudonyms, scratch)
     try:
         copy = shortest_copy(data, files, periods, subject, zone, scratch / "copy")
         write_anonymous_copy(cleaner, scratch / "copy", copy.shortened, bundle)
@@ -147,7 +150,7 @@ def _anonymise(
         raise UserError(
             f"The copy could not be written in {scratch.parent}: {error.strerror or error}.\nSet TMPDIR to another directory."
         ) from error
-    notes = [*_left_out_notes(files), *redactor.warnings]
+    notes = [*_left_out_notes(files), *cleaner.redactor.warnings]
     if cleaner.pseudonymised(bundle.name) != bundle.name:
         notes.append(f"{bundle.name} has a real name in it, and appears in the archive and the text; see -o")
     if periods and copy.period == ALL_TIMES:
@@ -156,7 +159,7 @@ def _anonymise(
         notes.append("the logs reach beyond the time that you gave, because the diagnosis needs those lines")
     return _Anonymised(
         subject=subject,
-        pseudonym_map=pseudonyms.as_json(),
+        suffixes=frozenset(path.suffix for path in bundle.rglob("*")),
         kept_names=names_that_stay(data, cleaner),
         is_shortened=copy.period != ALL_TIMES,
         notes=notes,
@@ -210,4 +213,5 @@ def _contents(report: Report, copy: _Anonymised) -> ArchiveContents:
         kept_names=copy.kept_names,
         has_traces=any(entry.bytes and is_vendor_trace(entry.path) for entry in report.inputs),
         is_shortened=copy.is_shortened,
+        suffixes=copy.suffixes,
     )

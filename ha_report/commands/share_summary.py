@@ -10,6 +10,7 @@ from reports.terminal.style import Terminal
 from reports.text.formatting import count_text, size_text
 
 _MAX_NAMES = 12
+_GREP_BY_SUFFIX = {".bz2": "bzgrep", ".gz": "zgrep", ".xz": "xzgrep", ".zst": "zstdgrep"}
 
 
 class Tracker(NamedTuple):
@@ -36,6 +37,7 @@ class ArchiveContents(NamedTuple):
     kept_names: list[str]
     has_traces: bool  # of SAP or of a database
     is_shortened: bool
+    suffixes: frozenset[str]  # of its files
 
 
 def summary_lines(files: ResultPaths, contents: ArchiveContents, terminal: Terminal) -> Iterator[str]:
@@ -44,7 +46,7 @@ def summary_lines(files: ResultPaths, contents: ArchiveContents, terminal: Termi
     logs = f", with the logs of {contents.period}" if contents.period else ""
     archive = (
         f"Wrote {files.archive} ({size_text(size)}): the file to attach. It has the report and "
-        f"{count_text(contents.file_count, 'file')}{logs}. Secrets are masked, and hosts, people and "
+        f"{count_text(contents.file_count, 'file')}{logs}. Secrets are masked, and hosts, logins and "
         "addresses have pseudonyms."
     )
     texts = (
@@ -59,7 +61,22 @@ def summary_lines(files: ResultPaths, contents: ArchiveContents, terminal: Termi
     yield from terminal.heading("Before you post")
     for text in _checks(files, contents):
         yield from terminal.wrapped(text, "- ", "  ", cuts_words=False)
-    yield f"  $ tar xzf {shlex.quote(str(files.archive))} && grep -rliF YOUR_COMPANY {shlex.quote(files.name)}"
+    yield from (f"  $ {command}" for command in _search_commands(files, contents))
+    for text in (
+        "The search misses the compressed logs in index.html, but they are excerpts of the same files.",
+        "To replace a word that you find, run share again with --force --hide WORD.",
+    ):
+        yield from terminal.wrapped(text, "- ", "  ", cuts_words=False)
+
+
+def _search_commands(files: ResultPaths, contents: ArchiveContents) -> Iterator[str]:
+    """Yield the commands that list the files with a word in their name or content."""
+    folder = shlex.quote(files.name)
+    yield f"tar xzf {shlex.quote(str(files.archive))} && find {folder} -iname '*WORD*'"
+    yield f"grep -rliF WORD {folder} {shlex.quote(str(files.text))}"
+    for suffix, grep in _GREP_BY_SUFFIX.items():
+        if suffix in contents.suffixes:
+            yield f"find {folder} -name '*{suffix}' -exec {grep} -liF WORD {{}} +"
 
 
 def _limit_lines(size: int, *, is_shortened: bool) -> Iterator[str]:
@@ -80,5 +97,5 @@ def _checks(files: ResultPaths, contents: ArchiveContents) -> Iterator[str]:
         yield "The archive has traces of SAP or of a database, which can hold business data."
     yield (
         "Names of files and of services' accounts stay, too. Masking can miss a secret, and does not recognise "
-        "business data. Search the files for words that must not become public:"
+        "business data or every person's name. Search the files for words that must not become public:"
     )

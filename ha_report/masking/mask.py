@@ -88,9 +88,10 @@ class Mask:
             new = _without_secrets(self._redactor, new, walker.lines)
             values = {pair: MASK.decode() for pair in walker.named if _is_secret_pair(*pair)}
         if self._pseudonyms:
-            from ha_report.masking.names import with_pseudonyms  # noqa: PLC0415 - only with --anonymize
+            from ha_report.masking.names import description_pseudonyms, with_pseudonyms  # noqa: PLC0415 - as above
 
             new = with_pseudonyms(self._pseudonyms, new)
+            values |= description_pseudonyms(self._pseudonyms, walker.named)
         changed = {
             text_kind: _replacements(walker.texts[text_kind], old[text_kind], new[text_kind]) for text_kind in old
         }

@@ -99,6 +99,15 @@ def with_pseudonyms(pseudonyms: Pseudonyms, texts: Texts) -> Texts:
     }
 
 
+def description_pseudonyms(pseudonyms: Pseudonyms, settings: Iterable[tuple[str, str]]) -> dict[tuple[str, str], str]:
+    """Return the pseudonym of each setting that is a description; a change has the kind of a setting before its name."""
+    return {
+        (name, value): pseudonyms.descriptions.pseudonym_of(encoded(value)).decode()
+        for name, value in settings
+        if value and name.rpartition(" ")[2] == "description"
+    }
+
+
 def lines_with_pseudonyms(pseudonyms: Pseudonyms, lines: list[bytes]) -> list[bytes]:
     """Replace the names in consecutive lines, and mask each line of a certificate."""
     lines = mask_across_lines(lines, pseudonyms.certificates_in(b"\n".join(lines)))

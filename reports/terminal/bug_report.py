@@ -1,10 +1,11 @@
 """Renders the plain text that `share` writes for a mail or a bug tracker: the diagnosis, the versions and the proof."""
 
 from collections.abc import Iterator
-from itertools import groupby
+from itertools import groupby, islice
 
 from ha_report.common.times import local
 from ha_report.common.translation import Phrase
+from ha_report.files.masked_values import MASKED
 from ha_report.results.finding import Aspect
 from reports.content.report_data import Report
 from reports.content.ticket_texts import setting_text, version_texts
@@ -36,7 +37,7 @@ def render(report: Report, language: str, archive: str, command: str) -> str:
         *_configuration_lines(report, terminal),
         *_attachment_lines(report, terminal, archive, command),
     ]
-    return "\n".join(lines) + "\n"
+    return MASKED.sub("******", "\n".join(lines)) + "\n"  # the number of a mask serves only to compare files
 
 
 def logs_period(report: Report) -> str | None:
@@ -72,17 +73,16 @@ def _proof_lines(report: Report, terminal: Terminal) -> Iterator[str]:
 
 
 def _configuration_lines(report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield the settings of the resources concerned, the most relevant first."""
-    by_subject = groupby(report.ticket.settings, lambda setting: setting.subject)
-    texts = [
-        f"{subject}: {', '.join(shortened(setting_text(setting), LONGEST_SETTING) for setting in settings)}"
-        for subject, settings in by_subject
-        if subject
-    ]
-    if texts:
+    """Yield the settings of the resources concerned, one on each line, the most relevant resource first."""
+    settings = [setting for setting in report.ticket.settings if setting.subject and setting.name != "description"]
+    if settings:
         yield from terminal.heading(terminal.say("Configuration"))
-    for text in texts[:MAX_SUBJECTS]:
-        yield from terminal.wrapped(text, "  ", "    ", cuts_words=False)
+    for subject, rows in islice(groupby(settings, lambda setting: setting.subject), MAX_SUBJECTS):
+        yield from terminal.wrapped(f"{subject}:", "  ", "  ", cuts_words=False)
+        for setting in rows:
+            yield from terminal.wrapped(
+                shortened(setting_text(setting), LONGEST_SETTING), "    ", "      ", cuts_words=False
+            )
 
 
 def _attachment_lines(report: Report, terminal: Terminal, archive: str, command: str) -> Iterator[str]:
@@ -90,7 +90,7 @@ def _attachment_lines(report: Report, terminal: Terminal, archive: str, command:
     if period := logs_period(report):
         yield from terminal.wrapped(Phrase("The logs cover {period}.", period=period))
     text = Phrase(
-        "{archive} has the files and the full report, index.html. Secrets are masked, and hosts, people and addresses "
+        "{archive} has the files and the full report, index.html. Secrets are masked, and hosts, logins and addresses "
         "have pseudonyms. To read it in a terminal:",
         archive=archive,
     )

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from collectors.redaction.clean_bundle import RECORD, BundleCleaner
+from collectors.redaction.hidden_words import HiddenWords
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, known_nodes
@@ -20,9 +21,9 @@ _FENCED_PLATFORMS = set(
 )
 
 
-def pseudonyms_for(data: ClusterData) -> Pseudonyms:
-    """Return pseudonyms for the names that the parsers have found, the cluster's own included."""
-    pseudonyms = Pseudonyms()
+def pseudonyms_for(data: ClusterData, hidden_words: Iterable[str]) -> Pseudonyms:
+    """Return pseudonyms for the names that the parsers have found, the cluster's own included, and for `hidden_words`."""
+    pseudonyms = Pseudonyms(hidden_words=HiddenWords(hidden_words))
     learn_names(pseudonyms, data, ())
     name = data.cluster.name
     if name and name.lower() not in _words_of_agents(data):

@@ -1,0 +1,75 @@
+"""Replaces the free-text descriptions in a cluster's configuration, which often name customers and owners.
+
+Equal descriptions get equal pseudonyms, so a change of one is still a change.
+"""
+
+import html
+import re
+from dataclasses import dataclass, field
+
+from ha_report.common.safe_regex import lazy_compile
+
+_QUOTED = rb"""(?:"((?:\\"(?![\s/>])|[^"\n]){1,4000})"|'([^'\n]{1,4000})')"""
+_ELEMENTS = rb"primitive|template|group|clone|master|bundle|op|node|alert|recipient|acl_\w+|rsc_\w+|resource"
+_IN_TAG = rb"""(?:[^<>"'\n]|"[^"\n]{0,4000}"|'[^'\n]{0,4000}'){0,400}?"""
+_NAMED = rb""" name=["']description["']"""
+# Places where any text is a description: in the CIB, in its logged changes, and in the output of pcs and the crm shell.
+_CERTAIN = tuple(
+    lazy_compile(pattern, re.MULTILINE)
+    for pattern in (
+        rb"<(?:" + _ELEMENTS + rb")(?= )" + _IN_TAG + rb" description=" + _QUOTED,
+        rb"<nvpair(?=" + _IN_TAG + _NAMED + rb")" + _IN_TAG + rb" value=" + _QUOTED,
+        rb"/cib/configuration/[^\n]{0,1000}?(?:@description|-description'\]: +@value)=([^\n]{1,4000}?)(?=, @[\w-]+=|\r?$)",
+        rb"^(?:[ \t]{1,16}(?:meta [^\n]{0,400}?)?|(?:" + _ELEMENTS + rb") [^\n]{0,400}? )description=" + _QUOTED,
+    )
+)
+# Places that other programs' texts share, or where nothing marks the end.  Only a known description is replaced there.
+_POSSIBLE = lazy_compile(rb"""\b(?:description=["']?|Description: )""")
+_END = lazy_compile(rb"""["'\s]|\Z""")
+_PSEUDONYM = lazy_compile(rb"description\d+")
+_MAX_LINE_BYTES = 4000
+
+
+@dataclass
+class Descriptions:
+    """The descriptions of one bundle."""
+
+    _pseudonyms: dict[bytes, bytes] = field(default_factory=dict)
+
+    def learn(self, text: bytes) -> None:
+        """Note the descriptions in a text."""
+        if b"description" in text:
+            for pattern in _CERTAIN:
+                for match in pattern.finditer(text):
+                    self.pseudonym_of(match[match.lastindex or 0])
+
+    def pseudonym_of(self, description: bytes) -> bytes:
+        """Return the pseudonym of a description, however it is escaped."""
+        if _PSEUDONYM.fullmatch(description):
+            return description
+        plain = html.unescape(description.decode("utf-8", "replace")).replace('\\"', '"').encode()
+        return self._pseudonyms.setdefault(plain, b"description%d" % (len(self._pseudonyms) + 1))
+
+    def replaced(self, text: bytes) -> bytes:
+        """Return the text with a pseudonym for each description."""
+        if b"escription" not in text:
+            return text
+        for pattern in _CERTAIN:
+            text = pattern.sub(self._with_pseudonym, text)
+        pieces, copied_to = [], 0
+        for label in _POSSIBLE.finditer(text):
+            if label.start() >= copied_to and (known := self._known_at(text, label.end())):
+                pieces += [text[copied_to : label.end()], self._pseudonyms[known]]
+                copied_to = label.end() + len(known)
+        return b"".join((*pieces, text[copied_to:]))
+
+    def _with_pseudonym(self, match: re.Match[bytes]) -> bytes:
+        group = match.lastindex or 0
+        before, after = match.string[match.start() : match.start(group)], match.string[match.end(group) : match.end()]
+        return before + self.pseudonym_of(match[group]) + after
+
+    def _known_at(self, text: bytes, begin: int) -> bytes | None:
+        """Return the longest known description that starts at `begin`."""
+        line = text[begin : begin + _MAX_LINE_BYTES].partition(b"\n")[0]
+        starts = (line[: end.start()] for end in _END.finditer(line))
+        return max((start for start in starts if start in self._pseudonyms), key=len, default=None)

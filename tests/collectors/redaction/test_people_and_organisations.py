@@ -1,0 +1,79 @@
+"""Full names, organisations, descriptions and hidden words get pseudonyms, and harmless text stays."""
+
+import pytest
+
+from collectors.redaction.hidden_words import HiddenWords
+from collectors.redaction.pseudonyms import Pseudonyms
+from tests.collectors.redaction.anonymizing import anonymous
+
+ADDRESS = "<user1@domain1.example>"
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("go to Ilka Brandvold <ib7@quorvex.de>; ask ILKA BRANDVOLD", f"go to user1 {ADDRESS}; ask user1"),
+        ('To: "Brandvold, Ilka" <ib7@quorvex.de>', f'To: "user1" {ADDRESS}'),
+        ("Notify Jürgen van Öst <jvo@quorvex.de>", f"Notify user1 {ADDRESS}"),
+        ("by Mark Brandvold <mark.brandvold@quorvex.de>", f"by user1 {ADDRESS}"),
+        ("by Ilka <ilka7@quorvex.de>", f"by user1 {ADDRESS}"),
+        ("by Ilka Brandvold &lt;ib7@quorvex.de&gt;", "by user1 &lt;user1@domain1.example&gt;"),
+        ("by Ilka Brandvold <info@quorvex.de>", "by user1 <info@domain1.example>"),
+        ("/home/ilka.brandvold: Ilka Brandvold; BRANDVOLD, Ilka", "/home/user1: user1; user1"),
+        ("ib7:x:1004:100:Ilka Brandvold,,,:/:\nfor Ilka Brandvold", "user1:x:1004:100:user1,,,:/:\nfor user1"),
+        ("Connection Refused <ib7@quorvex.de>", f"Connection Refused {ADDRESS}"),
+        ("Undeliverable <ib7@quorvex.de>", f"Undeliverable {ADDRESS}"),
+        ("/home/backup.server: the backup server", "/home/user1: the backup server"),
+        ("qx1adm:x:1001:79:SAP System Administrator:/:", "user1:x:1001:79:SAP System Administrator:/:"),
+    ],
+)
+def test_a_full_name_gets_the_pseudonym_of_its_login_and_other_words_stay(text, expected):
+    assert anonymous(text) == expected
+
+
+@pytest.mark.parametrize("domain", ["quorvex.de", "muc.quorvex.com", "quorvex.co.uk"])
+def test_the_organisation_of_a_domain_is_replaced_as_a_word(domain):
+    text = anonymous(f"info@{domain} Quorvex /opt/quorvex/ QUORVEX_HOME quorvexd")
+    assert text.partition(" ")[2] == "org1 /opt/org1/ org1_HOME quorvexd"
+
+
+@pytest.mark.parametrize("domain", ["cluster.lan", "netapp.com", "example.com", "sap.com", "libfoo.org", "oracle.de"])
+def test_a_common_word_vendor_or_project_in_a_domain_stays_elsewhere(domain):
+    label = domain.partition(".")[0]
+    assert anonymous(f"info@{domain} said {label}").endswith(f" said {label}")
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        '<primitive id="a" description="{}" class="ocf"/>',
+        '<nvpair id="a" name="description" value="{}"/>',
+        "info: ++ <nvpair value='{}' name='description'/>",
+        "info: +  /cib/configuration/resources/primitive[@id='a']:  @description={}, @type=Dummy",
+        "info: +  /cib/configuration/resources/x/nvpair[@id='a-description']:  @value={}",
+        '    description="{}"',
+        'primitive a Dummy description="{}" \\',
+    ],
+)
+def test_a_description_is_replaced_in_each_form_of_the_configuration(form):
+    assert anonymous(form.format("Payroll, ask Ilka")) == form.format("description1")
+
+
+def test_a_description_is_recognised_in_commands_but_not_in_the_texts_of_other_programs():
+    text = '<group description="{0}"/>\n  Description: {1}\npcs resource update a description={1} --wait\n'
+    others = 'Description: Debian\nDescription=R&D shop\nStarted R&D shop.\nerror description="no route"\n'
+    assert anonymous(text.format("R&amp;D shop", "R&D shop") + others) == text.format(*["description1"] * 2) + others
+
+
+@pytest.mark.parametrize(
+    ("word", "text", "expected"),
+    [
+        ("Falcon", "g_falcon_start_0 falcond Falcon FALCON", "g_word1_start_0 word1d Word1 WORD1"),
+        ("müller & co", "MÜLLER & CO, m&#xFC;ller &amp; co", "WORD1, word1"),
+        ("art", "start of art", "start of word1"),
+        ("abc", "abc 0f3abc9911d2e4f7a8", "word1 0f3abc9911d2e4f7a8"),
+        ("epoch", '<cib epoch="1" x="epoch"/>', '<cib epoch="1" x="word1"/>'),
+    ],
+)
+def test_a_hidden_word_is_replaced_except_in_common_words_hashes_and_markup(word, text, expected):
+    assert Pseudonyms(hidden_words=HiddenWords([word])).pseudonymise(text.encode()).decode() == expected
