@@ -10,7 +10,8 @@ _PROJECT_ENDINGS = (b".org", b".io")
 # Words of domains that name no particular site.
 _GENERIC = frozenset(
     b"cloud company compute corp demo example free intern intra intranet live localdomain localnet mail mgmt office"
-    b" online priv prod production site stage staging".split()
+    b" online priv prod production shop site stage staging store"
+    b" ctlplane internalapi storagemgmt tenant".split()  # the networks of OpenStack
 )
 _VENDORS = frozenset(
     b"akamai alibaba aliyun almalinux alteeve amazon amazonaws ansible azure broadcom canonical ceph chrony cisco citrix"
