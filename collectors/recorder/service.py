@@ -16,6 +16,7 @@ from collectors.recorder.store import Store
 from ha_report.files.recorder_format import TICK_S, UNIT, Fields, record_line
 
 _CORE_SHARE, _SAVED_CPU_S = 0.2, 2.0
+_STOP_SIGNALS = (signal.SIGTERM, signal.SIGINT)
 
 
 class ProcessorBudget:
@@ -63,14 +64,21 @@ def main(folder: str) -> None:
     except OSError as error:
         sys.exit(f"Error: cannot record in {folder}: {error.strerror}.")
     os.chdir("/")  # keeps no mount busy
-    for number in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(number, lambda *_: sys.exit(0))
+    for number in _STOP_SIGNALS:
+        signal.signal(number, _stop)
     store.write(record_line(time.time(), "start", {"uptime": uptime_s()}))
     try:
         _tick(store)
     finally:
         store.write(record_line(time.time(), "stop", {}))
         store.close()
+
+
+def _stop(*_arguments: object) -> None:
+    """Exit in order, even if the signal comes again: timeout(1) sends it to the process, and then to its group."""
+    for number in _STOP_SIGNALS:
+        signal.signal(number, signal.SIG_IGN)
+    sys.exit(0)
 
 
 def _tick(store: Store) -> None:
