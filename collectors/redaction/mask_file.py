@@ -7,13 +7,14 @@ pass: the names that the bundle knows stay in it, and these must be the same for
 
 from collections import Counter, deque
 from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property
 from itertools import chain
 from pathlib import PurePath
+from typing import TYPE_CHECKING
 
 from collectors.redaction.block_reader import reader
 from collectors.redaction.detect import MASK, Secret, SecretFinder, apply_masks, embedded_secrets
 from collectors.redaction.excerpts import Excerpts
-from collectors.redaction.exposing_digests import ExposingDigests
 from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
 from collectors.redaction.patterns.logged_calls import CALL_ARGUMENTS, LOGGED_LOGIN
@@ -28,6 +29,9 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.files.bundle_format import first_names
 from ha_report.files.masked_values import TOO_MANY_SECRETS
+
+if TYPE_CHECKING:
+    from collectors.redaction.exposing_digests import ExposingDigests
 
 BLOCK = 1 << 21
 OVERLAP_BYTES = 1 << 16  # bytes searched again with the next block, as a secret may continue there
@@ -53,13 +57,20 @@ Read = Callable[[int], bytes]
 class Redactor:
     """Masks secrets in the files of all nodes; `patterns` are regexes for additional secret names, as in hb_report."""
 
-    def __init__(self, patterns: Sequence[str] = (), *, uses_run_id: bool = True) -> None:
+    def __init__(self, patterns: Sequence[str] = (), *, uses_run_id: bool = True, learns_digests: bool = True) -> None:
+        self._learns_digests = learns_digests  # only needed to write a bundle
         self.known = KnownSecrets()
         self.excerpts = Excerpts()
-        self.digests = ExposingDigests()
         self.finder = SecretFinder(patterns)
         self.settings = SettingsMask(self.finder, uses_run_id=uses_run_id)
         self._damaged_files: set[str] = set()
+
+    @cached_property
+    def digests(self) -> "ExposingDigests":
+        """The digests in the files that cover a masked value."""
+        from collectors.redaction.exposing_digests import ExposingDigests  # noqa: PLC0415 - a report needs none
+
+        return ExposingDigests()
 
     @property
     def warnings(self) -> tuple[str, ...]:
@@ -91,7 +102,8 @@ class Redactor:
             yield from self._learn_configuration(head, read)
         else:
             for block in self._mask_blocks(name, read, self.find_and_remember, counts):
-                self.digests.learn(block)
+                if self._learns_digests:
+                    self.digests.learn(block)
                 yield block
 
     def _learn_configuration(self, head: bytes, read: Read) -> Iterator[bytes]:

@@ -13,9 +13,9 @@ from dataclasses import dataclass, field
 from itertools import count
 
 from collectors.redaction.common_words import COMMON, SYSTEM_USERS
-from collectors.redaction.descriptions import Descriptions
 from collectors.redaction.detect import Secret
 from collectors.redaction.digests import DigestReplacer, with_changed_parameters_marked
+from collectors.redaction.free_texts import Descriptions
 from collectors.redaction.full_names import full_names_in, names_from_login
 from collectors.redaction.hidden_words import HiddenWords
 from collectors.redaction.host_names import HOST_NAME_CHARACTER, hosts_in, hosts_in_setting, is_private
