@@ -241,7 +241,7 @@ def test_around_keeps_the_closest_lines_and_can_give_all(ask):
     arguments = {"bundle": "nic", "time": "2026-11-23 03:10:00", "seconds_before": 400, "seconds_after": 0}
     answer = ask("around", **arguments, routine=True)
     assert "order 600 " in data_in(answer)[-1]
-    assert "less telling lines" in answer
+    assert "less relevant lines" in answer
     assert len(ask.all_rows("around", **arguments, routine=True, skip=0)) == 401
 
 
