@@ -88,7 +88,9 @@ finally:
 
 
 def own_modules(modules):
-    return [name for name in modules if name.partition(".")[0] in ("ha_report", "parsers", "collectors", "reports")]
+    """Only an installed checkout has the module with the version, so it does not count."""
+    own = (name for name in modules if name.partition(".")[0] in ("ha_report", "parsers", "collectors", "reports"))
+    return [name for name in own if name != "ha_report._version"]
 
 
 @pytest.fixture(scope="module")
