@@ -101,6 +101,7 @@ SETTLED = 30 * SECOND  # after this time with its services running, the cluster'
 EFFECTS_APART = MINUTE  # the effects of one cause show within this time of each other, in any order
 LASTING_STATE = MINUTE  # a state that holds for so long is more than a passing one
 TROUBLE_ONSET = 2 * MINUTE  # a fault can be there for so long before a monitor finds it
+RESTART_LOOP = 5 * MINUTE  # a service that fails again so soon after each restart has never really recovered
 CAUSE_TO_EFFECT = 10 * MINUTE  # the longest chain from a command, a job or a fault to its last consequence
 RETRY_PAUSE = 10 * MINUTE  # between the attempts of something that keeps failing
 BASELINE_LOOK_BACK = 10 * MINUTE  # it takes so much of a log to show what is usual

@@ -76,7 +76,7 @@ HOSTILE = {
     "hard link out": ([link("shadow", "/etc/shadow", tarfile.LNKTYPE)], "absolute"),
     "hard link up": ([link("shadow", "../../etc/shadow", tarfile.LNKTYPE)], "points outside"),
     "file through a symlink": ([link("d", EVIL[1][:4]), member("d/ha-report-evil", b"x")], None),
-    "folder replaced by a symlink": ([member("d/a", b"x"), link("d", "..")], "folder of that name"),
+    "folder replaced by a symlink": ([member("d/a", b"x"), link("d", "..")], "directory of that name"),
     "two symlinks that lead out together": ([member("a/b/x"), link("a/b/up", "../.."), link("a/out", "b/up/../..")], "it is a link"),
     "symlink to itself": ([link("circle", "circle")], "leads nowhere"),
     "symlink loop of folders": ([link("d/loop", ".")], "parent directories"),

@@ -19,7 +19,7 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, OcfRc, base_name
-from ha_report.cluster.time_tolerances import ONE_MOMENT, RECURRENCE_PAUSE, RETRY_PAUSE, ROUNDING, SETTLED
+from ha_report.cluster.time_tolerances import ONE_MOMENT, RECURRENCE_PAUSE, RESTART_LOOP, ROUNDING, SETTLED
 from ha_report.common.times import microseconds
 from ha_report.logs.lines.message_form import without_varying_numbers
 
@@ -69,7 +69,7 @@ def _series(data: ClusterData, resource: str) -> Iterator[tuple[int, int]]:
     """Yield the times of the first and the last failure of each series."""
     for operation, runs in _runs_of_one_cause(data, resource).items():
         for times in runs:
-            for quick in in_runs(times, lambda quick, time_us: time_us - quick[-1] <= RETRY_PAUSE):
+            for quick in in_runs(times, lambda quick, time_us: time_us - quick[-1] <= RESTART_LOOP):
                 # A start is tried on each node in turn, and the instances of a clone can fail together.
                 pause_us = ROUNDING if operation == "monitor" else SETTLED
                 if 1 + sum(after - before > pause_us for before, after in pairwise(quick)) >= MIN_SERIES:

@@ -111,4 +111,4 @@ def test_all_outputs_have_the_changes_without_old_and_new_passwords(tmp_path):
 @pytest.mark.parametrize(("folder", "is_named"), [("/var/lib/ha-report", False), ("/opt/tools", True)])
 def test_automatic_collection_is_not_a_change(read, folder, is_named):
     data = read(*RAN, sudo(595, "gather").replace("/usr/bin", folder), *FAILS, files=CIB)
-    assert ("ran sudo collect" in clues(data, findings_of(data)[0], "done")) is is_named
+    assert ("ran sudo gather" in clues(data, findings_of(data)[0], "done")) is is_named
