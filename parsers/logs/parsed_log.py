@@ -17,7 +17,7 @@ from parsers.logs.unknown_errors import DAEMONS
 from parsers.logs.window import LogSection
 
 
-@dataclass(eq=False, repr=False)
+@dataclass(repr=False)
 class ParsedLog:
     """The content of one log.  Its times are naive (see parsers.logs.timestamps_and_year_rollover); DatedLog converts them to UTC."""
 

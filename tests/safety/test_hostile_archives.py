@@ -70,7 +70,7 @@ TAKEN = {
     "long GNU name that climbs": (gnu_tar_of(member("a/" * 60 + "../" * 80 + "x", b"1"), GOOD), "points outside"),
     "long GNU link that climbs": (gnu_tar_of(link("l", "../" * 60 + "etc/passwd"), GOOD), "points outside"),
     "names of dots": (tar_of(member("...", b"1"), member("..", type=tarfile.DIRTYPE), member("./.", b"1")), "points outside"),
-    "no name": (by_hand(b"") + tar_of(), "folder of that name"),
+    "no name": (by_hand(b"") + tar_of(), "directory of that name"),
     "names that differ in case": (tar_of(member("Log", b"1"), member("LOG", b"2"), member("log", b"3")), None),
     "control characters of C1": (tar_of(member("a\x9b31mx", b"1")), "control characters"),
     "NUL in a name": (tar_of(member("x", b"1", pax_headers={"path": "a\0b"})), "control characters"),
