@@ -137,7 +137,8 @@ class BundleCleaner:
         """Scan an ordinary file for secrets."""
         counts: Counter[str] = Counter()
         with self.recording_read_errors(path, file), open_decompressed(path) as plain:
-            deque(self.redactor.first_pass(file, plain.read, counts), maxlen=0)
+            blocks = self.redactor.first_pass(file, plain.read, counts)
+            deque(self.redactor.digests.learn_from(file, blocks), maxlen=0)
             if not counts:
                 self._without_secrets.add(path)
 

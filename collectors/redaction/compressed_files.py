@@ -44,7 +44,9 @@ def receive(
         received.packed = HeldFile(store, mtime)
         received.packed.fill(contents)
         contents = _unpacked(received.packed, received.compression, received)
-    received.plain.fill(redactor.first_pass(name, reader(contents), received.redacted) if redactor else contents)
+    if redactor:
+        contents = redactor.digests.learn_from(name, redactor.first_pass(name, reader(contents), received.redacted))
+    received.plain.fill(contents)
     return received
 
 

@@ -9,7 +9,7 @@ import re
 import secrets
 from collections.abc import Container
 
-from collectors.redaction.structure.cib_elements import parse_cib
+from collectors.redaction.structure.whole_cib import parse_cib
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import CHANGED_PARAMETERS, REPLACED_DIGEST_PREFIX
 
@@ -49,7 +49,10 @@ def with_changed_parameters_marked(text: bytes) -> bytes:
         return text
     from ha_report.placement.schedule import outdated_failures  # noqa: PLC0415 - slow to import, and rarely needed
 
-    outdated = {id(entry) for entry in outdated_failures(root) if CHANGED_PARAMETERS not in entry.attrib}
+    try:
+        outdated = {id(entry) for entry in outdated_failures(root) if CHANGED_PARAMETERS not in entry.attrib}
+    except RecursionError:  # no real CIB is nested so deeply
+        return text
     is_outdated = (id(entry) in outdated for entry in root.iter("lrm_rsc_op"))
     mark = b' %b="true"' % CHANGED_PARAMETERS.encode()
     return _OPERATION_TAG.sub(lambda tag: tag[0] + mark if next(is_outdated, False) else tag[0], text)

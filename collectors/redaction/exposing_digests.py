@@ -6,12 +6,14 @@ Source: Pacemaker's lib/pengine/pe_digest.c, and only_sanitized_changed in lib/p
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Iterable, Iterator
 from xml.etree.ElementTree import Element
 
-from collectors.redaction.detect import MASK
+from collectors.redaction.detect import MASK, SecretFinder
 from collectors.redaction.digests import DigestReplacer
-from collectors.redaction.structure.cib_elements import parse_cib
+from collectors.redaction.repeated_values import KnownSecrets, find_known
+from collectors.redaction.settings.sections import has_configuration
+from collectors.redaction.structure.whole_cib import parse_cib
 from ha_report.common.safe_regex import lazy_compile
 
 Parameters = list[tuple[str, str]]
@@ -19,6 +21,8 @@ Parameters = list[tuple[str, str]]
 # Other sums, such as the IDs of boots and disks, stay.  A file with nothing but a digest is the signature of a CIB.
 _DIGEST_MARKER = lazy_compile(rb"[Dd]igest|hash (?:was|now) |Diff: |Parameters to ")
 _SIGNATURE = lazy_compile(rb"[0-9a-f]{32}\s*")
+_HEAD_BYTES = 4096  # bytes that show what kind of file it is
+_VALUE = lazy_compile(rb""" value=("[^"<]+"|'[^'<]+')""")
 _PRIVATE_FENCING_PARAMETERS = ("passwd", "password", "user")  # which #digests-secure leaves out
 _REPLICA_SUFFIX = lazy_compile(
     r"-(?:(?:docker|podman|rkt)-\d+|ip-[\w.]+|\d+)$"
@@ -29,31 +33,62 @@ _RESOURCE_TAGS = ("primitive", "group", "clone", "master", "bundle")
 
 
 class ExposingDigests:
-    """The digests of one bundle; `learn` all files first."""
+    """The digests of one bundle; `learn_from` all files first."""
 
-    def __init__(self) -> None:
-        self.are_present = False  # whether a setting of the cluster is masked
+    def __init__(self, finder: SecretFinder, known: KnownSecrets) -> None:
         self.changed_lines = 0
+        self._finder, self._known = finder, known
         self._replacer = DigestReplacer()
+        self._has_masked_setting = False
+        self._unchecked_values: set[bytes] = set()  # of CIBs; another file may show one to be a secret
         self._covered_values: defaultdict[bytes, set[str]] = defaultdict(set)
         self._kept: set[bytes] | None = None
 
-    def learn(self, masked: bytes) -> None:
-        """Note which values the digests in a text cover, if it is a CIB; its labelled secrets must be masked."""
-        if b"<nvpair" not in masked:
-            return
-        self.are_present = self.are_present or MASK in masked
-        root = parse_cib(masked) if b"digest" in masked else None
-        if root is not None:
-            self._kept = None
-            for digest, parameters in _digests_in(root):
-                self._covered_values[digest.encode()].update(value for _, value in parameters)
+    def learn_from(self, name: str, blocks: Iterable[bytes]) -> Iterator[bytes]:
+        """Yield the blocks of a file's first pass, and note the settings and digests of the cluster in them."""
+        is_masked = True
+        for number, block in enumerate(blocks):
+            if number == 0:  # supportconfig has the CIB among configurations, which the second pass masks
+                is_masked = not has_configuration(name, block[:_HEAD_BYTES])
+            if b"<nvpair" in block or b"/nvpair[" in block:  # in a CIB, or in a logged change of it
+                self._learn_settings(block, is_masked=is_masked)
+                if is_masked:  # or a password that is a common word would not be recognised
+                    self._learn_digests(block)
+            yield block
 
-    def replace(self, text: bytes, has_secret: Callable[[bytes], bool]) -> bytes:
+    def _learn_settings(self, text: bytes, *, is_masked: bool) -> None:
+        if self._has_masked_setting:
+            return
+        if MASK in text or (not is_masked and self._finder.find(text)):
+            self._has_masked_setting = True
+        elif b"<cib" in text[:_HEAD_BYTES] or not is_masked:
+            self._unchecked_values.update(_VALUE.findall(text))
+
+    def _learn_digests(self, text: bytes) -> None:
+        root = parse_cib(text) if b"digest" in text else None
+        if root is None:
+            return
+        for digest, parameters in _digests_in(root):
+            key, values = digest.encode(), {value for _, value in parameters}
+            if key not in self._covered_values or not values <= self._covered_values[key]:
+                self._covered_values[key] |= values
+                self._kept = None
+
+    def are_present(self) -> bool:
+        """Return whether a setting of the cluster is masked, so that digests must be replaced."""
+        if self._unchecked_values and self._has_secret(b"\n".join(self._unchecked_values)):
+            self._has_masked_setting = True
+        self._unchecked_values.clear()
+        return self._has_masked_setting
+
+    def _has_secret(self, text: bytes) -> bool:
+        return MASK in text or any(find_known(text, self._known.lookup()))
+
+    def replace(self, text: bytes) -> bytes:
         """Replace the digests in whole lines, except for those that are known to cover no secret."""
         if self._kept is None:
             values = set[str]().union(*self._covered_values.values())
-            secret = {value for value in values if MASK in value.encode() or has_secret(value.encode())}
+            secret = {value for value in values if self._has_secret(value.encode())}
             self._kept = {digest for digest, covered in self._covered_values.items() if covered.isdisjoint(secret)}
             self._kept.add(_DIGEST_OF_NO_PARAMETERS)
         if _SIGNATURE.fullmatch(text):

@@ -57,8 +57,7 @@ Read = Callable[[int], bytes]
 class Redactor:
     """Masks secrets in the files of all nodes; `patterns` are regexes for additional secret names, as in hb_report."""
 
-    def __init__(self, patterns: Sequence[str] = (), *, uses_run_id: bool = True, learns_digests: bool = True) -> None:
-        self._learns_digests = learns_digests  # only needed to write a bundle
+    def __init__(self, patterns: Sequence[str] = (), *, uses_run_id: bool = True) -> None:
         self.known = KnownSecrets()
         self.excerpts = Excerpts()
         self.finder = SecretFinder(patterns)
@@ -67,10 +66,10 @@ class Redactor:
 
     @cached_property
     def digests(self) -> "ExposingDigests":
-        """The digests in the files that cover a masked value."""
+        """The digests in the files that cover a masked value; code that writes a bundle lets it learn them."""
         from collectors.redaction.exposing_digests import ExposingDigests  # noqa: PLC0415 - a report needs none
 
-        return ExposingDigests()
+        return ExposingDigests(self.finder, self.known)
 
     @property
     def warnings(self) -> tuple[str, ...]:
@@ -101,10 +100,7 @@ class Redactor:
         if has_configuration(name, head[:HEAD_BYTES]):
             yield from self._learn_configuration(head, read)
         else:
-            for block in self._mask_blocks(name, read, self.find_and_remember, counts):
-                if self._learns_digests:
-                    self.digests.learn(block)
-                yield block
+            yield from self._mask_blocks(name, read, self.find_and_remember, counts)
 
     def _learn_configuration(self, head: bytes, read: Read) -> Iterator[bytes]:
         """Pass a configuration file through unchanged, remembering its secrets."""
@@ -184,13 +180,10 @@ class Redactor:
         """Yield a file as it is written into a bundle: after `second_pass`, and without digests of masked values."""
         if pseudonymise:  # which replaces all digests
             return map(pseudonymise, self.second_pass(name, read, counts, by_line=True))
-        if self.digests.are_present:
+        if self.digests.are_present():
             blocks = self.second_pass(name, read, counts, by_line=True)
-            return (self.digests.replace(block, self._has_known_secret) for block in blocks)
+            return map(self.digests.replace, blocks)
         return self.second_pass(name, read, counts)
-
-    def _has_known_secret(self, text: bytes) -> bool:
-        return any(find_known(text, self.known.lookup()))
 
     def _mask_settings(self, name: str, head: bytes, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Yield a file with all configuration values masked, except those known to be harmless."""

@@ -72,7 +72,7 @@ class _Sieve:
 
     def __init__(self, passages: list[bytes]) -> None:
         self._passages = passages
-        self._redactor = Redactor(uses_run_id=False, learns_digests=False)
+        self._redactor = Redactor(uses_run_id=False)
         self._secrets_by_shape: dict[bytes, list[tuple[bytes, int]]] = {}  # values and their offsets
         self._unfinished = b""
 

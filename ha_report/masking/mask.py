@@ -59,7 +59,7 @@ class Mask:
         With `pseudonyms`, hosts, users and addresses are replaced too.
         Secrets that a shared `redactor` finds elsewhere are also masked.
         """
-        self._redactor = (redactor or Redactor(uses_run_id=False, learns_digests=False)) if secrets else None
+        self._redactor = (redactor or Redactor(uses_run_id=False)) if secrets else None
         self._pseudonyms = pseudonyms
         self._clusters = clusters
         names = short_names([source for data in clusters for source in data.sources])

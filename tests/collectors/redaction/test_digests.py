@@ -7,6 +7,7 @@ import re
 import pytest
 from click.testing import CliRunner
 
+from collectors.redaction import exposing_digests
 from ha_report.commands.main import main
 from ha_report.placement.reasons.reason import NodeVerdict
 from tests.collectors.redaction.anonymizing import anonymous
@@ -90,6 +91,45 @@ def test_a_digest_is_replaced_if_only_another_file_shows_its_value_to_be_secret(
     parameters = {"note": "Summer2026x"}
     files = {"a.xml": failed_with(parameters), "b.xml": failed_with(WITH_PASSWORD)}
     assert digest(parameters) not in redacted(tmp_path, files)["a.xml"]
+
+
+def test_digests_are_replaced_if_only_a_log_shows_a_setting_to_be_secret(tmp_path):
+    parameters = {"note": "Summer2026x"}
+    log = f"{AT} login with password=Summer2026x\n{AT} Diff: +++ 0.8.17 {WHOLE_CIB}\n"
+    result = redacted(tmp_path, {"cib.xml": failed_with(parameters), "log": log})
+    assert digest(parameters) not in result["cib.xml"]
+    assert WHOLE_CIB not in result["log"]
+
+
+@pytest.mark.parametrize(
+    ("parameters", "stays"), [(WITH_PASSWORD, False), ({"passwd": "admin"}, False), (PUBLIC, True)]
+)
+def test_a_digest_in_supportconfig_is_replaced_if_its_cib_has_a_secret(tmp_path, parameters, stays):
+    text = (
+        f"#==[ Command ]======================================#\n# /usr/sbin/cibadmin -Q\n{failed_with(parameters)}\n"
+    )
+    assert (digest(parameters) in redacted(tmp_path, {"ha.txt": text})["ha.txt"]) == stays
+
+
+def test_digests_are_replaced_in_a_log_that_has_the_change_of_a_password(tmp_path):
+    change = "/cib/configuration/resources/primitive[@id='a']/instance_attributes[@id='i']/nvpair[@id='a-passwd']"
+    log = f"{AT} Diff: +++ 0.8.17 {WHOLE_CIB}\n{AT} +  {change}:  @value=Summer2026x\n"
+    assert WHOLE_CIB not in redacted(tmp_path, {"log": log})["log"]
+
+
+def test_the_secrets_of_values_are_not_looked_up_again_for_each_input(tmp_path, monkeypatch):
+    lookups = []
+    monkeypatch.setattr(exposing_digests, "find_known", lambda text, _: lookups.append(text) or ())
+    files = {f"pe-input-{n}.bz2": failed_with(WITH_PASSWORD | {"state": f"/srv/{n}"}) for n in range(20)}
+    redacted(tmp_path, files)
+    assert len(lookups) == len(files)
+
+
+def test_a_cib_with_endlessly_nested_rules_is_anonymised(tmp_path):
+    rules = '<rule id="r" score="1">' * 3000 + "</rule>" * 3000
+    text = failed_with(PUBLIC).replace("<nvpair", rules + "<nvpair", 1)
+    result = redacted(tmp_path, {"cib.xml": text}, "--anonymize")["cib.xml"]
+    assert (result.count("<rule "), result.count(digest(PUBLIC))) == (3000, 0)
 
 
 def test_a_bundle_without_secrets_keeps_all_digests(tmp_path):

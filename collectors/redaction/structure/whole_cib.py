@@ -1,4 +1,4 @@
-"""Reads a CIB that is being masked, to learn what its digests cover."""
+"""Parses a block that is a whole CIB, to learn what its digests cover."""
 
 from xml.etree import ElementTree as ET
 
