@@ -48,6 +48,8 @@ def result_paths(output: str | None) -> ResultPaths:
 def check_destination(files: ResultPaths, sources: Sequence[str], *, force: bool) -> None:
     """Raise DestinationExists unless all three files may be written."""
     refuse_links(*files)
+    if parent := next(filter(Path.is_file, files.archive.parents), None):
+        raise DestinationExists(f"{parent} is a file, not a directory.\nChoose another place with -o.")
     for path in filter(Path.exists, files):
         if any(path.resolve().is_relative_to(Path(source).resolve()) for source in sources):
             raise DestinationExists(f"{path} exists and is among the sources.\nChoose another place with -o.")

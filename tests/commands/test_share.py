@@ -279,6 +279,7 @@ def test_a_failure_at_the_last_step_leaves_the_earlier_files(monkeypatch):
     ("arguments", "status", "message"),
     [
         (["log.txt", "-o", "log", "-Z"], 1, "is among the sources"),
+        (["log.txt", "-o", "log.txt/new/report"], 1, "log.txt is a file, not a directory"),
         (["log.txt", "-o", "out.tar.xz"], 2, "without a suffix, or with .tar.gz"),
         (["log.txt", "--incident", "7"], 1, "There is no incident 7"),
         (["log.txt", "--from", "2026-06-01"], 1, "no lines of that time"),
