@@ -10,6 +10,8 @@ from dataclasses import dataclass, field
 from ha_report.common.safe_regex import lazy_compile
 
 _QUOTED = rb"""(?:"((?:\\"(?![\s/>])|[^"\n]){1,4000})"|'([^'\n]{1,4000})')"""
+# In the syntax of a shell, an escaped quote may also stand before a space.
+_SHELL_QUOTED = rb"""(?:"((?:\\.|[^"\\\n]){1,4000})"(?!\S)|""" + _QUOTED + rb")"
 _ELEMENTS = rb"primitive|template|group|clone|master|bundle|op|node|alert|recipient|acl_\w+|rsc_\w+|resource"
 _IN_TAG = rb"""(?:[^<>"'\n]|"[^"\n]{0,4000}"|'[^'\n]{0,4000}'){0,400}?"""
 _NAMED = rb""" name=["']description["']"""
@@ -20,7 +22,7 @@ _CERTAIN = tuple(
         rb"<(?:" + _ELEMENTS + rb")(?= )" + _IN_TAG + rb" description=" + _QUOTED,
         rb"<nvpair(?=" + _IN_TAG + _NAMED + rb")" + _IN_TAG + rb" value=" + _QUOTED,
         rb"/cib/configuration/[^\n]{0,1000}?(?:@description|-description'\]: +@value)=([^\n]{1,4000}?)(?=, @[\w-]+=|\r?$)",
-        rb"^(?:[ \t]{1,16}(?:meta [^\n]{0,400}?)?|(?:" + _ELEMENTS + rb") [^\n]{0,400}? )description=" + _QUOTED,
+        rb"^(?:[ \t]{1,16}(?:meta [^\n]{0,400}?)?|(?:" + _ELEMENTS + rb") [^\n]{0,400}? )description=" + _SHELL_QUOTED,
     )
 )
 # Places that other programs' texts share, or where nothing marks the end.  Only a known description is replaced there.

@@ -2,7 +2,9 @@
 
 import html
 import re
+import unicodedata
 from collections.abc import Iterable, Iterator
+from ipaddress import IPv6Address
 from urllib.parse import quote
 
 from collectors.redaction.common_words import is_common
@@ -11,8 +13,13 @@ from ha_report.common.safe_regex import lazy_compile
 
 MIN_LENGTH = 3  # characters
 _LETTERS = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-_HASH = lazy_compile(rb"[0-9a-fA-F-]{16}")
-_CONTEXT_BYTES = 32
+_HEX_DIGITS = b"0123456789abcdefABCDEF"
+_HASH = lazy_compile(rb"(?i)[0-9a-f]{16,}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+_MONTH = rb"(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"
+_DATE = lazy_compile(rb"\b(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? (?:\d|%b\b)|%b[ /-]{1,2}\d)" % (_MONTH, _MONTH))
+_ENTITY = lazy_compile(rb"&(?:amp|apos|quot);")
+_FORMS_OF_I = "iIİı"  # Turkish pairs them differently
+_CONTEXT_BYTES = 40
 
 
 def why_not_hidden(word: str) -> str | None:
@@ -31,9 +38,9 @@ class HiddenWords:
 
     def __init__(self, words: Iterable[str] = ()) -> None:
         """Give each of `words` a pseudonym."""
-        unique = dict.fromkeys(word.lower() for word in words)
+        unique = {word.lower(): unicodedata.normalize("NFC", word) for word in words}
         self.pseudonyms = {word.encode(): b"word%d" % number for number, word in enumerate(unique, 1)}
-        self._patterns = [re.compile(b"".join(map(_spellings, word))) for word in unique]
+        self._patterns = [re.compile(b"".join(map(_spellings, word))) for word in unique.values()]
 
     def spans_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
         """Yield the span and pseudonym of each occurrence.  The case stays, so that Shop and shop remain two resources."""
@@ -45,27 +52,47 @@ class HiddenWords:
 
 def _spellings(character: str) -> bytes:
     """Return a regex for a character in either case, also as it is escaped in XML and in URLs."""
+    cases = _FORMS_OF_I if character in _FORMS_OF_I else (character, character.lower(), character.upper())
     forms = set()
-    for each in (character, character.upper()):
-        forms |= {each, html.escape(each), quote(each)}
+    for each in cases:
+        forms |= {each, unicodedata.normalize("NFD", each), html.escape(each), quote(each)}
         if not each.isascii() and len(each) == 1:
-            forms |= {f"&#x{ord(each):X};", f"&#{ord(each)};", f"\\u{ord(each):04x}"}
+            forms |= {f"&#x{ord(each):X};", f"&#{ord(each)};", f"\\u{ord(each):04x}", quote(each).lower()}
+    if character == "'":
+        forms |= {"&apos;", "&#39;"}
     return b"(?:" + b"|".join(re.escape(form.encode()) for form in sorted(forms, key=len, reverse=True)) + b")"
 
 
 def _is_coincidence(match: re.Match[bytes]) -> bool:
-    """Return whether the match is a part of a common word, like art in start, or of a hash."""
-    before = match.string[max(0, match.start() - _CONTEXT_BYTES) : match.start()]
-    after = match.string[match.end() : match.end() + _CONTEXT_BYTES]
-    word = before[len(before.rstrip(_LETTERS)) :] + match[0] + after[: len(after) - len(after.lstrip(_LETTERS))]
+    """Return whether the match is a part of a common word, like art in start, or of a hash, date, entity or address."""
+    word = _extended(match, _LETTERS)
     if word != match[0] and (is_common(word) or is_in_vocabulary(word.decode("latin-1"))):
         return True
-    digits = b"0123456789abcdefABCDEF-"
-    run = before[len(before.rstrip(digits)) :] + match[0] + after[: len(after) - len(after.lstrip(digits))]
-    return not run.strip(digits) and bool(_HASH.match(run))
+    begin, end = match.span()
+    for pattern in (_HASH, _DATE, _ENTITY):
+        around = pattern.finditer(match.string, max(0, begin - _CONTEXT_BYTES), end + _CONTEXT_BYTES)
+        if any(other.start() <= begin and end <= other.end() for other in around):
+            return True
+    return _is_address(_extended(match, _HEX_DIGITS + b":"))
+
+
+def _extended(match: re.Match[bytes], characters: bytes) -> bytes:
+    """Return the match with the adjoining `characters` on both sides."""
+    before = match.string[max(0, match.start() - _CONTEXT_BYTES) : match.start()]
+    after = match.string[match.end() : match.end() + _CONTEXT_BYTES]
+    return before[len(before.rstrip(characters)) :] + match[0] + after[: len(after) - len(after.lstrip(characters))]
+
+
+def _is_address(text: bytes) -> bool:
+    """Return whether a text is an IPv6 address, which gets its pseudonym only as long as it is whole."""
+    try:
+        return not IPv6Address(text.decode("latin-1")).is_reserved
+    except ValueError:
+        return False
 
 
 def _in_case_of(found: bytes, pseudonym: bytes) -> bytes:
-    if found.isupper():
+    text = found.decode()
+    if text.isupper():
         return pseudonym.upper()
-    return pseudonym.capitalize() if found[:1].isupper() else pseudonym
+    return pseudonym.capitalize() if text[:1].isupper() else pseudonym

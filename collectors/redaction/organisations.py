@@ -20,7 +20,8 @@ _VENDORS = frozenset(
     b" iscsi keepalived kronosnet kubernetes kubevirt launchpad lenovo letsencrypt linbit lustre marvell mellanox"
     b" microsoft mongodb mssql multipath netapp novell nutanix nvidia openldap openssh openssl openstack opensuse"
     b" openvpn outlook ovirt percona proxmox puppet qemu qlogic rabbitmq rockylinux rsyslog selinux slack sourceforge"
-    b" splunk supermicro sybase veeam veritas windows wireguard yahoo".split()
+    b" splunk supermicro sybase veeam veritas windows wireguard yahoo"
+    b" asterisk exportfs ganesha kafka podman vagrant".split()
 )
 
 

@@ -169,6 +169,8 @@ class Pseudonyms:
         if account not in self._accounts and account not in self._users:
             account = name.removesuffix(b" <").removesuffix(b" &lt;")
             self._accounts[account] = None
+        if not name.endswith((b" <", b" &lt;")):
+            self.system_accounts.learn_person(account)
         for spelling in (name, name.decode("utf-8", "replace").upper().encode()):  # bytes.lower() knows only ASCII
             self._full_names.setdefault(spelling.lower(), account)
 

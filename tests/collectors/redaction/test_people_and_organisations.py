@@ -21,6 +21,7 @@ ADDRESS = "<user1@domain1.example>"
         ("by Ilka Brandvold <info@quorvex.de>", "by user1 <info@domain1.example>"),
         ("/home/ilka.brandvold: Ilka Brandvold; BRANDVOLD, Ilka", "/home/user1: user1; user1"),
         ("ib7:x:1004:100:Ilka Brandvold,,,:/:\nfor Ilka Brandvold", "user1:x:1004:100:user1,,,:/:\nfor user1"),
+        ("uid=500(ib7) Ilka Brandvold <ib7@quorvex.de>", f"uid=500(user1) user1 {ADDRESS}"),
         ("Connection Refused <ib7@quorvex.de>", f"Connection Refused {ADDRESS}"),
         ("Undeliverable <ib7@quorvex.de>", f"Undeliverable {ADDRESS}"),
         ("/home/backup.server: the backup server", "/home/user1: the backup server"),
@@ -37,7 +38,9 @@ def test_the_organisation_of_a_domain_is_replaced_as_a_word(domain):
     assert text.partition(" ")[2] == "org1 /opt/org1/ org1_HOME quorvexd"
 
 
-@pytest.mark.parametrize("domain", ["cluster.lan", "netapp.com", "example.com", "sap.com", "libfoo.org", "oracle.de"])
+@pytest.mark.parametrize(
+    "domain", ["cluster.lan", "podman.lan", "netapp.com", "example.com", "sap.com", "libfoo.org", "oracle.de"]
+)
 def test_a_common_word_vendor_or_project_in_a_domain_stays_elsewhere(domain):
     label = domain.partition(".")[0]
     assert anonymous(f"info@{domain} said {label}").endswith(f" said {label}")
@@ -59,6 +62,16 @@ def test_a_description_is_replaced_in_each_form_of_the_configuration(form):
     assert anonymous(form.format("Payroll, ask Ilka")) == form.format("description1")
 
 
+def test_a_description_ends_at_its_own_closing_quote():
+    assert anonymous(r'primitive a Dummy description="the \"gold\" shop" \\').count("shop") == 0
+    assert anonymous('<op\n  description="C:\\" name="x"/>') == '<op\n  description="description1" name="x"/>'
+
+
+@pytest.mark.parametrize(("account", "stays"), [("avahi", True), ("landscape", True), ("ib7", False)])
+def test_a_system_account_stays_even_if_no_file_shows_its_id(account, stays):
+    assert (account in anonymous(f"pam_unix(cron:session): session opened for user {account} by (uid=0)")) == stays
+
+
 def test_a_description_is_recognised_in_commands_but_not_in_the_texts_of_other_programs():
     text = '<group description="{0}"/>\n  Description: {1}\npcs resource update a description={1} --wait\n'
     others = 'Description: Debian\nDescription=R&D shop\nStarted R&D shop.\nerror description="no route"\n'
@@ -72,8 +85,23 @@ def test_a_description_is_recognised_in_commands_but_not_in_the_texts_of_other_p
         ("müller & co", "MÜLLER & CO, m&#xFC;ller &amp; co", "WORD1, word1"),
         ("art", "start of art", "start of word1"),
         ("abc", "abc 0f3abc9911d2e4f7a8", "word1 0f3abc9911d2e4f7a8"),
+        ("abc", "abc-20260504-120000.log", "word1-20260504-120000.log"),
+        ("abc", "abc 0f3abc99-11d2-4f7a-8e21-5d6c7b8a9f00", "word1 0f3abc99-11d2-4f7a-8e21-5d6c7b8a9f00"),
+        ("abc", "ocf:abc:db ocf::abc:db", "ocf:word1:db ocf::word1:db"),
+        ("Jan", "Jan  2 10:00:01 Jan ran it on 02/Jan/2026", "Jan  2 10:00:01 Word1 ran it on 02/Jan/2026"),
+        ("Sun", "Sun Jan  4 10:00:01 2026: Sun", "Sun Jan  4 10:00:01 2026: Word1"),
+        ("amp", '<a b="amp &amp; co"/>', '<a b="word1 &amp; co"/>'),
+        ("İzmir", "İzmir İZMİR izmir", "Word1 WORD1 word1"),
+        ("müller", "mu\u0308ller m%c3%bcller", "word1 word1"),
+        ("o'neil", "o&apos;neil o&#39;neil", "word1 word1"),
         ("epoch", '<cib epoch="1" x="epoch"/>', '<cib epoch="1" x="word1"/>'),
     ],
 )
 def test_a_hidden_word_is_replaced_except_in_common_words_hashes_and_markup(word, text, expected):
     assert Pseudonyms(hidden_words=HiddenWords([word])).pseudonymise(text.encode()).decode() == expected
+
+
+def test_an_address_with_the_letters_of_a_hidden_word_still_gets_its_pseudonym():
+    text = Pseudonyms(hidden_words=HiddenWords(["abb"])).pseudonymise(b"inet6 2a01:4f8:1abb:77::12/64")
+    assert b"2a01:4f8" not in text
+    assert b"word1" not in text
