@@ -177,7 +177,10 @@ def _permutation(seed: bytes, width: int) -> list[int] | None:
         return None
     order = list(range((1 << width) - 2))
     random.Random(seed).shuffle(order)  # noqa: S311 - the seed is the secret, and only a permutation is wanted
-    return order
+    if len(order) == 2:  # noqa: PLR2004 - a swap that is certain would hide nothing
+        return order
+    following = dict(itertools.pairwise([*order, order[0]]))  # one cycle, so that no value stays
+    return [following[value] for value in range(len(order))]
 
 
 def _kept_bits(address: ipaddress.IPv4Address) -> int:

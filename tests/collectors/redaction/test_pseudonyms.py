@@ -46,6 +46,12 @@ def test_two_addresses_never_share_a_pseudonym(several):
     assert len({mapped(found, address) for address in several}) == len(several)
 
 
+def test_no_network_is_its_own_pseudonym():
+    networks = [ipaddress.ip_address(f"192.168.{number}.0") for number in range(1, 255)]
+    for key in (b"one", b"two", b"three", b"four"):
+        assert not [network for network in networks if mapped(Addresses(key), network) == network]
+
+
 @pytest.mark.parametrize("kept", ["127.0.0.1", "255.255.255.0", "224.0.0.18", "239.192.1.5", "169.254.1.1", "::1", "ff02::1", "1.1.24-5", "Version 2.1.5.1.2", "02:01:35", "ocf::heartbeat:IPaddr2", "ff:ff:ff:ff:ff:ff"])  # fmt: skip
 def test_values_that_identify_nobody_stay(kept):
     assert addresses().pseudonymise(f"x {kept} y".encode()) == f"x {kept} y".encode()
