@@ -306,6 +306,7 @@ def _mentioned_lines_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fau
         if any(
             word != line.path and _is_error_subject(message, word) and not _is_only_include_glob(line, word, message)
             for message in inquiry.messages
+            if not _sets_other_path(line, message)
             for word in _WORD.findall(line.text)
             if not _is_existing_path(inquiry, word)
         )
@@ -322,6 +323,14 @@ def _mentioned_lines_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fau
     )
     parts = tuple(part for line in named for part in config_line_parts(inquiry, line))
     return Fault(LIKELY, f"{named[0].path}:{named[0].number}", "", parts, tuple(fix), only_locates=True)
+
+
+def _sets_other_path(line: ConfigLine, message: Message) -> bool:
+    """Say whether a line and a message both have paths, and none in common, as when the line is of another instance."""
+    paths = [word for word in _WORD.findall(line.text) if word.startswith("/")]
+    if not paths or not message.paths or line.path in message.paths:
+        return False
+    return not any(is_below(own, named) or is_below(named, own) for own in paths for named in message.paths)
 
 
 def _is_only_include_glob(line: ConfigLine, folder: str, message: Message) -> bool:

@@ -63,6 +63,13 @@ def test_a_setting_is_found_by_the_words_of_its_name(tmp_path):
     assert finding.remedy[0].startswith("Check line 2 of /etc/shop/shop.conf on blue")
 
 
+@pytest.mark.parametrize(("directory", "is_quoted"), [("/srv/shop", True), ("/var/lib/other", False)])
+def test_a_setting_that_names_another_path_than_the_message_is_not_quoted(tmp_path, directory, is_quoted):
+    settings = f"port 80\ndata_directory {directory}"
+    finding = first_finding(tmp_path, "data directory /srv/shop is unusable", settings, settings)
+    assert ("data_directory" in finding.cause) is is_quoted
+
+
 def test_without_such_a_line_no_step_blames_the_configuration(tmp_path):
     finding = first_finding(tmp_path, "licence has expired", "a 1", "a 1")
     assert "licence has expired" in finding.title
