@@ -51,6 +51,7 @@ from parsers.system import sudo_lines
 from parsers.system.local_times import NodeTime
 
 _WHOLE_LOG = ReadWindow(None, None, None)
+_NODE_MARKERS = ("RUNNING", "STOPPED")  # hb_report and its successors put one into the directory of each node
 
 
 class ReadOptions(NamedTuple):
@@ -200,6 +201,16 @@ def _set_nodes(files: Sequence[BundleFile]) -> None:
         file.aliases = aliases | localhosts.get(file.found.name, {})
         node = file_node(file.found.folders, file.log, known_nodes) or file.layout_node or file.host_folder
         file.input.node = file.aliases.get(node or "localhost", node)
+    _set_nodes_without_logs(files)
+
+
+def _set_nodes_without_logs(files: Sequence[BundleFile]) -> None:
+    """Name a node after the directory with its RUNNING or STOPPED marker, if it logged nothing that would name it."""
+    marked = {file.found.folders for file in files if file.found.folders and file.found.path.name in _NODE_MARKERS}
+    silent = marked - {file.found.folders for file in files if file.log is not None and file.log.hosts}
+    for file in files:
+        if file.input.node is None and file.found.folders in silent:
+            file.input.node = file.aliases.get(file.found.folders[-1], file.found.folders[-1])
 
 
 def _known_nodes(files: Iterable[BundleFile]) -> Counter[str]:

@@ -72,6 +72,12 @@ def test_the_node_of_a_file_follows_from_its_lines_or_its_folder(readings_of, fi
     assert {entry.path: entry.node for entry in readings.inputs} == {"ha-log": "node01", file: node}
 
 
+@pytest.mark.parametrize(("marker", "node"), [("STOPPED", "node02"), ("RUNNING", "node02"), ("NOTES", None)])
+def test_a_node_that_logged_nothing_is_known_by_the_marker_in_its_directory(readings_of, marker, node):
+    readings = readings_of({"node01/ha-log": ERROR, f"node02/{marker}": "", "node02/corosync.conf": COROSYNC_CONF})
+    assert {entry.path: entry.node for entry in readings.inputs}["node02/corosync.conf"] == node
+
+
 def test_a_log_belongs_to_its_node_under_the_name_that_the_cluster_uses(readings_of):
     readings = readings_of({"ha-log": LOST.format("node01.example.com")})
     assert [entry.node for entry in readings.inputs] == ["node01.example.com"]
