@@ -7,7 +7,7 @@ from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
-from ha_report.cluster.nodes.membership_changes import join_times, label_for_node_id, node_names
+from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES, join_times, label_for_node_id, node_names
 from ha_report.cluster.nodes.token_timeout import token_timeout
 from ha_report.cluster.time_order import follows_within, is_after, untimed_first
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT
@@ -27,7 +27,7 @@ from ha_report.history.mode_switches import (
 from ha_report.history.model import Membership
 from ha_report.history.nodes.absences import Onset, absence_at, absences_of
 from ha_report.history.nodes.links_after_leave import follows_clean_leave
-from ha_report.history.nodes.partitions import Partition, partitions
+from ha_report.history.nodes.partitions import Partition, partitions, quorum_regained_us
 from ha_report.history.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import (
@@ -43,7 +43,6 @@ from ha_report.history.time_bounds import (
 
 _KNET_LINK = lazy_compile(r"host: (?P<host>\d+) link: (?P<link>\d+)")
 _LINK_DOWN_STATES, _LINK_UP_STATES = ("down", "dead", "faulty"), ("up", "recovered")
-_NO_QUORUM_VALUES = ("lost", "non-primary")
 
 
 def links_down(data: ClusterData) -> list[Fact]:
@@ -256,11 +255,12 @@ def quorum_loss_facts(data: ClusterData) -> list[Fact]:
     is_covered = status and any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in facts)
     if status and status.snapshot.cluster.quorum is False and not is_covered:
         nodes = tuple(node for node, state in status.node_states.items() if state.startswith(ACTIVE_NODE_STATES))
+        regained_us = quorum_regained_us(data, status)
         facts.append(
             Fact(
                 FactKind.NO_QUORUM,
                 Bounds(None, status.time_us and status.order_us),
-                None,
+                at(regained_us) if regained_us else None,
                 others=nodes,
                 sources=(status.source,),
             )
@@ -274,7 +274,7 @@ def _quorum_events_by_node(data: ClusterData) -> dict[str | None, list[Event]]:
 
 def _quorum_losses_of(data: ClusterData, node: str | None, events: list[Event]) -> Iterator[Fact]:
     observations = [
-        SwitchObservation(event.value in _NO_QUORUM_VALUES, at(event.time_us), Source(event.file, event.line))
+        SwitchObservation(event.value in NO_QUORUM_VALUES, at(event.time_us), Source(event.file, event.line))
         for event in events
     ]
     status = last_status(data)
@@ -303,9 +303,7 @@ def _quorum_losses_of(data: ClusterData, node: str | None, events: list[Event]) 
 def _is_starting(data: ClusterData, node: str, time_us: int) -> bool:
     """Say whether a node has just started its cluster, and has not had quorum since."""
     recent = logged_by(data, node, time_us - NEW_MEMBERSHIP, time_us, "stack-started", "quorum")
-    return bool(recent) and {event.kind for event in recent if event.value not in _NO_QUORUM_VALUES} == {
-        "stack-started"
-    }
+    return bool(recent) and {event.kind for event in recent if event.value not in NO_QUORUM_VALUES} == {"stack-started"}
 
 
 def _is_same_loss(run: list[Fact], fact: Fact) -> bool:

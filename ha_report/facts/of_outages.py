@@ -19,7 +19,13 @@ from ha_report.facts.specifics import StopCause
 from ha_report.facts.unseen_before_loss import split_at_loss
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.final_status import last_status
-from ha_report.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, resource_location
+from ha_report.history.last_state import (
+    cluster_nodes,
+    goes_on_unlogged,
+    is_down_now,
+    promoted_nowhere,
+    resource_location,
+)
 from ha_report.history.model import PeriodCause, begin_order
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.periods import history_of
@@ -80,7 +86,8 @@ def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: i
     end_us = fact.end.earliest_us if fact.end else _last_state_us(data)
     until_us = None
     status = last_status(data)
-    is_unconfirmed = fact.lasts and not fact.is_intended and (status is None or is_later(stopped_us, status.order_us))
+    is_status_outdated = status is None or is_later(stopped_us, status.order_us) or goes_on_unlogged(data)
+    is_unconfirmed = fact.lasts and not fact.is_intended and is_status_outdated
     if is_unconfirmed:
         end_us = data.window_us[1]
     if fact.kind is FactKind.DOWN and stopped_us and end_us and stopped_us <= end_us:

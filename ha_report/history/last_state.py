@@ -23,6 +23,7 @@ from ha_report.history.model import (
 )
 from ha_report.history.nodes.node_views import last_views
 from ha_report.history.periods import history_of
+from ha_report.history.statuses import statuses
 
 _NODE_DOWN_STATES = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)
 
@@ -97,11 +98,22 @@ def is_down_now(data: ClusterData, resource: str) -> bool | None:
     location = resource_location(data, resource)
     if location.runs:
         return False
-    if location.possibly or not location.every_node_known:
+    if location.possibly or not location.every_node_known or goes_on_unlogged(data):
         return None
     if not all(current_away_periods(data, node) and not is_node_up(data, node) for node in location.unknown):
         return None
     return True
+
+
+@per_cluster
+def goes_on_unlogged(data: ClusterData) -> bool:
+    """Say whether all nodes with a log have left since the last status, and others stay that may have started anything."""
+    has_log = history_of(data).times.has_log
+    away = [current_away_periods(data, node) for node in cluster_nodes(data) if has_log(node)]
+    if not away or not all(away) or not any(is_node_up(data, node) for node in cluster_nodes(data)):
+        return False
+    left_us = max(begin_order(periods[0]) for periods in away)
+    return all(status.time_us and status.order_us < left_us for status in statuses(data))
 
 
 def stopped_everywhere(data: ClusterData) -> list[str]:

@@ -45,9 +45,9 @@ from ha_report.history.model import (
 )
 from ha_report.history.nodes.absences import absence_at, absences_of, is_view_of_minority
 from ha_report.history.periods import history_of
+from ha_report.history.start_of_logs import collected_since_us, has_older_events
 from ha_report.history.statuses import ClusterStatus, recorded_operation_times, statuses
-from ha_report.history.time_bounds import first_of, is_later, last_of
-from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
+from ha_report.history.time_bounds import last_of
 
 SpanUs = tuple[int, int]
 
@@ -61,7 +61,6 @@ _DC_OR_ELECTION_STATES = (
     "S_TRANSITION_ENGINE",
     "S_IDLE",
 )
-_TAILS = (SERVICE_LOGS_FILE, "boot_ends.txt")
 _OPERATION_KINDS = ("operation-requested", "operation-started", "operation-result")
 
 
@@ -334,30 +333,12 @@ def _logged_spans(data: ClusterData, node: str) -> list[SpanUs]:
     """Return the spans of a node's log.  An idle node logs nothing, so a log collected with a status is open-ended."""
     spans = history_of(data).times.spans_of(node)
     times = [(first_us - LONGEST_COLLECTION, last_us + LONGEST_COLLECTION) for first_us, last_us in spans]
-    if times and (collected_us := collected_since_us(data)) and spans[0][0] >= collected_us and _has_older_events(data):
+    if times and (collected_us := collected_since_us(data)) and spans[0][0] >= collected_us and has_older_events(data):
         times[0] = max(times[0][0], collected_us - SETTLED), times[0][1]  # it was cut there, and not idle
     status_files = {snapshot.file for snapshot in data.snapshots}
     if times and any(file.node == node and file.path in status_files for file in data.inputs):
         times[-1] = times[-1][0], END_OF_TIME
     return merge_spans(times)
-
-
-@per_cluster
-def collected_since_us(data: ClusterData) -> int | None:
-    """Return when the logs begin.  The tails of services' logs and of earlier boots may be older, and do not count.
-
-    Nor does a log without events that is given beside a bundle.
-    """
-    logs = [entry for entry in data.inputs if entry.is_log and not entry.path.endswith(_TAILS)]
-    if any(entry.path in data.collected for entry in logs):
-        logs = [entry for entry in logs if entry.path in data.collected or entry.events]
-    return first_of(*(entry.first_time_us for entry in logs))
-
-
-@per_cluster
-def _has_older_events(data: ClusterData) -> bool:
-    tails = (entry for entry in data.inputs if entry.events and entry.path.endswith(_TAILS))
-    return any(is_later(collected_since_us(data), entry.first_time_us or END_OF_TIME) for entry in tails)
 
 
 @per_cluster

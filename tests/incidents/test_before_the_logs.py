@@ -6,9 +6,10 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
+from ha_report.common.times import SECOND
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.model import FactKind
-from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.absences import Onset, absences_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.before_the_logs import split_at_crash
 from ha_report.incidents.trouble_pieces import trouble_pieces
@@ -85,6 +86,15 @@ def test_a_fencing_is_an_incident_if_the_logs_begin_with_the_boot_after_it(tmp_p
     assert len(incidents_in(tmp_path, {"red/messages": journal, "red/crm_mon.txt": status(FENCING)})) == 1
 
 
+def test_a_fenced_node_did_not_return_just_when_a_restarted_peer_first_sees_it(tmp_path):
+    seen = line(NOON - 100, "pacemaker-controld[9]:  notice: Node red state is now member", "blue")
+    files = {"blue/messages": [idle(NOON - 480), seen, idle(NOON)], "blue/crm_mon.txt": status(FENCING)}
+    with logs(tmp_path, files) as data:
+        [absence] = absences_of(data, "red")
+        assert absence.end.latest_us - absence.end.earliest_us == 500 * SECOND
+        assert incidents_of(data) == []
+
+
 def test_an_excerpt_does_not_hide_what_a_status_lists(tmp_path):
     assert len(incidents_in(tmp_path, {"messages": [idle(NOON)], "status.txt": status(FENCING)})) == 1
 
@@ -99,9 +109,12 @@ def test_a_recorded_failure_does_not_begin_the_incident_of_a_later_crash():
 
 @pytest.mark.long
 @each_case(["field/machines/sbd-disk-lost--collect"])
-def test_an_unrelated_log_beside_a_bundle_does_not_move_the_start_of_its_logs(case):
+@pytest.mark.parametrize(
+    "message", ["puppet-agent[7]: Applied catalog", "systemd[1]: fwupd.service: Failed with result 'exit-code'."]
+)
+def test_an_unrelated_log_beside_a_bundle_does_not_move_the_start_of_its_logs(case, message):
     with case.copy() as folder:
-        (folder / "other.log").write_text("2026-12-26T14:00:00+00:00 node2 puppet-agent[7]: Applied catalog\n" * 3)
+        (folder / "other.log").write_text(f"2026-12-26T14:00:00+00:00 node2 {message}\n" * 3)
         with data_of(folder) as data:
             assert [each.begin for each in incidents_of(data)] == [each.begin for each in incidents_of(case.data)]
 

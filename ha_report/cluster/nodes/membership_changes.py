@@ -18,6 +18,7 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROPAGATION_DELAY, ROU
 from ha_report.common.safe_regex import lazy_compile
 
 LOST_STATES, MEMBER_STATES = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
+NO_QUORUM_VALUES = ("lost", "non-primary")  # of an event of the kind "quorum"
 _LEFT = lazy_compile(r"\bleft: ([\d ]+)")
 _JOINED = lazy_compile(r"\bjoined: ([\d ]+)")
 _NODE_ID = lazy_compile(r"\b(?:node)?id=([1-9]\d*)\b|(?:^|: )Node \S+\[(\d+)\]")

@@ -9,7 +9,7 @@ from ha_report.cluster.configured_tolerances import consensus_wait_us, longest_d
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_about, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.membership_changes import join_times
+from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES, join_times
 from ha_report.cluster.nodes.remote_nodes import has_lost_connection, last_good_monitor_us, remote_nodes
 from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import (
@@ -26,6 +26,7 @@ from ha_report.history.nodes.away_periods import (
     AwayPeriods,
     absence_end_times,
     away_periods,
+    is_only_in_fencing_history,
     just_before_rejoin_us,
     split_by_absence,
 )
@@ -252,7 +253,7 @@ def _was_disconnected_without_quorum(data: ClusterData, absence: Absence) -> boo
     if time_us is None:
         return False
     reports = (logged_by(data, node, time_us - LONG_TRANSITION, time_us, "quorum") for node in absence.observers)
-    return any(quorum and quorum[-1].value in ("lost", "non-primary") for quorum in reports)
+    return any(quorum and quorum[-1].value in NO_QUORUM_VALUES for quorum in reports)
 
 
 def _has_lost_corosync(data: ClusterData, absence: Absence) -> bool:
@@ -322,7 +323,7 @@ def _last_seen_online_us(data: ClusterData, absence: Absence, online: NodePeriod
     if not first.is_exact:  # a status shows a dead node as online until its loss is noticed
         seen_us = last_of(seen_us - consensus_wait_us(data), online.begin_us)
     quorum = logged_by(data, absence.node, online.begin_us or START_OF_TIME, seen_us, "quorum")
-    may_be_cut_off = quorum and quorum[-1].value in ("lost", "non-primary")
+    may_be_cut_off = quorum and quorum[-1].value in NO_QUORUM_VALUES
     if may_be_cut_off and absence.onset in (Onset.UNKNOWN, Onset.ABRUPT):
         seen_us = last_of(quorum[-1].time_us - longest_detection_us(data), online.begin_us)
     return _in_contact_until(data, absence, seen_us)
@@ -363,6 +364,8 @@ def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds
         return None if last.state != Membership.UNKNOWN else Bounds(away_us, None)
     if after.begin_us is None or not after.is_exact or last.state == Membership.UNKNOWN:
         return within(away_us, _prompt_return_us(data, last, after) or after.begin_us)
+    if is_only_in_fencing_history(data, run):  # it may have been back long before another node reported it
+        return within(absence.noticed_us, after.begin_us)
     joins = join_times(data, absence.node)
     index = 0 if absence.noticed_us is None else bisect_right(joins, absence.noticed_us + ROUNDING)
     back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[index : index + 1]), None)

@@ -81,6 +81,20 @@ def _begins_absence(data: ClusterData, periods: Sequence[NodePeriod], index: int
     return period.state not in _INCONCLUSIVE_STATES
 
 
+def is_only_in_fencing_history(data: ClusterData, run: AwayPeriods) -> bool:
+    """Say whether nothing shows a node as away but a fencing at a time that no log covers."""
+    first, *later = run.periods
+    history = history_of(data)
+    if first.state != Membership.FENCED or any(history.times.covers(node, first.begin_us) for node in history.nodes):
+        return False
+    return all(map(_is_merely_unseen, later))
+
+
+def _is_merely_unseen(period: NodePeriod) -> bool:
+    """Say whether a period shows only that another node, which had just started, had not seen this one yet."""
+    return period.state == Membership.UNKNOWN or (period.state == Membership.UNCLEAN and not period.is_exact)
+
+
 def is_shown_online(data: ClusterData, node: str) -> bool:
     """Say whether the last status lists a node as "UNCLEAN (online)": a member that is to be fenced."""
     return any(row.name == node and "(online)" in row.lowercase_state for row in data.nodes)

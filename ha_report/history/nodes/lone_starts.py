@@ -6,12 +6,11 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, logged_by
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.history.log_times import LogTimes
 from ha_report.history.nodes.departures import Departure
 from ha_report.history.nodes.partitions import departures_of_absent
-
-_WITHOUT_QUORUM = ("lost", "non-primary")
 
 
 class _LoneStart(NamedTuple):
@@ -48,7 +47,7 @@ def _lone_start(data: ClusterData, departure: Departure, following: Departure | 
     if begin_us is None:
         return None
     reports = [event for event in events if event.kind != "stack-started" and event.time_us >= begin_us]
-    gains = [event.time_us for event in reports if event.kind == "quorum" and event.value not in _WITHOUT_QUORUM]
+    gains = [event.time_us for event in reports if event.kind == "quorum" and event.value not in NO_QUORUM_VALUES]
     end_us = min([until_us, *gains]) - 1
     if not any(event.time_us <= end_us for event in reports):
         return None

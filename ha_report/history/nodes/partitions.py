@@ -9,8 +9,8 @@ from ha_report.cluster.config.lookups import properties_of
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of, logged_by
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.configuration import StackFacts
-from ha_report.cluster.model.core import Event
-from ha_report.cluster.nodes.membership_changes import node_names
+from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event
+from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES, node_names
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import (
@@ -25,6 +25,7 @@ from ha_report.cluster.time_tolerances import (
 from ha_report.common.numerals import natural_sort_key
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import fencings_while_away
+from ha_report.history.statuses import ClusterStatus, statuses
 
 
 class Partition(NamedTuple):
@@ -124,9 +125,7 @@ def _build_partition(data: ClusterData, group: tuple[Departure, ...]) -> Partiti
     end = max(return_times) if return_times else None
     until = begin + LOSS_REPORTED if end is None else end + LOSS_REPORTED
     quorum = between(events_of(data, "quorum"), begin - LOSS_REPORTED, until if end is None else end)
-    lost = tuple(
-        dict.fromkeys(event.writer for event in quorum if event.value in ("lost", "non-primary") and event.writer)
-    )
+    lost = tuple(dict.fromkeys(event.writer for event in quorum if event.value in NO_QUORUM_VALUES and event.writer))
     return Partition(
         departures=group,
         sides=_sides(group, _nodes_on_reporters_side(data, group)),
@@ -205,7 +204,23 @@ def links_lost(data: ClusterData, time_us: int) -> list[Event]:
 
 def is_blocked_by_lost_quorum(data: ClusterData) -> bool:
     """Say whether the last state is a partition that starts nothing, because it has no quorum."""
-    return _has_quorum(data) is False and not _ignores_quorum(data) and not _has_partition_healed(data)
+    if _has_quorum(data) is not False or _ignores_quorum(data):
+        return False
+    inquorate = [status for status in statuses(data) if status.snapshot.cluster.quorum is False]
+    is_regained = bool(inquorate) and quorum_regained_us(data, inquorate[-1]) is not None
+    return not is_regained and not _has_partition_healed(data)
+
+
+def quorum_regained_us(data: ClusterData, status: ClusterStatus) -> int | None:
+    """Return when a member of a status without quorum gained it, if its log shows that, and no later loss."""
+    if status.time_us is None:
+        return None
+    for node, state in status.node_states.items():
+        reports = logged_by(data, node, status.order_us + ROUNDING, END_OF_TIME - 1, "quorum")
+        has_gained = bool(reports) and all(report.value not in NO_QUORUM_VALUES for report in reports)
+        if has_gained and state.startswith(ACTIVE_NODE_STATES):
+            return reports[0].time_us
+    return None
 
 
 def is_quorum_known(data: ClusterData) -> bool:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from ha_report.cluster.model.core import Event, OperationRecord, Source
+from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES
 
 _REPEAT_KINDS = ("operation-failed", "restart-prevented")
 
@@ -36,6 +37,6 @@ def _repeats_without_quorum(lines: Sequence[Event]) -> Iterator[Source]:
     has_lost_quorum: dict[tuple[str, str | None], bool] = {}
     for event in lines:
         if event.kind == "quorum":
-            has_lost_quorum[event.file, event.writer] = event.value in ("lost", "non-primary")
+            has_lost_quorum[event.file, event.writer] = event.value in NO_QUORUM_VALUES
         elif has_lost_quorum.get((event.file, event.writer)):
             yield Source(event.file, event.line)

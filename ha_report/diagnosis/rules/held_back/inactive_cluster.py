@@ -18,6 +18,7 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.event_lookups import events_of, quotes, written_by
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, Source
+from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES
 from ha_report.cluster.time_order import untimed_first
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
@@ -52,7 +53,6 @@ from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.results.finding import Claim, ClaimScope, Finding
 
 _MAX_VOTERS = 3  # missing voters named in a title
-_NO_QUORUM_VALUES = ("lost", "non-primary")
 # Without quorum a node starts nothing, so a result of an operation shows that it had quorum again.
 _WAIT_END_KINDS = ("quorum", "stack-started", "stack-stopped", "operation-result")
 
@@ -228,7 +228,7 @@ def _steps_to_regain_quorum(data: ClusterData, offline: list[str], votes: StackF
 
 def _quorum_loss_events(data: ClusterData) -> list[Event]:
     events = events_of(data, "no-quorum", "quorum")
-    return [event for event in events if event.kind != "quorum" or event.value in _NO_QUORUM_VALUES][-2:]
+    return [event for event in events if event.kind != "quorum" or event.value in NO_QUORUM_VALUES][-2:]
 
 
 def all_standby_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
@@ -301,7 +301,7 @@ def _waiting_events(data: ClusterData) -> list[Event]:
 def _has_wait_ended(data: ClusterData, waiting: Event) -> bool:
     """Say whether the node logged the end of its wait after `waiting`, possibly within the same second."""
     for end in reversed(events_of(data, *_WAIT_END_KINDS)):
-        if end.writer == waiting.writer and end.value not in _NO_QUORUM_VALUES:
+        if end.writer == waiting.writer and end.value not in NO_QUORUM_VALUES:
             is_next = end.time_us == waiting.time_us and end.file == waiting.file and end.line > waiting.line
             if is_next or untimed_first(end) > untimed_first(waiting):
                 return True

@@ -1,0 +1,40 @@
+"""A status does not describe the end of the files once the logs show that the cluster has changed."""
+
+import pytest
+
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import is_down_now
+from tests.support.timed_logs import line, logs
+
+NOON = 12 * 3600
+IDLE = line(NOON - 60, "pacemaker-controld[9]:  notice: State transition S_TRANSITION_ENGINE -> S_IDLE", "blue")
+
+
+def status(quorum):
+    return [
+        "Cluster Summary:",
+        f"  * Current DC: blue (version 2.1.5) - partition {quorum} quorum",
+        "  * Last updated: Mon Nov 23 12:00:00 2026",
+        "",
+        "Node List:",
+        "  * Online: [ blue red ]",
+        "",
+        "Full List of Resources:",
+        "  * shop\t(ocf:heartbeat:Dummy):\t Stopped",
+    ]
+
+
+@pytest.mark.parametrize(("second", "is_down"), [(NOON + 60, None), (NOON - 50, True)])
+def test_a_stopped_resource_may_run_once_the_only_node_with_a_log_has_left(tmp_path, second, is_down):
+    left = line(second, "pacemakerd[3]:  notice: Shutdown complete", "blue")
+    with logs(tmp_path, {"blue/messages": [IDLE, left], "status.txt": status("with")}) as data:
+        assert is_down_now(data, "shop") is is_down
+
+
+@pytest.mark.parametrize(("message", "lasts"), [("Quorum acquired", False), ("High CPU load detected: 5.0", True)])
+def test_a_status_without_quorum_holds_until_a_node_logs_that_it_has_quorum(tmp_path, message, lasts):
+    later = line(NOON + 60, f"pacemaker-controld[9]:  notice: {message}", "blue")
+    with logs(tmp_path, {"blue/messages": [IDLE, later], "status.txt": status("WITHOUT")}) as data:
+        [loss] = facts_of(data, FactKind.NO_QUORUM)
+        assert loss.lasts is lasts
