@@ -5,8 +5,11 @@ Equal descriptions get equal pseudonyms, so a change of one is still a change.
 
 import html
 import re
+from collections.abc import Container
 from dataclasses import dataclass, field
+from itertools import islice, product
 
+from collectors.redaction.common_words import is_common
 from ha_report.common.safe_regex import lazy_compile
 
 _QUOTED = rb"""(?:"((?:\\"(?![\s/>])|[^"\n]){1,4000})"|'([^'\n]{1,4000})')"""
@@ -27,6 +30,14 @@ _CERTAIN = tuple(
 )
 # Places that other programs' texts share, or where nothing marks the end.  Only a known description is replaced there.
 _POSSIBLE = lazy_compile(rb"""\b(?:description=["']?|Description: )""")
+# A status has the description of a resource after its state, and that of a group, clone or bundle after its name.
+_STATUS_ROW = lazy_compile(
+    rb"(?:\((?:ocf|lsb|systemd|service|stonith|heartbeat|upstart|nagios):[^\s()]{1,200}\):\s{1,16}[^\s(]{0,40}"
+    rb"|(?:Resource Group|Clone Set|Container bundle(?: set)?): [^\s:]{1,200})(?P<rest>[^\r\n]{1,4000})"
+)
+_START_IN_ROW = lazy_compile(rb" \(?")
+_END_IN_ROW = lazy_compile(rb"\)(?=[ :]|\Z)|\Z")
+_MAX_PLACES = 16  # at which a description may start or end in a row
 _END = lazy_compile(rb"""["'\s]|\Z""")
 _PSEUDONYM = lazy_compile(rb"description\d+")
 _MAX_LINE_BYTES = 4000
@@ -52,8 +63,10 @@ class Descriptions:
         plain = html.unescape(description.decode("utf-8", "replace")).replace('\\"', '"').encode()
         return self._pseudonyms.setdefault(plain, b"description%d" % (len(self._pseudonyms) + 1))
 
-    def replaced(self, text: bytes) -> bytes:
-        """Return the text with a pseudonym for each description."""
+    def replaced(self, text: bytes, nodes: Container[bytes]) -> bytes:
+        """Return the text with a pseudonym for each description.  In a status, one of `nodes` is no description."""
+        if self._pseudonyms:
+            text = _STATUS_ROW.sub(lambda row: self._row_with_pseudonym(row, nodes), text)
         if b"escription" not in text:
             return text
         for pattern in _CERTAIN:
@@ -69,6 +82,17 @@ class Descriptions:
         group = match.lastindex or 0
         before, after = match.string[match.start() : match.start(group)], match.string[match.end(group) : match.end()]
         return before + self.pseudonym_of(match[group]) + after
+
+    def _row_with_pseudonym(self, row: re.Match[bytes], nodes: Container[bytes]) -> bytes:
+        """Return the row of a status.  The pseudonym is in parentheses, or it would be taken for a node."""
+        rest = row["rest"]
+        ends = [*_END_IN_ROW.finditer(rest)][-_MAX_PLACES:]
+        for start, end in product(islice(_START_IN_ROW.finditer(rest), _MAX_PLACES), ends):
+            words = rest[start.end() : end.start()]
+            if words in self._pseudonyms and not is_common(words) and words.lower() not in nodes:
+                head = row[0].removesuffix(rest)
+                return b"%b%b (%b)%b" % (head, rest[: start.start()], self._pseudonyms[words], rest[end.end() :])
+        return row[0]
 
     def _known_at(self, text: bytes, begin: int) -> bytes | None:
         """Return the longest known description that starts at `begin`."""

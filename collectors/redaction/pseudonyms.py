@@ -215,7 +215,7 @@ class Pseudonyms:
         text = self._digests.replace(text)
         if b"SHA256:" in text:
             text = FINGERPRINT.sub(b"SHA256:******", text)
-        text = self.descriptions.replaced(text)
+        text = self.descriptions.replaced(text, self.hosts)
         spans = _outside_markup(text, [*self._names_in(text), *self.hidden_words.spans_in(text)])
         pieces, copied_to = [], 0
         for begin, end, pseudonym in sorted(spans, key=lambda span: (span[0], -span[1])):
