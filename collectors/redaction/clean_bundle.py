@@ -196,6 +196,11 @@ class BundleCleaner:
                     target.unlink(missing_ok=True)
                     self.left_out[file] = str(problem)
 
+    def warnings(self) -> list[str]:
+        """Return what the user should know about the masking and the hidden words, once the copy is written."""
+        hidden = self.pseudonyms.hidden_words.warnings() if self.pseudonyms else ()
+        return [*self.redactor.warnings, *hidden]
+
     def pseudonymised(self, name: str) -> str:
         """Return the name for a file or a directory, with pseudonyms for the hosts in it."""
         if self.pseudonyms is None:

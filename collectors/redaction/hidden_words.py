@@ -12,6 +12,7 @@ from collectors.redaction.settings.keywords import is_in_vocabulary
 from ha_report.common.safe_regex import lazy_compile
 
 MIN_LENGTH = 3  # characters
+MIN_DIGITS = 7  # of a number, such as a phone's; shorter ones are common in logs
 _LETTERS = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 _HEX_DIGITS = b"0123456789abcdefABCDEF"
 _HASH = lazy_compile(rb"(?i)[0-9a-f]{16,}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
@@ -24,8 +25,9 @@ _CONTEXT_BYTES = 40
 
 def why_not_hidden(word: str) -> str | None:
     """Return why replacing a word would ruin the files; None if it would not."""
-    if len(word) < MIN_LENGTH or not any(map(str.isalpha, word)):
-        return f"it needs at least {MIN_LENGTH} characters, including a letter"
+    is_long_number = sum(map(str.isdigit, word)) >= MIN_DIGITS
+    if len(word) < MIN_LENGTH or not (is_long_number or any(map(str.isalpha, word))):
+        return f"it needs at least {MIN_LENGTH} characters, including a letter or {MIN_DIGITS} digits"
     if not word.isprintable():
         return "it has characters that cannot be printed"
     if is_common(word.encode()):
@@ -41,13 +43,21 @@ class HiddenWords:
         unique = {word.lower(): unicodedata.normalize("NFC", word) for word in words}
         self.pseudonyms = {word.encode(): b"word%d" % number for number, word in enumerate(unique, 1)}
         self._patterns = [re.compile(b"".join(map(_spellings, word))) for word in unique.values()]
+        self._used: set[bytes] = set()
 
     def spans_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
         """Yield the span and pseudonym of each occurrence.  The case stays, so that Shop and shop remain two resources."""
         for pattern, pseudonym in zip(self._patterns, self.pseudonyms.values(), strict=True):
             for match in pattern.finditer(text):
                 if not _is_coincidence(match):
+                    self._used.add(pseudonym)
                     yield match.start(), match.end(), _in_case_of(match[0], pseudonym)
+
+    def warnings(self) -> Iterator[str]:
+        """Yield a message for each word that has not been replaced so far."""
+        for word, pseudonym in self.pseudonyms.items():
+            if pseudonym not in self._used:
+                yield f'--hide replaced nothing for "{word.decode()}"; give it as it is in the original files'
 
 
 def _spellings(character: str) -> bytes:
@@ -71,7 +81,7 @@ def _is_coincidence(match: re.Match[bytes]) -> bool:
     begin, end = match.span()
     for pattern in (_HASH, _DATE, _ENTITY):
         around = pattern.finditer(match.string, max(0, begin - _CONTEXT_BYTES), end + _CONTEXT_BYTES)
-        if any(other.start() <= begin and end <= other.end() for other in around):
+        if any(other.start() <= begin and end <= other.end() and other[0] != match[0] for other in around):
             return True
     return _is_address(_extended(match, _HEX_DIGITS + b":"))
 

@@ -200,7 +200,7 @@ def _print_summary(cleaner: BundleCleaner, out: Path, *, quiet: bool) -> None:
             click.echo(f"Wrote {pseudonym_map_path(out)}: the list of pseudonyms. Do not share it.")
     for line in _left_out_lines(cleaner.left_out):
         click.echo(f"ha-report: {line}", err=True)
-    print_problems(cleaner.redactor.warnings)
+    print_problems(cleaner.warnings())
     if cleaner.unread:
         click.echo(UNREAD_WARNING, err=True)
     if any(why != EARLIER_REPORT for why in cleaner.left_out.values()):

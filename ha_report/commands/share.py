@@ -150,7 +150,7 @@ def _anonymise(
         raise UserError(
             f"The copy could not be written in {scratch.parent}: {error.strerror or error}.\nSet TMPDIR to another directory."
         ) from error
-    notes = [*_left_out_notes(files), *cleaner.redactor.warnings]
+    notes = [*_left_out_notes(files), *cleaner.warnings()]
     if cleaner.pseudonymised(bundle.name) != bundle.name:
         notes.append(f"{bundle.name} has a real name in it, and appears in the archive and the text; see -o")
     if periods and copy.period == ALL_TIMES:

@@ -59,6 +59,14 @@ def test_redact_hides_a_word_without_being_asked_to_anonymise():
     assert "for word1 on host1" in Path("out/word1.log").read_text()
 
 
+@pytest.mark.parametrize("command", [["share", "in"], ["redact", "in", "out"]])
+def test_a_word_that_replaces_nothing_is_named(command):
+    result = run(*command, "--hide", "falcon", "--hide", "osprey")
+    assert result.exit_code == 0
+    assert '--hide replaced nothing for "osprey"' in result.stderr
+    assert "falcon" not in result.stderr
+
+
 @pytest.mark.parametrize("word", ["", "ab", "2026", "Monitor", "two\nlines"])
 def test_a_word_whose_loss_would_ruin_the_files_is_refused(word):
     result = run("share", "in", "--hide", word)

@@ -62,6 +62,28 @@ def test_a_description_is_replaced_in_each_form_of_the_configuration(form):
     assert anonymous(form.format("Payroll, ask Ilka")) == form.format("description1")
 
 
+@pytest.mark.parametrize(
+    ("row", "expected"),
+    [
+        ("  * vip\t(ocf:heartbeat:IPaddr2):\t Started {}", "  * vip\t(ocf:heartbeat:IPaddr2):\t Started ({})"),
+        ("vip\t(ocf::heartbeat:IPaddr2):\tStopped (disabled) {}\r", "vip\t(ocf::heartbeat:IPaddr2):\tStopped (disabled) ({})\r"),
+        ("  * web\t(systemd:nginx):\t Started n1 ({})", "  * web\t(systemd:nginx):\t Started n1 ({})"),
+        ("  * Resource Group: g ({}):", "  * Resource Group: g ({}):"),
+        ("  * Clone Set: c [db] ({}) (promotable):", "  * Clone Set: c [db] ({}) (promotable):"),
+    ],
+)  # fmt: skip
+def test_a_description_is_replaced_in_the_rows_of_a_status(row, expected):
+    text = '<primitive description="{0}"/>\n'
+    assert anonymous((text + row).replace("{}", "{0}").format("Payroll (ask Ilka), 555 0199")) == (
+        text.format("description1") + expected.format("description1")
+    )
+
+
+def test_a_description_does_not_replace_the_node_or_a_flag_in_a_status():
+    cib = '<node id="1" uname="kyoto7" description="kyoto7"/><primitive description="disabled"/>\n'
+    assert anonymous(cib + "a (lsb:a): Started kyoto7 (disabled)").endswith("Started host1 (disabled)")
+
+
 def test_a_description_ends_at_its_own_closing_quote():
     assert anonymous(r'primitive a Dummy description="the \"gold\" shop" \\').count("shop") == 0
     assert anonymous('<op\n  description="C:\\" name="x"/>') == '<op\n  description="description1" name="x"/>'
@@ -85,6 +107,8 @@ def test_a_description_is_recognised_in_commands_but_not_in_the_texts_of_other_p
         ("müller & co", "MÜLLER & CO, m&#xFC;ller &amp; co", "WORD1, word1"),
         ("art", "start of art", "start of word1"),
         ("abc", "abc 0f3abc9911d2e4f7a8", "word1 0f3abc9911d2e4f7a8"),
+        ("DE02120300000000202051", "IBAN DE02120300000000202051", "IBAN WORD1"),
+        ("+49 69 555 0199", "call +49 69 555 0199", "call word1"),
         ("abc", "abc-20260504-120000.log", "word1-20260504-120000.log"),
         ("abc", "abc 0f3abc99-11d2-4f7a-8e21-5d6c7b8a9f00", "word1 0f3abc99-11d2-4f7a-8e21-5d6c7b8a9f00"),
         ("abc", "ocf:abc:db ocf::abc:db", "ocf:word1:db ocf::word1:db"),
