@@ -24,6 +24,7 @@ from ha_report.history.periods import history_of
 from ha_report.history.recent_failures import services_in_doubt
 from ha_report.history.service_state_model import Outage, OutageKind, ServiceState
 from ha_report.history.statuses import statuses
+from ha_report.history.time_bounds import last_of
 
 
 def service_state(data: ClusterData, as_configured: frozenset[str] = frozenset()) -> ServiceState:
@@ -40,7 +41,7 @@ def service_state(data: ClusterData, as_configured: frozenset[str] = frozenset()
     running = {name for name in names if is_down[name] is False}
     hidden, confirmed_us = hidden_resources(data), _confirmed_us(data)
     return ServiceState(
-        time_us=data.window_us[1],
+        time_us=_end_of_files_us(data),
         confirmed_us=confirmed_us,
         has_status=bool(statuses(data)) or any(snapshot.format != "cib" for snapshot in data.snapshots),
         members=members_of(data),
@@ -79,6 +80,14 @@ def _is_status_incomplete(data: ClusterData) -> bool:
     elif status.snapshot.is_cut_off or status.snapshot.unread_resources:
         return True
     return bool(data.snapshots) and all(snapshot.lacks_resources for snapshot in data.snapshots)
+
+
+def _end_of_files_us(data: ClusterData) -> int | None:
+    """Return the last time in the files.  Without logs, a CIB may show operations after the last failure."""
+    end_us = data.window_us[1]
+    if end_us is None or any(file.last_time_us for file in data.inputs):
+        return end_us
+    return last_of(end_us, *(status.snapshot.last_operation_us for status in statuses(data)))
 
 
 def _confirmed_us(data: ClusterData) -> int | None:

@@ -5,6 +5,8 @@ import pytest
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_down_now
+from ha_report.incidents.service_state import service_state
+from tests.support.all_cases import each_case
 from tests.support.timed_logs import line, logs
 
 NOON = 12 * 3600
@@ -38,3 +40,10 @@ def test_a_status_without_quorum_holds_until_a_node_logs_that_it_has_quorum(tmp_
     with logs(tmp_path, {"blue/messages": [IDLE, later], "status.txt": status("WITHOUT")}) as data:
         [loss] = facts_of(data, FactKind.NO_QUORUM)
         assert loss.lasts is lasts
+
+
+@pytest.mark.long
+@each_case(["field/whole/cib-fuel-start-timeouts"])
+def test_the_state_in_a_cib_is_not_older_than_its_last_operation(case):
+    [snapshot] = case.data.snapshots
+    assert case.data.window_us[1] < snapshot.last_operation_us == service_state(case.data).time_us
