@@ -5,6 +5,7 @@ import pytest
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_down_now
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.incidents.service_state import service_state
 from tests.support.all_cases import each_case
 from tests.support.timed_logs import line, logs
@@ -40,6 +41,16 @@ def test_a_status_without_quorum_holds_until_a_node_logs_that_it_has_quorum(tmp_
     with logs(tmp_path, {"blue/messages": [IDLE, later], "status.txt": status("WITHOUT")}) as data:
         [loss] = facts_of(data, FactKind.NO_QUORUM)
         assert loss.lasts is lasts
+
+
+@pytest.mark.parametrize(("reports", "is_blocked"), [(["acquired", "lost"], True), (["lost", "acquired"], False)])
+def test_the_last_report_of_each_node_decides_whether_quorum_is_back(tmp_path, reports, is_blocked):
+    def log(node, words):
+        return [line(NOON + 60 * at, f"crmd[9]:  notice: Quorum {word}", node) for at, word in enumerate(words, 1)]
+
+    files = {"blue/messages": log("blue", reports), "red/messages": log("red", ["acquired"])}
+    with logs(tmp_path, files | {"status.txt": status("WITHOUT")}) as data:
+        assert is_blocked_by_lost_quorum(data) is is_blocked
 
 
 @pytest.mark.long

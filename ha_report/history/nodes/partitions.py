@@ -212,15 +212,15 @@ def is_blocked_by_lost_quorum(data: ClusterData) -> bool:
 
 
 def quorum_regained_us(data: ClusterData, status: ClusterStatus) -> int | None:
-    """Return when a member of a status without quorum gained it, if its log shows that, and no later loss."""
+    """Return when the members of a status without quorum gained it; None if the last report of any is of a loss."""
     if status.time_us is None:
         return None
-    for node, state in status.node_states.items():
-        reports = logged_by(data, node, status.order_us + ROUNDING, END_OF_TIME - 1, "quorum")
-        has_gained = bool(reports) and all(report.value not in NO_QUORUM_VALUES for report in reports)
-        if has_gained and state.startswith(ACTIVE_NODE_STATES):
-            return reports[0].time_us
-    return None
+    members = [node for node, state in status.node_states.items() if state.startswith(ACTIVE_NODE_STATES)]
+    by_node = [logged_by(data, node, status.order_us + ROUNDING, END_OF_TIME - 1, "quorum") for node in members]
+    if any(reports and reports[-1].value in NO_QUORUM_VALUES for reports in by_node):
+        return None
+    gains = (report for reports in by_node for report in reports if report.value not in NO_QUORUM_VALUES)
+    return min((gain.time_us for gain in gains), default=None)
 
 
 def is_quorum_known(data: ClusterData) -> bool:
