@@ -54,6 +54,8 @@ class ExposingDigests:
                 self._learn_settings(block, is_masked=is_masked)
                 if is_masked:  # or a password that is a common word would not be recognised
                     self._learn_digests(block)
+            elif _has_printed_resource(block):
+                self._learn_settings(block, is_masked=is_masked)
             yield block
 
     def _learn_settings(self, text: bytes, *, is_masked: bool) -> None:
@@ -61,7 +63,7 @@ class ExposingDigests:
             return
         if MASK in text or (not is_masked and self._finder.find(text)):
             self._has_masked_setting = True
-        elif b"<cib" in text[:_HEAD_BYTES] or not is_masked:
+        else:
             self._unchecked_values.update(_VALUE.findall(text))
 
     def _learn_digests(self, text: bytes) -> None:
@@ -102,6 +104,11 @@ class ExposingDigests:
         replaced = self._replacer.replace(line, kept)
         self.changed_lines += replaced != line
         return replaced
+
+
+def _has_printed_resource(text: bytes) -> bool:
+    """Return whether a text has a resource's configuration as the crm shell or pcs prints it."""
+    return text.startswith(b"primitive ") or b"\nprimitive " in text or b" (class=" in text
 
 
 def _digests_in(cib: Element) -> Iterator[tuple[str, Parameters]]:

@@ -117,6 +117,19 @@ def test_digests_are_replaced_in_a_log_that_has_the_change_of_a_password(tmp_pat
     assert WHOLE_CIB not in redacted(tmp_path, {"log": log})["log"]
 
 
+@pytest.mark.parametrize(
+    "configuration",
+    [
+        "primitive app Dummy \\\n\tparams passwd=Summer2026x\n",
+        " Resource: app (class=ocf provider=heartbeat type=Dummy)\n  Attributes: passwd=Summer2026x\n",
+        "# a long session\n" * 300 + '<nvpair id="a" name="note" value="Summer2026x"/>\n',
+    ],
+)
+def test_digests_are_replaced_in_a_log_whatever_form_the_configuration_has(tmp_path, configuration):
+    log = f"{AT} hash was {digest(WITH_PASSWORD)}\n{AT} login with password=Summer2026x\n"
+    assert digest(WITH_PASSWORD) not in redacted(tmp_path, {"config.txt": configuration, "log": log})["log"]
+
+
 def test_the_secrets_of_values_are_not_looked_up_again_for_each_input(tmp_path, monkeypatch):
     lookups = []
     monkeypatch.setattr(exposing_digests, "find_known", lambda text, _: lookups.append(text) or ())
