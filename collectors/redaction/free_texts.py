@@ -32,11 +32,12 @@ _CERTAIN = tuple(
 _POSSIBLE = lazy_compile(rb"""\b(?:description=["']?|Description: )""")
 # A status has the description of a resource after its state, and that of a group, clone or bundle after its name.
 _STATUS_ROW = lazy_compile(
-    rb"(?:\((?:ocf|lsb|systemd|service|stonith|heartbeat|upstart|nagios):[^\s()]{1,200}\):\s{1,16}[^\s(]{0,40}"
+    rb"(?:\((?:ocf|lsb|systemd|service|stonith|heartbeat|upstart|nagios):[^\s()]{1,200}\):(?:\s|#011){1,16}[^\s(]{0,40}"
     rb"|(?:Resource Group|Clone Set|Container bundle(?: set)?): [^\s:]{1,200})(?P<rest>[^\r\n]{1,4000})"
 )
 _START_IN_ROW = lazy_compile(rb" \(?")
-_END_IN_ROW = lazy_compile(rb"\)(?=[ :]|\Z)|\Z")
+_END_IN_ROW = lazy_compile(rb"\)(?=[ :<]|\Z)|(?<! )(?= *(?:</|\Z))")
+_FLAGS = (b"promotable", b"unique")  # of a row, apart from those that are common words
 _MAX_PLACES = 16  # at which a description may start or end in a row
 _END = lazy_compile(rb"""["'\s]|\Z""")
 _PSEUDONYM = lazy_compile(rb"description\d+")
@@ -89,7 +90,8 @@ class Descriptions:
         ends = [*_END_IN_ROW.finditer(rest)][-_MAX_PLACES:]
         for start, end in product(islice(_START_IN_ROW.finditer(rest), _MAX_PLACES), ends):
             words = rest[start.end() : end.start()]
-            if words in self._pseudonyms and not is_common(words) and words.lower() not in nodes:
+            is_part_of_state = is_common(words) or words in _FLAGS or words.lower() in nodes
+            if words in self._pseudonyms and not is_part_of_state:
                 head = row[0].removesuffix(rest)
                 return b"%b%b (%b)%b" % (head, rest[: start.start()], self._pseudonyms[words], rest[end.end() :])
         return row[0]

@@ -17,7 +17,11 @@ _LETTERS = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 _HEX_DIGITS = b"0123456789abcdefABCDEF"
 _HASH = lazy_compile(rb"(?i)[0-9a-f]{16,}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _MONTH = rb"(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"
-_DATE = lazy_compile(rb"\b(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? (?:\d|%b\b)|%b[ /-]{1,2}\d)" % (_MONTH, _MONTH))
+_DATE = lazy_compile(
+    rb"\b(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? (?:\d\d?\b|%b\b)|%b[ /-]{1,2}(?:\d\d?|\d{4})\b)" % (_MONTH, _MONTH)
+)
+_NUMBER_OF_LOGS = lazy_compile(r"\d[.:]\d|(?:19|20)\d\d[-/]\d\d[-/]\d\d\b|^\d\d?/\d\d?/|^[+-]?1000000$")
+_MAX_CHANCE_BYTES = 7  # a longer word is not in a hash by chance
 _ENTITY = lazy_compile(rb"&(?:amp|apos|quot);")
 _FORMS_OF_I = "iIİı"  # Turkish pairs them differently
 _CONTEXT_BYTES = 40
@@ -25,14 +29,19 @@ _CONTEXT_BYTES = 40
 
 def why_not_hidden(word: str) -> str | None:
     """Return why replacing a word would ruin the files; None if it would not."""
-    is_long_number = sum(map(str.isdigit, word)) >= MIN_DIGITS
-    if len(word) < MIN_LENGTH or not (is_long_number or any(map(str.isalpha, word))):
-        return f"it needs at least {MIN_LENGTH} characters, including a letter or {MIN_DIGITS} digits"
+    if _is_number(word) and (sum(map(str.isdigit, word)) < MIN_DIGITS or _NUMBER_OF_LOGS.search(word)):
+        return f"it needs a letter, or {MIN_DIGITS} digits that are no date, time, address or score"
+    if len(word) < MIN_LENGTH:
+        return f"it needs at least {MIN_LENGTH} characters"
     if not word.isprintable():
         return "it has characters that cannot be printed"
     if is_common(word.encode()):
         return "it is a common word in logs, and the diagnosis may need it"
     return None
+
+
+def _is_number(word: str) -> bool:
+    return not any(map(str.isalpha, word))
 
 
 class HiddenWords:
@@ -42,7 +51,7 @@ class HiddenWords:
         """Give each of `words` a pseudonym."""
         unique = {word.lower(): unicodedata.normalize("NFC", word) for word in words}
         self.pseudonyms = {word.encode(): b"word%d" % number for number, word in enumerate(unique, 1)}
-        self._patterns = [re.compile(b"".join(map(_spellings, word))) for word in unique.values()]
+        self._patterns = [_pattern_of(word) for word in unique.values()]
         self._used: set[bytes] = set()
 
     def spans_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
@@ -60,6 +69,12 @@ class HiddenWords:
                 yield f'--hide replaced nothing for "{word.decode()}"; give it as it is in the original files'
 
 
+def _pattern_of(word: str) -> re.Pattern[bytes]:
+    """Return the regex for a word.  A number must be whole, since a time or an ID can have its digits."""
+    spellings = b"".join(map(_spellings, word))
+    return re.compile(rb"(?<!\d)%b(?!\d)" % spellings if _is_number(word) else spellings)
+
+
 def _spellings(character: str) -> bytes:
     """Return a regex for a character in either case, also as it is escaped in XML and in URLs."""
     cases = _FORMS_OF_I if character in _FORMS_OF_I else (character, character.lower(), character.upper())
@@ -67,7 +82,9 @@ def _spellings(character: str) -> bytes:
     for each in cases:
         forms |= {each, unicodedata.normalize("NFD", each), html.escape(each), quote(each)}
         if not each.isascii() and len(each) == 1:
-            forms |= {f"&#x{ord(each):X};", f"&#{ord(each)};", f"\\u{ord(each):04x}", quote(each).lower()}
+            code = ord(each)
+            forms |= {f"&#x{code:X};", f"&#x{code:x};", f"&#{code};", f"\\u{code:04x}", f"\\u{code:04X}"}
+            forms.add(quote(each).lower())
     if character == "'":
         forms |= {"&apos;", "&#39;"}
     return b"(?:" + b"|".join(re.escape(form.encode()) for form in sorted(forms, key=len, reverse=True)) + b")"
@@ -79,9 +96,10 @@ def _is_coincidence(match: re.Match[bytes]) -> bool:
     if word != match[0] and (is_common(word) or is_in_vocabulary(word.decode("latin-1"))):
         return True
     begin, end = match.span()
-    for pattern in (_HASH, _DATE, _ENTITY):
+    may_be_in_hash = len(match[0]) <= _MAX_CHANCE_BYTES
+    for pattern in (_HASH, _DATE, _ENTITY) if may_be_in_hash else (_DATE, _ENTITY):
         around = pattern.finditer(match.string, max(0, begin - _CONTEXT_BYTES), end + _CONTEXT_BYTES)
-        if any(other.start() <= begin and end <= other.end() and other[0] != match[0] for other in around):
+        if any(other.start() <= begin and end <= other.end() for other in around):
             return True
     return _is_address(_extended(match, _HEX_DIGITS + b":"))
 

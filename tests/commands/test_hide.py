@@ -67,7 +67,7 @@ def test_a_word_that_replaces_nothing_is_named(command):
     assert "falcon" not in result.stderr
 
 
-@pytest.mark.parametrize("word", ["", "ab", "2026", "Monitor", "two\nlines"])
+@pytest.mark.parametrize("word", ["", "ab", "2026", "2026-11-23", "1000000", "192.168.10", "Monitor", "two\nlines"])
 def test_a_word_whose_loss_would_ruin_the_files_is_refused(word):
     result = run("share", "in", "--hide", word)
     assert result.exit_code == 2
