@@ -66,7 +66,7 @@ class BundleCleaner:
         redacted = [
             {"file": self.pseudonymised(file), "name": name, "count": count}
             for file, counts in sorted(self.redacted.items())
-            for name, count in sorted(counts.items())
+            for name, count in sorted(self.pseudonymised_counts(counts).items())
         ]
         left_out = {self.pseudonymised(file): self.pseudonymised(why) for file, why in sorted(self.left_out.items())}
         record = {"schema": SCHEMA, "redacted": redacted, "left_out": left_out}
@@ -87,11 +87,18 @@ class BundleCleaner:
                 for file, more in self.redacted.items():
                     if file == name or (name.endswith("/") and file.startswith(name)):
                         counts.update(more)
-                item["redacted"] = dict(counts)
+                item["redacted"] = dict(self.pseudonymised_counts(counts))
                 path = into / self.pseudonymised(name)
                 if path.is_file():
                     item["bytes"], item["sha256"] = path.stat().st_size, bundle_format.sha256_of([path])
         write_private(into / bundle_format.MANIFEST, json.dumps(self.masked_json(manifest), indent=1) + "\n")
+
+    def pseudonymised_counts(self, counts: Counter[str]) -> Counter[str]:
+        """Return how often each secret was masked.  Its name can be the ID of a parameter, which names its resource."""
+        renamed: Counter[str] = Counter()
+        for name, count in counts.items():
+            renamed[self.pseudonymised(name)] += count
+        return renamed
 
     def masked_json(self, value: Any) -> Any:
         """Return JSON data with its texts masked and pseudonyms put in."""
