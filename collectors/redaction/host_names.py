@@ -58,6 +58,8 @@ CERTAIN_HOST_PATTERNS = tuple(
         (rb"DHCP[A-Z]{3,8}\(\S{1,20}\) [\d.]{7,15} [0-9a-f:]{17} ", rb"(?![^\n])"),  # of dnsmasq
         (rb"(?:connect from |client=|relay=)(?!unknown\[)", rb"\[[\da-f.:]{3,45}\]"),  # of Postfix
         (rb"helo=<", rb">"),
+        (rb",(?:domain|dom|workgroup)=", END),  # options of mount.cifs
+        (rb"domain=", rb",\w+="),
         (rb"workstation \[", rb"\]"),  # of Samba
         (rb"'@'", rb"'"),  # an account of MySQL
         (
@@ -150,6 +152,8 @@ def _hosts_by_tld(text: bytes) -> Iterator[bytes]:
         before = text[max(0, match.start() - MAX_HOST_LENGTH) : match.start()]
         rest = before.rstrip(NAME_BYTES)
         name = before[len(rest) :].lstrip(b".-")
+        if rest.endswith(b"%") and name.startswith(b"40"):  # the @ of an address in a URL
+            name = name.removeprefix(b"40")
         if name and (match[1] in CERTAIN_TLDS or (b"." in name and not rest.endswith(b"/")) or rest.endswith(b"@")):
             yield name + match[0]
 

@@ -28,7 +28,9 @@ IPV6 = lazy_compile(
     rb"(?:(?<![\w:.])|" + _IN_RING_ID + rb")"
     rb"(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}){0,7}(?:::)?(?![\w:])|(?<![\w:.])::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
 )
-MAC = lazy_compile(rb"(?<![\w:-])[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}(?![\w:-])")
+_MAC = rb"[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}"
+# netfilter logs a frame's header as MAC=DESTINATION:SOURCE:TYPE.
+MAC = lazy_compile(rb"(?<![\w:-])%b(?![\w:-])|(?:(?<=MAC=)|(?<=MAC=.{17}:))%b(?=:)" % (_MAC, _MAC))
 # Each valid address has such a part, which is much faster to search for.
 PART_OF_IPV4 = lazy_compile(rb"\.\d{1,3}\.\d{1,3}\.\d")
 PART_OF_IPV6 = lazy_compile(rb":(?::|(?:[0-9A-Fa-f]{1,4}:){6})")

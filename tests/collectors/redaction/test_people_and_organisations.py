@@ -135,3 +135,19 @@ def test_an_address_with_the_letters_of_a_hidden_word_still_gets_its_pseudonym()
     text = Pseudonyms(hidden_words=HiddenWords(["abb"])).pseudonymise(b"inet6 2a01:4f8:1abb:77::12/64")
     assert b"2a01:4f8" not in text
     assert b"word1" not in text
+
+
+@pytest.mark.parametrize(
+    ("text", "private"),
+    [
+        ("kernel: IN=eth0 OUT= MAC=3c:52:82:aa:17:01:3c:52:82:aa:17:09:08:00 SRC=192.0.2.1", "aa:17"),
+        ("options=rw,domain=SALESAD", "SALESAD"),
+        ("mount -o domain=SALESAD,vers=3.0", "SALESAD"),
+    ],
+)
+def test_addresses_in_a_frame_s_header_and_the_domain_of_a_share_are_replaced(text, private):
+    assert private not in anonymous(text)
+
+
+def test_a_mail_address_in_a_url_keeps_its_form():
+    assert anonymous("GET /?to=ann.lee%40acme.com&a=1") == "GET /?to=user1%40domain1.example&a=1"
