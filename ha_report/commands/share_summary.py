@@ -96,6 +96,6 @@ def _checks(files: ResultPaths, contents: ArchiveContents) -> Iterator[str]:
     if contents.has_traces:
         yield "The archive has traces of SAP or of a database, which can hold business data."
     yield (
-        "Names of files and of services' accounts stay, too. Masking can miss a secret, and does not recognise "
+        "Names of files and of most services' accounts stay, too. Masking can miss a secret, and does not recognise "
         "business data or every person's name. Search the files for words that must not become public:"
     )

@@ -124,7 +124,7 @@ def test_the_text_is_plain_and_short(outage):
 def test_the_user_learns_what_fits_and_what_to_check(outage):
     _, printed = outage
     assert "Fits GitHub (limit: 25 MB). Fits Bugzilla" in printed
-    assert "These names stay: fence, vip, shop." in printed
+    assert "These names stay: fence, vip, shop, g_shop." in printed
     assert "To make it smaller" not in printed
 
 
@@ -317,6 +317,26 @@ def test_the_results_cannot_go_to_standard_output():
 def test_a_private_name_for_the_results_is_pointed_out():
     result = run("share", written("messages", FAILURE), "-o", "kyoto7-down.tar.gz")
     assert "kyoto7-down has a real name in it" in result.stderr
+
+
+def test_the_manifest_does_not_name_a_node_in_what_was_masked():
+    change = "/cib/configuration/resources/primitive[@id='f']/instance_attributes[@id='i']/nvpair[@id='kyoto7-falcon-passwd']"
+    log = f"{FAILURE}2026-05-04T10:00:02+00:00 kyoto7 pacemaker-based[9]: info: +  {change}:  @value=Zq8x7Lm2pW\n"
+    collected("in", {"pacemaker.log": log})
+    run("share", "in", "--hide", "falcon")
+    run("redact", "in", "out", "--hide", "falcon")
+    for text in (everything_public(), Path("out/manifest.json").read_text(), Path("out/redaction.json").read_text()):
+        assert '"host1-word1-passwd"' in text
+        assert "kyoto7" not in text
+
+
+def test_the_names_of_groups_and_clones_are_among_those_that_stay():
+    resources = (
+        '<clone id="cl_falcon"><group id="g_falcon"><primitive id="proxy" class="lsb" type="nginx"/></group></clone>'
+    )
+    written("in/cib.xml", f'<cib epoch="1"><configuration><resources>{resources}</resources></configuration></cib>')
+    written("in/log", FAILURE)
+    assert "These names stay: proxy, g_falcon, cl_falcon." in run("share", "in").stdout
 
 
 def test_a_path_named_share_is_still_shown():

@@ -8,7 +8,7 @@ from collectors.redaction.clean_bundle import RECORD, BundleCleaner
 from collectors.redaction.hidden_words import HiddenWords
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import configurations, known_nodes
+from ha_report.cluster.config.lookups import configurations, known_nodes, parents_of
 from ha_report.cluster.model.core import base_name
 from ha_report.masking.names import learn_names
 from ha_report.reporting.sharing.chosen_files import SharedFile
@@ -50,6 +50,9 @@ def write_anonymous_copy(cleaner: BundleCleaner, copy: Path, shortened: Iterable
 
 
 def names_that_stay(data: ClusterData, cleaner: BundleCleaner) -> list[str]:
-    """Return the names of the cluster, its nodes and its resources that get no pseudonym."""
-    names = [data.cluster.name, *known_nodes(data), *(base_name(resource.id) for resource in data.resources)]
+    """Return the names of the cluster, its nodes, resources, groups and clones that get no pseudonym."""
+    resources = [base_name(resource.id) for resource in data.resources]
+    parents = [parent.id for name in resources for parent in parents_of(data, name)]
+    parents += [base_name(resource.parent) for resource in data.resources if resource.parent]
+    names = [data.cluster.name, *known_nodes(data), *resources, *parents]
     return [name for name in dict.fromkeys(names) if name and cleaner.pseudonymised(name) == name]
