@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from operator import attrgetter
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     START_OF_TIME,
@@ -24,6 +24,9 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, ONE_MOMENT, ROUNDING
 from ha_report.common.times import SECOND
 from ha_report.history.nodes.departures import Departure, departures
+from ha_report.history.nodes.ended_units import is_about_other_unit
+from ha_report.history.time_bounds import first_of, is_later
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 
 # Logged only by a node that is up.
 CONTROLLER_EVENTS = (
@@ -33,6 +36,7 @@ CONTROLLER_EVENTS = (
     "transition-ended",
 )
 _STACK_START = "stack-started"
+_TAILS = (SERVICE_LOGS_FILE, "boot_ends.txt")
 
 
 class LogTimes:
@@ -88,6 +92,32 @@ def _log_spans_by_node(data: ClusterData) -> dict[str, list[tuple[int, int]]]:
         begin = file.first_time_us if file is not None and file.node == node else None  # a central log has no node
         by_node[node].append((min(first, begin or first), max(last, (file and file.last_time_us) or last)))
     return {node: merge_spans(node_spans, LINES_OUT_OF_ORDER) for node, node_spans in by_node.items()}
+
+
+@per_cluster
+def collected_since_us(data: ClusterData) -> int | None:
+    """Return when the logs begin.  The tails of services' logs and of earlier boots may be older, and do not count.
+
+    Nor does a log that is given beside a bundle and has nothing about the cluster.
+    """
+    logs = [entry for entry in data.inputs if entry.is_log and not entry.path.endswith(_TAILS)]
+    beside = {entry.path for entry in logs if entry.path not in data.collected}
+    if 0 < len(beside) < len(logs):
+        unrelated = beside - _logs_about_cluster(data, beside)
+        logs = [entry for entry in logs if entry.path not in unrelated]
+    return first_of(*(entry.first_time_us for entry in logs))
+
+
+def _logs_about_cluster(data: ClusterData, paths: set[str]) -> set[str]:
+    events = (event for event in data.event_rows if event.file in paths)
+    return {event.file for event in events if not is_about_other_unit(data, event.program, event.text)}
+
+
+@per_cluster
+def has_older_events(data: ClusterData) -> bool:
+    """Say whether a tail with events is older than the logs, which were therefore cut where they begin."""
+    tails = (entry for entry in data.inputs if entry.events and entry.path.endswith(_TAILS))
+    return any(is_later(collected_since_us(data), entry.first_time_us or END_OF_TIME) for entry in tails)
 
 
 def merge_spans(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tuple[int, int]]:

@@ -33,7 +33,7 @@ from ha_report.cluster.time_tolerances import (
     SETTLED,
 )
 from ha_report.history.last_state import cluster_nodes
-from ha_report.history.log_times import merge_spans
+from ha_report.history.log_times import collected_since_us, has_older_events, merge_spans
 from ha_report.history.model import (
     INACTIVE_STATES,
     POSSIBLY_ACTIVE_STATES,
@@ -45,7 +45,6 @@ from ha_report.history.model import (
 )
 from ha_report.history.nodes.absences import absence_at, absences_of, is_view_of_minority
 from ha_report.history.periods import history_of
-from ha_report.history.start_of_logs import collected_since_us, has_older_events
 from ha_report.history.statuses import ClusterStatus, recorded_operation_times, statuses
 from ha_report.history.time_bounds import last_of
 

@@ -8,8 +8,8 @@ from ha_report.cluster.time_tolerances import LONGEST_BOOT, ROUNDING
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.log_times import collected_since_us
 from ha_report.history.nodes.absences import Onset
-from ha_report.history.start_of_logs import collected_since_us
 from ha_report.incidents.trouble_pieces import TroublePiece
 
 _CRASHES = (Onset.ABRUPT, Onset.LOST, Onset.PANIC, Onset.WATCHDOG)

@@ -7,8 +7,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import Stall, StallSign
-from ha_report.history.log_times import merge_spans
-from ha_report.history.start_of_logs import collected_since_us
+from ha_report.history.log_times import collected_since_us, merge_spans
 from ha_report.history.unobserved_runs import SpanUs, unlogged_spans
 from ha_report.incidents.client_services import ClientService
 from ha_report.incidents.model import certain_span
