@@ -53,6 +53,15 @@ def test_the_last_report_of_each_node_decides_whether_quorum_is_back(tmp_path, r
         assert is_blocked_by_lost_quorum(data) is is_blocked
 
 
+def test_a_node_that_loses_quorum_does_not_overrule_one_that_goes_on_with_it(tmp_path):
+    gains = {node: line(NOON + 60, "crmd[9]:  notice: Quorum acquired", node) for node in ("blue", "red")}
+    idle = line(NOON + 900, "crmd[9]:  notice: State transition S_TRANSITION_ENGINE -> S_IDLE", "blue")
+    loss = line(NOON + 300, "crmd[9]:  notice: Quorum lost", "red")
+    files = {"blue/messages": [gains["blue"], idle], "red/messages": [gains["red"], loss]}
+    with logs(tmp_path, files | {"status.txt": status("WITHOUT")}) as data:
+        assert not is_blocked_by_lost_quorum(data)
+
+
 @pytest.mark.long
 @each_case(["field/whole/cib-fuel-start-timeouts"])
 def test_the_state_in_a_cib_is_not_older_than_its_last_operation(case):

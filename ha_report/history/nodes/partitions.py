@@ -6,7 +6,15 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import properties_of
-from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of, logged_by
+from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
+    START_OF_TIME,
+    TimeIndex,
+    between,
+    distinct_events,
+    events_of,
+    logged_by,
+)
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event
@@ -25,7 +33,9 @@ from ha_report.cluster.time_tolerances import (
 from ha_report.common.numerals import natural_sort_key
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import fencings_while_away
+from ha_report.history.nodes.signs_of_life import last_event_logged_by
 from ha_report.history.statuses import ClusterStatus, statuses
+from ha_report.history.time_bounds import is_later
 
 
 class Partition(NamedTuple):
@@ -212,15 +222,23 @@ def is_blocked_by_lost_quorum(data: ClusterData) -> bool:
 
 
 def quorum_regained_us(data: ClusterData, status: ClusterStatus) -> int | None:
-    """Return when the members of a status without quorum gained it; None if the last report of any is of a loss."""
+    """Return when a member of a status without quorum gained it, and kept it beyond any later loss of another."""
     if status.time_us is None:
         return None
+    since_us = status.order_us + ROUNDING
     members = [node for node, state in status.node_states.items() if state.startswith(ACTIVE_NODE_STATES)]
-    by_node = [logged_by(data, node, status.order_us + ROUNDING, END_OF_TIME - 1, "quorum") for node in members]
-    if any(reports and reports[-1].value in NO_QUORUM_VALUES for reports in by_node):
-        return None
-    gains = (report for reports in by_node for report in reports if report.value not in NO_QUORUM_VALUES)
-    return min((gain.time_us for gain in gains), default=None)
+    by_node = {node: logged_by(data, node, since_us, END_OF_TIME - 1, "quorum") for node in members}
+    last_reports = {node: reports[-1] for node, reports in by_node.items() if reports}
+    losses = {node: report.time_us for node, report in last_reports.items() if report.value in NO_QUORUM_VALUES}
+    lost_us = max(losses.values(), default=START_OF_TIME)
+    for node in last_reports:
+        last_line = last_event_logged_by(data, node, END_OF_TIME - 1)
+        has_outlived_losses = not losses or (
+            last_line is not None and is_later(last_line.time_us, lost_us + CLOCK_SKEW)
+        )
+        if node not in losses and has_outlived_losses:
+            return next(report.time_us for report in by_node[node] if report.value not in NO_QUORUM_VALUES)
+    return None
 
 
 def is_quorum_known(data: ClusterData) -> bool:
