@@ -36,7 +36,7 @@ _STATUS_ROW = lazy_compile(
     rb"|(?:Resource Group|Clone Set|Container bundle(?: set)?): [^\s:]{1,200})(?P<rest>[^\r\n]{1,4000})"
 )
 _START_IN_ROW = lazy_compile(rb" \(?")
-_END_IN_ROW = lazy_compile(rb"\)(?=[ :<]|\Z)|(?<! )(?= *(?:</|\Z))")
+_END_IN_ROW = lazy_compile(rb"\)(?=[ :<]|\Z)|(?<! )(?= *(?:</|\Z))|\Z")
 _FLAGS = (b"promotable", b"unique")  # of a row, apart from those that are common words
 _MAX_PLACES = 16  # at which a description may start or end in a row
 _END = lazy_compile(rb"""["'\s]|\Z""")

@@ -18,9 +18,15 @@ _HEX_DIGITS = b"0123456789abcdefABCDEF"
 _HASH = lazy_compile(rb"(?i)[0-9a-f]{16,}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _MONTH = rb"(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"
 _DATE = lazy_compile(
-    rb"\b(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? (?:\d\d?\b|%b\b)|%b[ /-]{1,2}(?:\d\d?|\d{4})\b)" % (_MONTH, _MONTH)
+    rb"\b(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? (?:\d\d?\b|%b\b)|%b[ /-]{1,2}(?:\d\d?|\d{4})(?!\d))" % (_MONTH, _MONTH)
 )
-_NUMBER_OF_LOGS = lazy_compile(r"\d[.:]\d|(?:19|20)\d\d[-/]\d\d[-/]\d\d\b|^\d\d?/\d\d?/|^[+-]?1000000$")
+_NUMBER_OF_LOGS = lazy_compile(
+    r"\d:\d|^(?:\d{1,3}\.){2,3}\d{0,3}(?:/\d+)?$"  # a time, or an address or its start
+    r"|(?:19|20)\d\d[-/.]\d\d[-/.]\d\d\b|^\d\d?[/.]\d\d?[/.]\d{4}\b|^[+-]?1000000$"
+)
+_BEFORE_NUMBER = (
+    rb"(?:(?<!\d)|(?<=#0\d\d)|(?<=%[0-9A-Fa-f]{2})|(?<=\\u[0-9A-Fa-f]{4}))"  # no digit, or that of an escape
+)
 _MAX_CHANCE_BYTES = 7  # a longer word is not in a hash by chance
 _ENTITY = lazy_compile(rb"&(?:amp|apos|quot);")
 _FORMS_OF_I = "iIİı"  # Turkish pairs them differently
@@ -72,7 +78,7 @@ class HiddenWords:
 def _pattern_of(word: str) -> re.Pattern[bytes]:
     """Return the regex for a word.  A number must be whole, since a time or an ID can have its digits."""
     spellings = b"".join(map(_spellings, word))
-    return re.compile(rb"(?<!\d)%b(?!\d)" % spellings if _is_number(word) else spellings)
+    return re.compile(_BEFORE_NUMBER + spellings + rb"(?!\d)" if _is_number(word) else spellings)
 
 
 def _spellings(character: str) -> bytes:

@@ -41,6 +41,7 @@ LIKELY_HOST_PATTERNS = tuple(
         (SETTING, rb"(?=[\s:;,\]\"']|$)"),
     )
 )
+_NO_DEFAULT_DOMAIN = rb"(?!(?i:workgroup)\b)"
 # Contexts in which any name is a host.
 CERTAIN_HOST_PATTERNS = tuple(
     lazy_compile(before + rb"(" + NAME + rb")" + after)
@@ -58,8 +59,8 @@ CERTAIN_HOST_PATTERNS = tuple(
         (rb"DHCP[A-Z]{3,8}\(\S{1,20}\) [\d.]{7,15} [0-9a-f:]{17} ", rb"(?![^\n])"),  # of dnsmasq
         (rb"(?:connect from |client=|relay=)(?!unknown\[)", rb"\[[\da-f.:]{3,45}\]"),  # of Postfix
         (rb"helo=<", rb">"),
-        (rb",(?:domain|dom|workgroup)=", END),  # options of mount.cifs
-        (rb"domain=", rb",\w+="),
+        (rb",(?:domain|dom|workgroup)=" + _NO_DEFAULT_DOMAIN, END),  # options of mount.cifs
+        (rb"domain=(?<![\w-]domain=)" + _NO_DEFAULT_DOMAIN, rb",\w+="),
         (rb"workstation \[", rb"\]"),  # of Samba
         (rb"'@'", rb"'"),  # an account of MySQL
         (

@@ -2,7 +2,7 @@
 
 import pytest
 
-from collectors.redaction.hidden_words import HiddenWords
+from collectors.redaction.hidden_words import HiddenWords, why_not_hidden
 from collectors.redaction.pseudonyms import Pseudonyms
 from tests.collectors.redaction.anonymizing import anonymous
 
@@ -113,6 +113,8 @@ def test_a_description_is_recognised_in_commands_but_not_in_the_texts_of_other_p
         ("+49 69 555 0199", "call +49 69 555 0199", "call word1"),
         ("5550199", "5550199, last-rc-change=1795550199", "word1, last-rc-change=1795550199"),
         ("4111111111111111", "card4111111111111111", "cardword1"),
+        ("5550199", "row#0115550199 ?q=tel%205550199", "row#011word1 ?q=tel%20word1"),
+        ("Jan", "12-Jan-2026_10", "12-Jan-2026_10"),
         ("Jan", "Jan 555 0199", "Word1 555 0199"),
         ("müller", "m&#xfc;ller m\\u00FCller", "word1 word1"),
         ("abc", "abc-20260504-120000.log", "word1-20260504-120000.log"),
@@ -151,3 +153,17 @@ def test_addresses_in_a_frame_s_header_and_the_domain_of_a_share_are_replaced(te
 
 def test_a_mail_address_in_a_url_keeps_its_form():
     assert anonymous("GET /?to=ann.lee%40acme.com&a=1") == "GET /?to=user1%40domain1.example&a=1"
+
+
+@pytest.mark.parametrize("text", ["-o rw,domain=WORKGROUP", "crush-failure-domain=rack,k=2"])
+def test_a_domain_that_names_no_site_stays(text):
+    assert anonymous(text) == text
+
+
+def test_a_description_with_a_trailing_space_is_replaced_in_a_status():
+    assert "Acme" not in anonymous('<primitive description="Acme billing "/>\na (lsb:a): Stopped Acme billing ')
+
+
+@pytest.mark.parametrize("number", ["415.555.0199", "01.23.45.67.89", "123.456.789-09"])
+def test_a_number_with_dots_that_is_no_address_can_be_hidden(number):
+    assert why_not_hidden(number) is None
