@@ -46,6 +46,7 @@ CONFIDENCES, SEVERITIES = ("certain", "likely", "possible"), ("error", "warning"
 def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     """Yield the file and the text of each entry of tables, which no call contains."""
     yield "ha_report/common/translation.py", translation.MISSING_VALUE
+    yield from (("ha_report/common/translation.py", mark) for mark in translation.PUNCTUATION)
     yield from (("ha_report/common/phrases.py", text) for _, text in _UNITS)
     changes = (*model.SENTENCES.values(), *model.SENTENCES_WITH_USER.values(), model.FALLBACK_SENTENCE)
     yield from (("ha_report/cluster/model/changes.py", text) for text in changes)

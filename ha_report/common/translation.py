@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 _PLACEHOLDER = re.compile(r"\{(\w+)(?:\|([^{}]*))?\}")
 _VALUE_MARKER = re.compile("\0(\\d+)\0")
 MISSING_VALUE = "its {name}"
+PUNCTUATION = (".", ", ", "; ")  # ends or separates the parts of a concatenation; catalogues translate it
 _SENTENCE_END = "。"  # not followed by a space
 
 Translate = Callable[[str, str | None, int | None], str | None]  # template, its plural, the count -> None: not known
@@ -127,14 +128,21 @@ class Piece(NamedTuple):
 def pieces(text: str, translate: Translate, gap: str = "") -> Iterator[Piece]:
     """Yield the parts of a text in another language."""
     if not isinstance(text, Phrase):
-        yield Piece(text, known=not re.search("[A-Za-z]{2}", text), gap=gap)
+        yield Piece(_translate_punctuation(text, translate), known=not re.search("[A-Za-z]{2}", text), gap=gap)
     elif text.template is None:
+        separator = _translate_punctuation(text.gap, translate)
         for number, part in enumerate(text.parts):
-            yield from pieces(part, translate, text.gap if number else gap)
+            yield from pieces(part, translate, separator if number else gap)
     else:
         template = translate(text.template, text.plural, text.number)
         wording = str(text) if template is None else _fill_translation(template, text.words, translate)
         yield Piece(wording, template is not None, gap)
+
+
+def _translate_punctuation(text: str, translate: Translate) -> str:
+    if text not in PUNCTUATION:
+        return text
+    return translate(text, None, None) or text
 
 
 def separator_before(before: str, piece: Piece) -> str:

@@ -54,7 +54,7 @@ def story_section(report: Report, say: Language) -> MarkdownSection:
 def story_line(step: StoryStep, day: date | None, say: Language) -> str:
     """Return one step: time, sentence, and the log line that reports it."""
     sentence = prose(step.sentence, say)
-    where = f" ({code(f'{step.source.file}:{step.source.line}')})" if step.source else ""
+    where = say.aside(code(f"{step.source.file}:{step.source.line}")) if step.source else ""
     if step.severity == "error":
         sentence = f"**{sentence}**"
     return f"- {say.text(clock_text(step.time, day))} {sentence}{where}"

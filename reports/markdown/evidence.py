@@ -93,7 +93,7 @@ def changes_section(report: Report, say: Language) -> MarkdownSection:
     day, lines = common_day(report.window), []
     for change in report.ticket.changes:
         when = say.text(clock_text(local(change.time_us, report.zone), day))
-        where = "".join(f" ({code(f'{source.file}:{source.line}')})" for source in change.sources[:1])
+        where = "".join(say.aside(code(f"{source.file}:{source.line}")) for source in change.sources[:1])
         lines.append(f"- {when} {prose(change.sentence, say)}{where}")
     return MarkdownSection(
         say("Changes ({zone})", zone=report.zone_name), lines, omitted_count=report.ticket.change_count - len(lines)

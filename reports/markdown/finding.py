@@ -145,7 +145,7 @@ def command_lines(command: StepCommand, say: Language) -> Iterator[str]:
     if command.shell:
         marks.insert(0, command.shell)
     if marks:
-        yield f"{escaped(', '.join(marks))}:"
+        yield f"{escaped(say.joined(marks))}:"
     yield from code_block([one_line(command.paste_safe_text)], "sh")
 
 

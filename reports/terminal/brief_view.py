@@ -76,7 +76,7 @@ def _state_rows(report: Summary, terminal: Terminal) -> list[str]:
 def _title_rows(headline: Headline, terminal: Terminal) -> list[str]:
     confidence = confidence_of(headline, terminal)
     title = terminal.say.text(short_title(headline.sentence))
-    rows = _wrap_and_truncate(title, TITLE_ROWS, terminal, after=f" ({confidence})" if confidence else "", later="")
+    rows = _wrap_and_truncate(title, TITLE_ROWS, terminal, after=terminal.say.aside(confidence), later="")
     return [terminal.paint(row, headline.severity) for row in rows]
 
 

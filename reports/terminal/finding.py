@@ -53,23 +53,20 @@ def title_labels(finding: Finding, terminal: Terminal) -> str:
     labels = [terminal.say(certainty_label(finding))]
     if finding.outcome:
         labels.append(terminal.say.text(finding.outcome))
-    return "; ".join(labels)
+    return terminal.say.joined(labels, "; ")
 
 
 def headline_lines(headline: Headline, terminal: Terminal) -> list[str]:
     """Return the headline, and how sure its cause is."""
     title, confidence = terminal.say.text(headline.sentence), confidence_of(headline, terminal)
-    if confidence:
-        title = f"{title} ({confidence})"
-    return terminal.wrapped(title, style=headline.severity)
+    return terminal.wrapped(title + terminal.say.aside(confidence), style=headline.severity)
 
 
 def related_trouble_lines(related: RelatedTrouble, terminal: Terminal) -> list[str]:
     """Return a further trouble of the incident, with how sure its cause is."""
     finding = related.finding
     text = terminal.say("{label}: {text}", label=related.label, text=finding.title)
-    labels = terminal.say(certainty_label(finding)), terminal.say.text(finding.outcome or "")
-    return terminal.wrapped(f"{text} ({'; '.join(filter(None, labels))})", style=finding.severity)
+    return terminal.wrapped(text + terminal.say.aside(title_labels(finding, terminal)), style=finding.severity)
 
 
 def cause_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
@@ -77,7 +74,7 @@ def cause_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     say, headline = terminal.say, report.headline
     yield from terminal.wrapped(headline.sentence, style=headline.severity)
     rule = say("rule {rule}", rule=headline.finding.rule) if headline.finding else ""
-    yield from terminal.wrapped(", ".join(filter(None, [confidence_of(headline, terminal), rule])), style="soft")
+    yield from terminal.wrapped(say.joined([confidence_of(headline, terminal), rule]), style="soft")
     yield ""
     if headline.finding:
         yield from explanation_lines(headline.finding, terminal)

@@ -134,7 +134,7 @@ def other_findings_section(report: Report, terminal: Terminal) -> Iterator[str]:
     if findings:
         yield from terminal.heading(say("Also found"))
     for finding in findings[:MAX_ROWS]:
-        title = f"{say.text(finding.title)} ({title_labels(finding, terminal)})"
+        title = say.text(finding.title) + say.aside(title_labels(finding, terminal))
         yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
         yield from explanation_lines(finding, terminal, "    ")
     yield from omitted_count_lines(len(findings), MORE_FINDINGS, terminal)
@@ -198,11 +198,11 @@ def cluster_section(report: Report, terminal: Terminal) -> Iterator[str]:
 
 def card_text(card: NodeCard, terminal: Terminal) -> str:
     """Return a node with its state and resources: "node01 (online, DC): r_ip"."""
-    state = ", ".join([card.node.state or terminal.say("state unknown"), *card.node.roles])
+    state = terminal.say.joined([card.node.state or terminal.say("state unknown"), *card.node.roles])
     resources = list_text([resource_with_role(resource) for resource in card.resources], MAX_ROWS)
     if resources:
-        return f"{card.node.name} ({state}): {terminal.say.text(resources)}"
-    return f"{card.node.name} ({state})"
+        return f"{card.node.name}{terminal.say.aside(state)}: {terminal.say.text(resources)}"
+    return f"{card.node.name}{terminal.say.aside(state)}"
 
 
 def inputs_section(report: Report, terminal: Terminal) -> Iterator[str]:

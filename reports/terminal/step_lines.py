@@ -71,7 +71,7 @@ def _commented_lines(commands: Sequence[StepCommand], terminal: Terminal, indent
 def _labels(commands: Sequence[StepCommand], terminal: Terminal) -> Iterator[str]:
     shells = [command.shell for command in commands if command.shell]
     for command in commands:
-        yield ", ".join(map(terminal.say.text, (*_shell_label(command, shells), *command.inline_labels)))
+        yield terminal.say.joined((*_shell_label(command, shells), *command.inline_labels))
 
 
 def _label_style(command: StepCommand) -> str:

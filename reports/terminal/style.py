@@ -3,7 +3,7 @@
 No control character of a log reaches the terminal; colours are added here, and only if they are wanted.
 
 A Japanese character takes two columns, and a line may end after it.  Punctuation that must not begin a line stays with the
-character before it (JIS X 4051, a part of kinsoku shori).
+character before it, and an opening bracket with what follows it (JIS X 4051, a part of kinsoku shori).
 """
 
 import re
@@ -21,8 +21,11 @@ NEVER_STARTS_LINE = "、。，．：；？！）］｝」』】〉》ーぁぃ�
 NEVER_ENDS_LINE = "（［｛「『【〈《"
 _FIRST_WIDE = "\u2e80"  # for a quick test, since _WIDE takes 4 ms to compile
 _WIDE = f"[{_FIRST_WIDE}-\u9fff\uf900-\ufaff\uff01-\uff60\uffe0-\uffe6]"
+_OPENING = rf"[{NEVER_ENDS_LINE}(\[]"
+_CLOSING = rf"[{NEVER_STARTS_LINE})\]]|[:;,.](?![!-~])"  # not the start of "::1" or ".pgpass"
+_NARROW_WORD = rf"(?:(?![(\[]?{_WIDE})\S)+"
 # Compiled on first use, since that takes 5 ms.
-_UNBREAKABLE_UNIT = rf"\s+|[{NEVER_ENDS_LINE}]*{_WIDE}[{NEVER_STARTS_LINE}]*|(?:(?!{_WIDE})\S)+[{NEVER_STARTS_LINE}]*"
+_UNBREAKABLE_UNIT = rf"\s+|{_OPENING}*(?:{_WIDE}|{_NARROW_WORD})(?:{_CLOSING})*"
 
 
 class Terminal(NamedTuple):
@@ -91,9 +94,20 @@ def _unbreakable_units(text: str, most: int) -> Iterator[str]:
     """Yield the parts of a text within which no line may end."""
     for unit in re.findall(_UNBREAKABLE_UNIT, text):
         if display_width(unit) > most:
-            yield from (unit[at : at + most] for at in range(0, len(unit), most))
+            yield from _cut_to_width(unit, most)
         else:
             yield unit
+
+
+def _cut_to_width(word: str, most: int) -> Iterator[str]:
+    """Yield the parts of a word that is wider than `most` columns."""
+    start, columns = 0, 0
+    for index, width in enumerate(map(display_width, word)):
+        if columns + width > most:
+            yield word[start:index]
+            start, columns = index, 0
+        columns += width
+    yield word[start:]
 
 
 def display_width(text: str) -> int:

@@ -5,6 +5,7 @@ Babel is needed only to make them (tools/translations.py).
 """
 
 import gettext
+from collections.abc import Iterable
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -47,6 +48,14 @@ class Language(NamedTuple):
         if self.code != "en" and isinstance(text, Phrase):
             return translated(text, self.template)
         return str(text)
+
+    def joined(self, texts: Iterable[str], gap: str = ", ") -> str:
+        """Return the non-empty texts in this language, separated by its form of `gap`."""
+        return self.text(Phrase.joined(texts, gap))
+
+    def aside(self, remark: str) -> str:
+        """Return a remark in this language's brackets, to be appended to a text; nothing for an empty one."""
+        return self.text(Phrase(" ({remark})", remark=remark)) if remark else ""
 
     def pieces(self, text: str) -> list[Piece]:
         """Return the parts of a text, each translated if the catalogue has it."""

@@ -62,7 +62,8 @@ def test_every_english_sentence_is_marked_as_english(browser, address):
     """Four English words in a row, each of small letters, are a sentence of ours that nobody translated."""
     opened(browser, address)
     sentence = re.compile(r"\b[a-z]{2,} [a-z]{2,} [a-z]{2,} [a-z]{2,}\b")
-    own = [re.sub(r"\([^()]*\)", "", text) for text in browser.execute_script(OWN_WORDS)]  # in brackets agents speak
+    # In brackets agents speak.
+    own = [re.sub(r"\([^()]*\)|（[^（）]*）", "", text) for text in browser.execute_script(OWN_WORDS)]
     assert [text for text in own if sentence.search(text)] == []
 
 

@@ -1,5 +1,6 @@
 """Lines of a terminal, in Latin letters and in Japanese."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -36,6 +37,19 @@ def test_no_line_begins_with_a_prohibited_character(text):
         if line[0] in NEVER_STARTS_LINE and text.lstrip()[:1] not in NEVER_STARTS_LINE and " " not in text
     ]
     assert "".join("".join(lines).split()) == "".join(text.split())
+
+
+@pytest.mark.parametrize(
+    "text", ["停止中（node01）: 不明", "出力「No route」", "shop(サービス)です", "助言 [設定]: なし"]
+)
+def test_brackets_and_colons_stay_with_their_words(text):
+    for length in range(20):
+        lines = wrapped(f"{'x' * length} {text}", 20, "", "")
+        assert [line for line in lines if line[-1] in "（「([" or line[0] in "）」)]:"] == []
+
+
+def test_a_long_word_in_brackets_is_cut_to_the_width():
+    assert wrapped("（/var/lib/pacemaker）", 12, "", "") == ["（/var/lib/p", "acemaker）"]
 
 
 def test_english_wraps_at_spaces():

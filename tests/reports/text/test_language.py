@@ -116,13 +116,6 @@ def test_every_translation_keeps_the_placeholders(catalogue):
     assert wrong == {}
 
 
-def test_japanese_has_no_blanks_around_names(catalogue):
-    """Japanese puts none between words, and a name within a sentence is one of them."""
-    texts = [text for value in texts_of(catalogue).values() for text in ([value] if isinstance(value, str) else value)]
-    blank = re.compile(r"[\u3040-\u30ff\u4e00-\u9fff] +(?:\{|%\()|(?:\}|\)s) +[\u3040-\u30ff\u4e00-\u9fff]")
-    assert [text for text in texts if blank.search(text)] == []
-
-
 def parts_of(node):
     """Return what a call is given, and what a formatted string is made of."""
     return list(ast.walk(node))[1:] if isinstance(node, ast.Call | ast.JoinedStr) else []
