@@ -1,1 +1,1 @@
-"""The planner: it chooses one way back for each service that is down, and orders all steps of an answer."""
+"""The planner: it chooses one way to restore each service that is down, and orders all steps of an answer."""

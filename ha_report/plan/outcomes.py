@@ -21,7 +21,6 @@ from ha_report.results.command import Command
 from ha_report.results.step import Outcome, Step, Steps, Transition
 
 _MAX_REHEARSED_STEPS = 40  # each runs the scheduler
-_MAX_SINGLE_ACTIONS = 4  # of a step; the rest are rehearsed together
 _KINDS = ("start", "demote", "promote", "move", "restart", "stop")  # in the order in which they are told
 # If the CIB is the same after these, they have nothing to do.
 _DELETING_VERBS = (Verb.CLEAR_FAILURES, Verb.CLEAR_BANS, Verb.REMOVE_CONSTRAINT)
@@ -43,7 +42,7 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
             continue
         alternatives = tuple(_with_possible_interruptions(data, other, state) for other in choices[1:])
         first = replace(choices[0], purpose=step.purpose, subject=step.subject, alternatives=alternatives)
-        after = _after_each_command(state, first)
+        after = state.after_each(first.actions)
         is_decisive = state.is_certain or any(action.settles_fencing for action in first.actions)
         if can_promise and is_decisive and after and after.is_certain:
             yield _with_outcome(data, first, state, after)
@@ -54,27 +53,26 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
     yield from steps[_MAX_REHEARSED_STEPS:]
 
 
-def _after_each_command(state: SettledCluster, step: Step) -> SettledCluster | None:
-    """Rehearse a step.  The cluster does not wait for its last command."""
-    after: SettledCluster | None = state
-    for action in step.actions[:_MAX_SINGLE_ACTIONS]:
-        after = after and after.after([action])
-    return after and after.after(step.actions[_MAX_SINGLE_ACTIONS:])
-
-
 def _is_void(state: SettledCluster, step: Step) -> bool:
     only_deletes = bool(step.actions) and all(action.verb in _DELETING_VERBS for action in step.actions)
     return only_deletes and state.is_certain and state.after(step.actions) is state
 
 
 def _with_possible_interruptions(data: ClusterData, step: Step, before: SettledCluster) -> Step:
-    after = _after_each_command(before, step)
+    after = before.after_each(step.actions)
     stopped = interrupted_resources(data, before, after) if after else []
-    interrupted = [name for name in stopped if not present_state(data).is_down(name)]
+    interrupted = [name for name in stopped if not _is_still_down(data, name, before)]
     if not interrupted:
         return step
     resources = listed(collapse_groups(data, interrupted))
     return _as_interrupting(step, Phrase("This may interrupt {resources}.", resources=resources))
+
+
+def _is_still_down(data: ClusterData, name: str, state: SettledCluster) -> bool:
+    """Say whether a resource is down now, and none of the steps that led to a state has started it."""
+    operations = operations_between(starting_state(data) or state, state)
+    is_restored = any(each.task == "start" and each.resource == name for each in operations)
+    return bool(present_state(data).is_down(name)) and not is_restored
 
 
 def operations_between(before: SettledCluster, after: SettledCluster) -> Sequence[Operation]:

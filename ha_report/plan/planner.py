@@ -195,7 +195,7 @@ class _Planner:
         )
 
     def _unrepaired_part(self, finding: Finding) -> Finding:
-        """Return a finding without the steps that the ways back have taken, or have made needless."""
+        """Return a finding without the steps that restoring the services has taken, or has made needless."""
         steps = finding.steps
         if id(finding) in self._repaired:
             taken = procedure_for([finding], ()).preparing

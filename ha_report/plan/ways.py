@@ -1,4 +1,4 @@
-"""Finds a way back for a service: a node, with a step for each of its obstacles."""
+"""Finds a way to restore a service: a node, with a step for each of its obstacles."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
@@ -96,11 +96,11 @@ class WayFinder:
         return obstacles_on(state, self._resources, state.cluster.node(node.name) or node)
 
     def _rehearsed(self, removals: Sequence[Removal], node: Node, *, may_wait: bool = True) -> Way | None:
-        """Return the way that removals make, if it works when the cluster acts after each step."""
+        """Return the way that removals make, if it works when the cluster acts after each command."""
         steps = each_once(self._data, joined(removal.procedure for removal in removals).steps)
         state: SettledCluster | None = self._start
         for step in steps:
-            state = state and state.after(step.actions)
+            state = state and state.after_each(step.actions)
         if not removals or state is None or not state.is_certain:
             return None
         if not (all(map(state.serves, self._resources)) or (may_wait and self._waits_only_for_agents(state, node))):

@@ -48,7 +48,7 @@ def test_a_shared_step_appears_once_per_node(data, node, count):
     assert commands(data, *findings).count("restore disk") == count
 
 
-def test_a_workaround_is_the_only_way_back_and_the_repair_follows(data):
+def test_a_workaround_alone_restores_the_service_and_the_repair_follows(data):
     broken = failure(data, "a", change("disk"))
     broken = broken._replace(steps=(*broken.steps, replace(change("spare"), kind=StepKind.WORKAROUND)))
     assert commands(data, broken) == ["restore spare", "repair disk", "repair a"]
@@ -85,7 +85,7 @@ def test_a_shared_clean_up_follows_the_last_repair_that_needs_it(data):
     assert commands(data, first, failure(data, "a", change("replica"), purpose=Purpose.REPAIR)) == expected
 
 
-def test_another_incident_adds_only_its_way_back(data):
+def test_another_incident_adds_only_its_restoring_steps(data):
     other = failure(data, "b")
     other = other._replace(steps=(*other.steps, change("tuning")))
     assert commands(data, failure(data, "a"), others=[other]) == ["restore a", "restore b"]

@@ -23,7 +23,7 @@ def test_an_edit_is_not_undone_by_hand_and_then_corrected_as_well(case):
 
 
 @each_case(["field/second-night/10-two-faults"])
-def test_the_guesses_of_an_earlier_incident_are_no_part_of_the_way_back(case):
+def test_the_guesses_of_an_earlier_incident_are_no_part_of_the_restoring_steps(case):
     fix, clean_up = (step for step in restoring(case) if step.subject == "g_db")
     assert "innodb_bufer_pool_size" in fix.sentence
     assert clean_up.is_clean_up

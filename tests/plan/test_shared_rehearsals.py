@@ -26,3 +26,8 @@ def test_a_large_cluster_keeps_few_states(read, monkeypatch):
     monkeypatch.setattr(settled_cluster, "_MAX_KEPT_SCORES", 0)
     state = starting_state(read(files={"cib.xml": CIB}))
     assert len(state.after([STOP]).after([START]).after([STOP]).rehearsed) == 1
+
+
+def test_the_cluster_acts_between_the_commands_of_a_step(read):
+    state = starting_state(read(files={"cib.xml": CIB}))
+    assert state.after_each([STOP, START]).result is state.after([STOP]).after([START]).result

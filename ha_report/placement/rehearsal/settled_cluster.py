@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import partial
 from itertools import pairwise
 from typing import NamedTuple
@@ -21,6 +21,7 @@ from ha_report.placement.rehearsal.edits import edited, resource_named
 from ha_report.placement.what_if import map_node_state, with_results
 
 _MAX_TRANSITIONS = 6  # a guest node, a promotion and its dependents each take another
+_MAX_SINGLE_ACTIONS = 4  # of a step; the rest are rehearsed together
 _MAX_KEPT_SCORES = 20_000  # of all remembered states: each has one for every resource on every node
 
 Places = dict[str, dict[str, bool]]  # for each primitive its nodes, and whether it is promoted there
@@ -71,6 +72,13 @@ class SettledCluster(NamedTuple):
             del self.rehearsed[next(iter(self.rehearsed))]  # the least recently used
         self.rehearsed[key] = state._replace(rehearsed=self.rehearsed)
         return self.rehearsed[key]
+
+    def after_each(self, actions: Sequence[Action]) -> SettledCluster | None:
+        """Return the state after the commands of a step.  The cluster does not wait for the last of them."""
+        state: SettledCluster | None = self
+        for action in actions[:_MAX_SINGLE_ACTIONS]:
+            state = state and state.after([action])
+        return state and state.after(actions[_MAX_SINGLE_ACTIONS:])
 
 
 def settled(result: SchedulerResult, done: tuple[Operation, ...] = ()) -> SettledCluster:

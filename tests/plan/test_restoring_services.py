@@ -145,6 +145,18 @@ def test_while_an_operation_runs_a_step_warns_but_promises_nothing(plan):
     assert not any(step["outcome"] for step in steps)
 
 
+def test_a_step_warns_that_it_may_interrupt_what_an_earlier_step_has_restored(plan):
+    constraints = (
+        location("cli-ban-mail-on-fir", "mail", "fir"),
+        location("not-here", "web", "fir"),
+        *(location(f"home-{name}", name, "elm", 50) for name in ("mail", "lists", "news")),
+    )
+    # The cluster is about to start news, so nothing is promised.
+    steps = plan(["mail", "web", "lists", "news"], *constraints, elm=node(STANDBY), fir=node(ran=history("lists")))
+    assert changes(steps)[:2] == ["clear bans mail fir", "set node attribute elm standby"]
+    assert steps[1]["text"].startswith("This may interrupt mail and lists.")
+
+
 @pytest.mark.parametrize(("agent", "is_warned"), [("Filesystem", True), ("Dummy", False)])
 def test_a_way_around_a_failure_warns_that_damaged_data_would_follow(plan, agent, is_warned):
     start = history("web", rc=1).replace("_last_0", "_last_failure_0").removesuffix("</lrm_resource>")
