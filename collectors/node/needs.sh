@@ -31,6 +31,7 @@ needs() {
     add_need_rows file_digests
     add_need_rows certificates_and_keys
     add_need_rows owning_packages
+    processes_of_hidden >>"$need_rows"
     # Only root sees the processes of all accounts.
     [ "$own_id" != 0 ] || echo 'end - needs' >>"$need_rows"
     as_need_lines <"$need_rows"

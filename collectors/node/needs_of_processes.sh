@@ -82,13 +82,36 @@ END {
         print "peer", socket[inode], peers[inode]
 }'
 
+# Prints what ties each process to a resource: its environment, its unit and its parent.
+marks_of_processes() {
+    grep -a -H -z '^OCF_RESOURCE_INSTANCE=[A-Za-z0-9._:-]*$' /proc/[0-9]*/environ | tr '\0' '\n'
+    grep -a -H '' /proc/[0-9]*/cgroup /proc/[0-9]*/stat
+}
+
 needs_of_processes() {
-    {
-        numbers_in_pid_files
-        grep -a -H -z '^OCF_RESOURCE_INSTANCE=[A-Za-z0-9._:-]*$' /proc/[0-9]*/environ | tr '\0' '\n'
-        grep -a -H '' /proc/[0-9]*/cgroup /proc/[0-9]*/stat
-    } | awk "$members_of_resources" "$need_rows" - >"$work/need-scan/members"
+    { numbers_in_pid_files; marks_of_processes; } | awk "$members_of_resources" "$need_rows" - >"$work/need-scan/members"
     [ ! -s "$work/need-scan/members" ] || views_of_processes <"$work/need-scan/members" | awk "$uses_of_processes" "$work/need-scan/members" -
+}
+
+# Prints the processes of the resources that `hide_unconcerned` has hidden.  Otherwise one that serves or holds a port of
+# a failed resource would seem to run outside the cluster.
+processes_of_hidden() {
+    local hidden_pid hidden_id hidden_place hidden_name
+    [ -s "$work/whole-cib.xml" ] || return 0
+    { hidden_services; marks_of_processes; } | awk "$members_of_resources" | while read -r hidden_pid hidden_id hidden_place _; do
+        if [ "$hidden_place" -le 100 ] && read -r hidden_name _ <"/proc/$hidden_pid/comm"; then
+            printf 'process %s %s %s\n' "$hidden_id" "$hidden_pid" "$hidden_name"
+        fi
+    done
+}
+
+# Prints the rows AGENT and UNIT of these resources.
+hidden_services() {
+    awk "${services_of_cib-}" "$work/whole-cib.xml" | awk -v names=" ${unconcerned-} " '$1 == "AGENT" && index(names, " " $2 " ") {
+        print
+        sub(/\.service$/, "", $5)
+        if ($3 != "ocf") print "UNIT", $2, $5 ".service"
+    }'
 }
 
 # Reads the pid files of the resources that are not units.  A server that sets its title overwrites its environment.

@@ -135,9 +135,8 @@ find_agent() {
 
 # Prints whether each agent is installed, and below it the elements of its meta-data without their descriptions.
 agents() {
-    local agent_class agent_provider agent_type agent_name agent_state
-    # shellcheck disable=SC2046  # plain names
-    fetch_unit_needs $(units_in_use)
+    local agent_class agent_provider agent_type agent_name agent_state agent_has_units
+    agent_has_units=''
     expect_strays
     agents_in_use | while read -r agent_class agent_provider agent_type; do
         agent_name=$agent_class:$agent_type agent_state=installed
@@ -145,6 +144,10 @@ agents() {
         find_agent "$agent_class" "$agent_provider" "$agent_type"
         case $agent_class:$agent_file in
         systemd: | service:)
+            # Only now, so that the agents before it are listed even if systemd hangs.
+            # shellcheck disable=SC2046  # plain names
+            [ -n "$agent_has_units" ] || fetch_unit_needs $(units_in_use)
+            agent_has_units=yes
             case $(unit_needs "$agent_type" LoadState) in '') continue ;; *=not-found) agent_state=missing ;; esac ;;
         *:) continue ;;
         *) [ -f "$agent_file" ] || agent_state=missing ;;

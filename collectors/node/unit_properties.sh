@@ -28,7 +28,8 @@ fetch_unit_needs() {
             fetched_text="$fetched_text$fetched_line
 "
         else
-            printf %s "$fetched_text" >"$work/unit.${1%.service}"
+            # Another lane may be reading what it has fetched itself.
+            [ -s "$work/unit.${1%.service}" ] || printf %s "$fetched_text" >"$work/unit.${1%.service}"
             fetched_text=''
             shift
         fi

@@ -53,6 +53,15 @@ def test_an_unconcerned_resource_is_examined_only_if_it_has_failed_meanwhile(nod
     assert node.sh("unconcerned='idle r'; note_resources; parameter_paths", shell).split() == ["/idle2", "/r"]
 
 
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+@pytest.mark.parametrize("mark", ["cgroup:0::/system.slice/idle.service", "environ:OCF_RESOURCE_INSTANCE=idle"])
+def test_of_an_unconcerned_resource_only_the_processes_are_recorded(node, shell, mark):
+    write_cib(node, ["idle", "r"], FAILED)
+    marks = f'marks_of_processes() {{ echo /proc/$$/{mark}; grep -H "" /proc/$$/stat; }}'
+    pid, *rows = node.sh(f"{marks}; echo $$; unconcerned=idle; note_resources; needs", shell).splitlines()
+    assert [row.split()[:3] for row in rows if "\tidle\t" in row] == [["process", "idle", pid]]
+
+
 def test_the_paths_of_a_failed_resource_come_first(node):
     write_cib(node, ["a", "b", "r"], FAILED)
     assert node.sh("max_paths=1; service_paths").startswith("missing\t/r\n")
@@ -73,3 +82,12 @@ def test_a_folder_that_others_can_replace_is_not_learnt_as_closed(node):
     (node.root / "open").chmod(0o777)
     reach = f"for name in closed open open/below; do reach {node.root}/$name/a; done"
     assert node.sh(f"closed_folders=' {node.root} '; {reach}; echo $closed_folders").split() == ["/closed"]
+
+
+def test_ocf_agents_are_listed_before_systemd_is_asked_as_it_may_hang(node):
+    (node.root / "run/systemd/system").mkdir(parents=True)
+    node.write(
+        "work/cib.xml", '<primitive class="systemd" type="a"/>\n<primitive class="ocf" provider="b" type="c"/>\n'
+    )
+    said = node.sh("exec 7>&1; systemctl() { echo asked >&7; }; agents")
+    assert said.splitlines()[:2] == ["ocf:b:c missing", "asked"]
