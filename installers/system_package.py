@@ -171,7 +171,7 @@ def build_rpm(files: Path, package: Package, dist: Path) -> Path:
     folder = files.with_name("rpm")
     output("rpmbuild", "-bb", "--define", f"_topdir {folder}", "--define", f"_rpmdir {folder}", spec)
     [built] = folder.rglob("*.rpm")
-    return built.replace(dist / built.name)
+    return Path(shutil.move(built, dist / built.name))  # the temporary directory may be on another file system
 
 
 def output(*command: object) -> str:

@@ -1,9 +1,13 @@
 """A release has all packages of its version, their checksums, and its entry of the changelog."""
 
+import shutil
 import subprocess
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 
+from installers import system_package
 from tests.support.paths import ROOT
 
 PACKAGES = (
@@ -50,3 +54,12 @@ def test_a_tag_of_another_version_stops_the_release(dist, version, complaint):
     done = prepare(dist, version)
     assert done.returncode == 1
     assert complaint in done.stderr
+
+
+@pytest.mark.installers
+@pytest.mark.skipif(not shutil.which("rpmbuild"), reason="rpmbuild builds the package for RPM")
+def test_the_rpm_reaches_a_checkout_on_another_file_system_as_in_a_container(tmp_path):
+    (tmp_path / "site").mkdir()
+    files = system_package.tree(tmp_path / "site", tmp_path / "tree")
+    with TemporaryDirectory(dir="/dev/shm") as dist:
+        assert system_package.build_rpm(files, system_package.Package("1.2.0", "3.12"), Path(dist)).is_file()
