@@ -68,7 +68,8 @@ def test_the_help_text_of_a_program_decides_nothing():
     assert report.proof(report.headline.evidence).highlighted_words == ("No interface found",)
 
 
-def test_a_long_title_keeps_the_end_of_its_message_in_a_list_and_can_still_be_translated():
+@pytest.mark.parametrize("language", ["en", pytest.param("ja", marks=pytest.mark.translations)])
+def test_a_long_title_keeps_the_end_of_its_message_in_a_list_and_can_still_be_translated(language):
     def title(why):
         words = {"resource": "db", "attempted": Phrase("could not start"), "where": "", "why": why}
         return Phrase("{resource} {attempted}{where}: {why}", **words)
@@ -77,7 +78,7 @@ def test_a_long_title_keeps_the_end_of_its_message_in_a_list_and_can_still_be_tr
     cut = short_title(title("the pool cannot be imported " * 9 + "from sdb"))
     assert len(cut) <= LONGEST_TITLE
     assert cut.endswith("from sdb")
-    assert "could not start" not in language_of("ja").text(cut)
+    assert ("could not start" in language_of(language).text(cut)) is (language == "en")
 
 
 def test_parts_of_one_aspect_share_a_label_and_a_quotation_is_labelled_with_its_speaker():

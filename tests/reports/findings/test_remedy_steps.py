@@ -47,7 +47,13 @@ def test_a_command_names_its_own_machine_and_effect_whatever_its_sentence_says(c
     assert tuple(map(language_of("en").text, labels)) == expected
 
 
-@pytest.mark.parametrize(("code", "label"), [("en", "on node01, reads only"), ("ja", "実行ノード: node01（参照のみ）")])
+@pytest.mark.parametrize(
+    ("code", "label"),
+    [
+        ("en", "on node01, reads only"),
+        pytest.param("ja", "実行ノード: node01（参照のみ）", marks=pytest.mark.translations),
+    ],
+)
 def test_each_language_joins_machine_and_effect_its_own_way(code, label):
     assert [language_of(code).text(mark) for mark in laid_out(LOOK.on("node01")).inline_labels] == [label]
 

@@ -36,6 +36,7 @@ def test_what_has_no_translation_is_marked_as_english():
     assert phrase("Words of an agent", JAPANESE) == '<span lang="en">Words of an agent</span>'
 
 
+@pytest.mark.translations
 def test_a_phrase_is_printed_in_the_language_of_the_page():
     assert printable(Phrase("no time"), JAPANESE) == JAPANESE.gettext("no time") != "no time"
 

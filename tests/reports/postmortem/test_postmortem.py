@@ -63,6 +63,7 @@ def nic():
     return report_of(demo.path("nic"))
 
 
+@pytest.mark.translations
 def test_the_japanese_postmortem_has_the_same_lines_and_no_english_sentence(nic):
     english, japanese = render(nic), render(nic, "ja")
     assert len(japanese.splitlines()) == len(english.splitlines())
