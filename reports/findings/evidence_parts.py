@@ -26,7 +26,7 @@ _ASPECTS = {
     "differs": Aspect.DIFFERS,
     "waited": Aspect.SAID,
 }
-_LABELS = {"done": Phrase("Done before"), "waited": Phrase("Meanwhile")}
+_LABELS = {"done": Phrase("Recent activity"), "waited": Phrase("Meanwhile")}
 
 
 class _Entry(NamedTuple):
