@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from ha_report.answer import data_at_risk, events
 from ha_report.answer.alike_troubles import alike_troubles
 from ha_report.answer.double_promotions import double_promotion_warnings
 from ha_report.answer.file_gaps import gaps_for
@@ -51,8 +52,7 @@ def _causes_in_order(data: ClusterData, choice: Choice, findings: Sequence[Findi
 
 def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Answer:
     """Return the answer with its events and its plan.  `findings` are those of all incidents."""
-    from ha_report.answer import events  # noqa: PLC0415 - a plugin needs neither
-    from ha_report.plan.planner import plan_of  # noqa: PLC0415
+    from ha_report.plan.planner import plan_of  # noqa: PLC0415 - a plugin needs no planner
 
     answer, subject = _causes_in_order(data, choice, findings, state), choice.subject
     answer = answer._replace(
@@ -63,8 +63,6 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     )
     own, account, has_lost_writes = _findings_with_steps(answer, subject), None, False
     if replicated_resources(data):
-        from ha_report.answer import data_at_risk  # noqa: PLC0415 - only with replication
-
         warnings = data_at_risk.warnings_for(data, subject.incident)
         texts = (data_at_risk.text_beside(answer.headline.finding, warning) for warning in warnings)
         answer = answer._replace(data_warnings=(*answer.data_warnings, *texts))

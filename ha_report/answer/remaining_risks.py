@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from ha_report.answer.hana_takeover import takeover_lines
 from ha_report.answer.outage_names import service_name
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
@@ -87,8 +88,6 @@ def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
     names = resources_without_replica(data)
     gaps = lasting_gaps(data)
     if has_hana(data):
-        from ha_report.answer.hana_takeover import takeover_lines  # noqa: PLC0415 - only for HANA
-
         lines = takeover_lines(data, names)
         yield from lines.values()
         names = [name for name in names if name not in lines]

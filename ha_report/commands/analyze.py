@@ -20,6 +20,7 @@ from ha_report.commands.page_contents import page_contents_text
 from ha_report.commands.progress import progress_bar
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_atomically
+from ha_report.incidents.choice import chosen_incident
 from ha_report.masking.mask import Mask
 from ha_report.reading.read_sources import read_cluster_data, source_base_name
 from ha_report.reporting.masked_report import report_on
@@ -120,11 +121,7 @@ def write_report(
             sources, zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
         ) as (data, problems),
     ):
-        chosen = None
-        if choice is not None:
-            from ha_report.incidents.choice import chosen_incident  # noqa: PLC0415 - only with --incident
-
-            chosen = chosen_incident(data, choice, zone)
+        chosen = None if choice is None else chosen_incident(data, choice, zone)
         mask = Mask(data, secrets=redact, pseudonyms=pseudonyms)
         contents = report_on(data, mask, Question(chosen), logs=logs)
         progress.writing()

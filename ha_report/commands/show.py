@@ -20,6 +20,7 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
+from ha_report.diagnosis.trace import trace_of
 from ha_report.errors import CHECK_FAILED
 from ha_report.incidents.choice import chosen_incident
 from ha_report.incidents.model import Incident
@@ -223,8 +224,6 @@ def _full_report(data: ClusterData, diagnosis: Diagnosis, question: Question, ma
 
 
 def _trace_text(data: ClusterData, diagnosis: Diagnosis, mask: Mask) -> str:
-    from ha_report.diagnosis.trace import trace_of  # noqa: PLC0415
-
     encoding = sys.stdout.encoding or "ascii"
     lines = [visible(line.replace("\n", " ")) for line in trace_of(data, diagnosis, mask(diagnosis.claims))]
     return "\n".join(lines or ["No rule made a claim."]).encode(encoding, "replace").decode(encoding)

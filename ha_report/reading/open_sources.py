@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, BinaryIO, NamedTuple
 
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive_file
+from collectors.archives.split_parts import ArchiveParts, join, parts_of
 from ha_report import demo
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import UNPACKED_AS, InputFile
@@ -28,7 +29,6 @@ from parsers.source_files import MemberChoice, files_of
 
 if TYPE_CHECKING:
     from collectors.archives.safe_members import UnpackResult
-    from collectors.archives.split_parts import ArchiveParts
 
 MAX_NESTED = 100  # archives inside the sources that are unpacked
 MAX_NESTING_DEPTH = 3  # levels of archives within archives
@@ -185,16 +185,12 @@ def _archives_in(container: OpenedSource) -> Iterator[tuple[str, Path | ArchiveP
 
 def _split_archive_parts(path: Path) -> ArchiveParts | None:
     if path.name.endswith(_FIRST_PARTS):
-        from collectors.archives.split_parts import parts_of  # noqa: PLC0415
-
         with suppress(OSError):  # the error is reported when the file is opened
             return parts_of(path)
     return None
 
 
 def _join_parts(display_name: str, parts: ArchiveParts, into: Path) -> Path:
-    from collectors.archives.split_parts import join  # noqa: PLC0415
-
     try:
         return join(parts, into)
     except OSError as problem:

@@ -19,6 +19,7 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.changes.limits import notes_on_limits
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.views.build_summary import (
     ANY_INCIDENT,
@@ -27,8 +28,11 @@ from ha_report.views.build_summary import (
     state_of,
     summary_of,
 )
+from ha_report.views.configuration_table import settings_of
 from ha_report.views.context_lines import line_contexts, with_routine_marked
+from ha_report.views.hana_periods import hana_periods
 from ha_report.views.node_cards import node_cards, stopped_resources
+from ha_report.views.replication import copy_periods, gap_entries
 from reports.content.report_data import Excerpt, Placement, Report, StoryStep, Timeline
 from reports.incident_list.model import IncidentEntry
 
@@ -59,8 +63,6 @@ def build_report(
     `answers` say where each resource may run.  A report on a chosen incident has only the findings of that incident.
     """
     from ha_report.answer.event_importance import event_table_of  # noqa: PLC0415 - a terminal shows none
-    from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window  # noqa: PLC0415 - a terminal shows none
-    from ha_report.views.configuration_table import settings_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.incident_tabs import other_tabs, tab_findings, tab_periods  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.ticket_details import ticket_details  # noqa: PLC0415 - a terminal shows none
@@ -84,12 +86,8 @@ def build_report(
 
         report.charts = metric_charts(data, shown)
     if replicated_resources(data):
-        from ha_report.views.replication import copy_periods, gap_entries  # noqa: PLC0415 - only with replication
-
         report.copies, report.replication_gaps = tuple(copy_periods(data)), tuple(gap_entries(data, findings))
     if has_hana(data):
-        from ha_report.views.hana_periods import hana_periods  # noqa: PLC0415 - only for HANA
-
         report.hana_periods = tuple(hana_periods(data))
     report.settings, report.changes = settings_of(data), changes_of(data)
     report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in data.strangers)

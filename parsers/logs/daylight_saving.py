@@ -8,6 +8,7 @@ from operator import sub
 from pathlib import Path
 from typing import NamedTuple
 
+from ha_report.cluster.clocks.changing_zone import ChangingZone
 from ha_report.cluster.time_tolerances import IDLE_LOG, LINES_OUT_OF_ORDER
 from ha_report.common.times import SECOND, instant, named_zone
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
@@ -129,7 +130,5 @@ def changing_zone(zone: tzinfo, written_offsets_s: set[int], begin_us: int, end_
     for rules in filter(None, chain([zone], map(named_zone, names))):
         offsets_s = {(moment.astimezone(rules).utcoffset() or timedelta(0)).total_seconds() for moment in moments}
         if len(offsets_s) > 1 and (offsets_s == written_offsets_s or not names):
-            from ha_report.cluster.clocks.changing_zone import ChangingZone  # noqa: PLC0415 - twice a year
-
             return ChangingZone(rules, moments[-1])
     return None

@@ -17,6 +17,7 @@ from reports.exports.json_values import bounds_entry, iso_or_none, source_entry
 from reports.exports.observed_json import observed_entry
 from reports.exports.placement_json import placement_answer_entries
 from reports.exports.plan_json import plan_entries
+from reports.exports.replication_json import copy_entry, gap_entry
 from reports.text.control_characters import encodable
 from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_times
 
@@ -124,8 +125,6 @@ def document_without_events(report: Report) -> dict[str, Any]:
         "plan": plan_entries(report.answer.plan),
     }
     if report.copies:
-        from reports.exports.replication_json import copy_entry, gap_entry  # noqa: PLC0415 - only with replication
-
         document["copies"] = [copy_entry(period) for period in report.copies]
         document["replication_gaps"] = [gap_entry(gap) for gap in report.replication_gaps]
     if report.hana_periods:

@@ -16,6 +16,7 @@ from ha_report.cluster.nodes.drbd_status import (
 )
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.common.translation import Phrase
+from ha_report.copies import hana_replication as hana
 from ha_report.copies.copy_sentences import witness_words
 from ha_report.copies.drbd_health import DETACHED, is_paused, own_disk_state
 from ha_report.copies.model import BROKEN, CopyState
@@ -249,8 +250,6 @@ def _check_hana_replication(data: ClusterData) -> Verdicts:
 
 
 def _hana_verdict(data: ClusterData, resource: str, sid: str) -> Verdict:
-    from ha_report.copies import hana_replication as hana  # noqa: PLC0415 - only for HANA
-
     database, copies = hana.HanaDatabase(sid, resource), copies_at(data, resource)
     steps = [sap.HANA_REPLICATION.fill(sid=sid).on(Place.UNKNOWN)]
     verify = [Step.run(Phrase("The secondary must have the state SOK:"), watch_attributes(data))]

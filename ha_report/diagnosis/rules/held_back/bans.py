@@ -52,7 +52,6 @@ from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
-from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.history.model import BanCause
 from ha_report.history.operations.folded_failures import failures
@@ -170,7 +169,7 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
         if pinned_to:
             clauses.append(Phrase("is pinned to {nodes}", nodes=pinned_to))
         bans_current_node = any(_bans_where_it_runs(data, name, constraint) for constraint in move_constraints)
-        bans = [ban for ban in facts_of_resource(data, name, FactKind.BANNED) if ban.lasts and ban.constraint]
+        bans = [ban for ban in present_state(data).facts_of_resource(name, FactKind.BANNED) if ban.constraint]
         trouble = trouble_of_refusal(data, [name], context=ids_of(*bans))
         offer = state_cause(
             Phrase(

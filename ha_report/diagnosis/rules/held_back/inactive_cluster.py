@@ -34,7 +34,6 @@ from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding, stop_all_evidence
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
-from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import cluster_nodes, current_away_periods, has_stopped_cluster, is_node_up
 from ha_report.history.model import Membership, NodePeriod
@@ -202,7 +201,7 @@ def _may_ignore_quorum(data: ClusterData, down: Sequence[str]) -> bool:
         return False
     online = {node for node in known_nodes(data) if is_node_up(data, node)}
     for name in down:
-        banned = {ban.node for ban in facts_of_resource(data, name, FactKind.BANNED) if ban.lasts}
+        banned = {ban.node for ban in present_state(data).facts_of_resource(name, FactKind.BANNED)}
         banned |= {failure.node for failure in failures_of_resource(data, name) if failure.operation == "start"}
         if online and (online <= banned or None in banned):
             return True

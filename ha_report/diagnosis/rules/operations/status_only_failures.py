@@ -36,6 +36,7 @@ from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.history.remaining_effects import starts_under_way
+from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
@@ -177,8 +178,8 @@ def shown_failed(data: ClusterData) -> Iterator[Finding]:
         nodes = [state.node for state in marked if base_name(state.id) == name and state.node]
         holds = [
             fact
-            for fact in facts_of_resource(data, name, FactKind.HELD)
-            if fact.lasts and fact.hold_cause is HoldCause.BLOCKED
+            for fact in present_state(data).facts_of_resource(name, FactKind.HELD)
+            if fact.hold_cause is HoldCause.BLOCKED
         ]
         blocked = [fact.node for fact in holds if fact.node]
         where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
