@@ -16,7 +16,7 @@ from ha_report.cluster.model.core import CLUSTER_STOPPED, PARTLY_READ, Evidence,
 from ha_report.cluster.model.node_system import SystemFacts
 from ha_report.placement.cluster_model import ClusterModel
 from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
-from parsers.configuration import cib_tree
+from parsers.configuration import cib_sections, cib_tree
 from parsers.logs.log_file import EXAMPLE_LENGTH, MAX_EXAMPLES
 from parsers.readers_by_format import FORMATS_WITH_TIMES, READERS, SAR, SYSTEM_READERS, TITLE, pasted_outputs, reader_of
 from parsers.recognise import CLUSTER_CONF, HEAD_BYTES, HEADING, formats_in, has_sections, text_format, xml_format
@@ -191,7 +191,7 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
 def _parsed_cib(data: bytes) -> tuple[xml_tree.XmlDocument, ClusterModel | None]:
     from parsers.configuration import cib_snapshot  # noqa: PLC0415 - as above
 
-    tree = xml_tree.parse(data)
+    tree = cib_sections.parse(data)
     model = cib_snapshot.cluster_model_of(tree.root) if tree.root else None
     return tree, model
 

@@ -5,6 +5,7 @@ from pathlib import Path
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.placement.cib.elements import ImplicitElement
+from parsers.configuration import cib_sections
 from parsers.text import xml_tree
 
 _END = b"</cib>"
@@ -16,7 +17,7 @@ _HEARTBEAT_ATTRIBUTES = {
 }
 
 
-def read(path: Path) -> Element | None:
+def read(path: Path, *, needs_status: bool = True) -> Element | None:
     """Return the root of the first CIB in a file; None if there is none, or the file can no longer be read.
 
     A truncated CIB also gives None: any missing constraint or node could reverse a scheduler decision.
@@ -31,7 +32,7 @@ def read(path: Path) -> Element | None:
         end = data.find(_END, begin)
         stop = end + len(_END) if end >= 0 else None
         data = b"\n" * data.count(b"\n", 0, begin) + data[begin:stop]
-    root = xml_tree.parse(data).root
+    root = cib_sections.parse(data if needs_status else cib_sections.without_status(data)).root
     if root is not None and root.tag == "cib" and not is_cut_off(root):
         return as_complete_cib(root)
     return None

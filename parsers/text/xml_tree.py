@@ -51,6 +51,14 @@ class XmlElement:
         """Yield the children `tag`."""
         return (child for child in self.children if child.tag == tag)
 
+    def with_first_child(self, child: XmlElement) -> XmlElement:
+        """Return a copy of this element that begins with an element of another document."""
+        copy = XmlElement(self.tag, self.attrib, self.line, [child, *self.children])
+        _, *descendants = self.iter()
+        copy._document = [copy, *child.iter(), *descendants]
+        copy._end = len(copy._document)
+        return copy
+
     def as_standard(self) -> ET.Element:
         """Return this element and its descendants as elements of the standard library."""
         from xml.etree import ElementTree as ET  # noqa: PLC0415 - only for collecting

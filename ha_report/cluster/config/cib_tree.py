@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Protocol
 
 
@@ -26,4 +26,8 @@ class Element(Protocol):
         """The elements in it."""
 
 
-CibReader = Callable[[], Element | None]  # reads the root of a CIB; None once its file can no longer be read
+class CibReader(Protocol):
+    """Parses a CIB when it is asked for."""
+
+    def __call__(self, *, needs_status: bool = True) -> Element | None:
+        """Return its root; None once its file can no longer be read."""

@@ -69,7 +69,7 @@ class _ConfigurationTracker:
         self.first_resources_us: int | None = None
 
     def _read(self, cib: SavedCib) -> Tree | None:
-        root = self._data.cibs[cib.file]()
+        root = self._data.cibs[cib.file](needs_status=False)
         return None if root is None else Tree.of(root, cib.file)
 
     def apply_patch(self, patch: Patch) -> list[Change]:
