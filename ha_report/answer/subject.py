@@ -87,6 +87,14 @@ def choose_subject(
     return Choice(subject, besides, candidates.findings, is_about_present=question.asked_us is not None)
 
 
+def likely_subjects(data: ClusterData, question: Question) -> list[Incident]:
+    """Return the incidents that `choose_subject` will probably name, as far as that shows without any finding."""
+    lasting = [each for each in incidents_of(data) if each.lasts]
+    if chosen := question.incident:
+        return lasting if chosen.lasts else [chosen]
+    return lasting or sorted(filter(_was_disruptive, incidents_of(data)), key=_last_trouble_us)[-1:]
+
+
 class _Candidates:
     """The possible subjects.  Each method yields those of one degree of urgency, the best first."""
 

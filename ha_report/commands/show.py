@@ -27,7 +27,9 @@ from ha_report.incidents.model import Incident
 from ha_report.masking.mask import Mask
 from ha_report.reading.open_sources import STDIN
 from ha_report.reading.read_sources import read_cluster_data
+from ha_report.results.finding import Finding
 from ha_report.views.build_summary import build_summary
+from ha_report.views.screen_findings import findings_for_screen
 from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import Summary
 from reports.summary.told_state import without_told_state
@@ -49,6 +51,11 @@ class ViewOptions(NamedTuple):
     redact: bool = True
     asked_us: int | None = None  # when `status` was asked about the present
     told: tuple[StateLine, ...] = ()  # what `status` has printed before the answer
+
+    @property
+    def is_default_screen(self) -> bool:
+        """Whether no other length or format was asked for."""
+        return self.form == "text" and not (self.brief or self.everything or self.trace)
 
     def validate(self, *, has_choice: bool = False) -> None:
         """Raise a usage error if options exclude each other; `has_choice` says whether --incident was given."""
@@ -137,9 +144,12 @@ def answer_on(
     data: ClusterData, view: ViewOptions, chosen: Incident | None = None, arguments: Sequence[str] = ()
 ) -> Printout:
     """Diagnose a cluster whose files are open.  With `arguments`, another command reads the same files."""
-    diagnosis, mask = diagnosis_of(data, chosen), Mask(data, secrets=view.redact)
+    mask, question = Mask(data, secrets=view.redact), Question(chosen, view.asked_us)
     print_problems(mask.warnings)
-    question = Question(chosen, view.asked_us)
+    if view.is_default_screen and not view.check:
+        findings = findings_for_screen(data, question)
+        return Printout(_default_report(data, findings, question, mask, view, arguments), None)
+    diagnosis = diagnosis_of(data, chosen)
     has_error = any(finding.severity == "error" for finding in diagnosis.findings)
     status = CHECK_FAILED if view.check and has_error else None
     if view.trace:
@@ -161,7 +171,7 @@ def answer_on(
     elif view.everything:
         text = _full_report(data, diagnosis, question, mask, view.language)
     else:
-        text = _default_report(data, diagnosis, question, mask, view, arguments)
+        text = _default_report(data, diagnosis.findings, question, mask, view, arguments)
     return Printout(text, status)
 
 
@@ -196,7 +206,7 @@ def _short_report(summary: Summary, form: str, language: str) -> str:
 
 def _default_report(
     data: ClusterData,
-    diagnosis: Diagnosis,
+    findings: Sequence[Finding],
     question: Question,
     mask: Mask,
     view: ViewOptions,
@@ -205,7 +215,7 @@ def _default_report(
     from ha_report.views.build_report import build_without_timeline  # noqa: PLC0415
     from reports.terminal import default_view  # noqa: PLC0415
 
-    report = mask(build_without_timeline(data, diagnosis.findings, version=__version__, question=question))
+    report = mask(build_without_timeline(data, findings, version=__version__, question=question))
     terminal = options.terminal(view.language)
     lines = default_view.lines(without_told_state(report, view.told), terminal, arguments)
     if view.told and view.pager and screen.needs_pager(len(lines) + _STATUS_NOTE_ROWS):

@@ -19,6 +19,7 @@ from ha_report.diagnosis.claims.graph import Edge
 from ha_report.diagnosis.claims.list_order import Rank, rank_of_claim
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
+from ha_report.diagnosis.findings.postponed_failures import postpone
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.diagnosis.rule_loading import all_rules
@@ -49,10 +50,16 @@ def findings_of(data: ClusterData, chosen: Incident | None = None) -> list[Findi
     return diagnosis_of(data, chosen).findings
 
 
-def diagnosis_of(data: ClusterData, chosen: Incident | None = None) -> Diagnosis:
-    """Return the findings with all claims, edges and ranks.  A `chosen` incident gets findings of its own."""
+def diagnosis_of(
+    data: ClusterData, chosen: Incident | None = None, postponed: frozenset[str] = frozenset()
+) -> Diagnosis:
+    """Return the findings with all claims, edges and ranks.
+
+    A `chosen` incident gets findings of its own.  The failures whose ids are `postponed` are not investigated.
+    """
     whole = data.whole or data
     focused = _focused(whole, chosen)
+    postpone(focused, postponed)
     claims = _ClaimGraph(focused)
     claims.run_rules()
     claims.drop_redundant()

@@ -22,6 +22,7 @@ from ha_report.diagnosis.causes.triggers.search import triggers_of
 from ha_report.diagnosis.causes.triggers.wording import trigger_clause, trigger_parts, with_trigger_step
 from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, series_ends_by_failure
 from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_support
+from ha_report.diagnosis.findings.postponed_failures import are_postponed
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import open_question_of, title_of_failures, title_of_trouble
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
@@ -37,10 +38,10 @@ from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
 from ha_report.history.run_gaps import is_superseded
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.confidence import CERTAIN, rank_of
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, rank_of
 from ha_report.logs.lines.message_form import is_mentioned
 from ha_report.results.command import Command
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.results.step import Step, Steps, without_void
 
 _MAX_EVIDENCE_LINES = 12
@@ -84,6 +85,11 @@ def findings_on(
     `conclude` returns the cause that the rule offers for a group of failures.
     `consequences_of` returns the failures that the group caused.
     """
+    if are_postponed(data, failures):
+        offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, "", headline=failure_title(failures, ""))
+        conclusion = Finding(severity="error", claim=Claim(over_us=end_of_failures(data, failures)))
+        yield _uninvestigated(data, failures, offer, _draft(data, failures, conclusion, consequences_of(failures)))
+        return
     reusable = _reusable_findings(data, failures, conclude, consequences_of)
     for group, first in reusable:
         yield _repeat_finding(data, group, first, consequences_of(group))
@@ -166,13 +172,17 @@ def _repeat_finding(
         claim=first.claim._replace(facts=(), over_us=end_of_failures(data, failures)),
         parts=tuple(Part(part.aspect, "", words=part.words) for part in first.parts if part.words),
     )
-    draft = _draft(data, failures, conclusion, consequences)
-    trouble = as_state(from_failures.trouble_of_failure(data, failures[0]), facts=draft.claim.facts)
-    decision, frame = decide(data, trouble, offer), FindingFrame()
-    finding = completed(data, draft, decision, frame, title_of_trouble(decision, frame))
+    finding = _uninvestigated(data, failures, offer, _draft(data, failures, conclusion, consequences))
     chosen = (tested for tested in first.claim.reasoning.tested if tested.is_chosen)
     reasoning = finding.claim.reasoning._replace(tested=(*finding.claim.reasoning.tested, *chosen))
     return finding._replace(claim=finding.claim._replace(reasoning=reasoning))
+
+
+def _uninvestigated(data: ClusterData, failures: list[Failure], offer: Cause, draft: Finding) -> Finding:
+    """Complete a draft with the offered cause, without reading logs or asking probes."""
+    trouble = as_state(from_failures.trouble_of_failure(data, failures[0]), facts=draft.claim.facts)
+    decision, frame = decide(data, trouble, offer), FindingFrame()
+    return completed(data, draft, decision, frame, title_of_trouble(decision, frame))
 
 
 def _investigate_failures(
