@@ -19,14 +19,14 @@ def double_promotion_warnings(data: ClusterData) -> tuple[str, ...]:
     latest = {
         name: overlap
         for name, runs in runs_of(data, FactKind.PROMOTED).items()
-        if _may_have_only_one(data, name)
+        if allows_one_promotion(data, name)
         for overlap in overlap_facts(runs)
         if overlap.lasts or data.asked.meets(*overlap.span)
     }
     return tuple(_warning(data, overlap) for overlap in latest.values())
 
 
-def _may_have_only_one(data: ClusterData, resource: str) -> bool:
+def allows_one_promotion(data: ClusterData, resource: str) -> bool:
     """Say whether the configuration allows one promoted instance, which is the default; without it, the agent."""
     if parents := parents_of(data, resource):
         settings = [values for parent in parents for values in (parent.meta, parent.parameters)]

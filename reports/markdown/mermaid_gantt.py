@@ -45,6 +45,7 @@ STATE_TEXTS = {
     "part": "partly running on {node}",
     "apart": "on several nodes",
     "clone": "on several nodes",
+    "multi-primary": "promoted on several nodes",
     "promoted-twice": "promoted on several nodes",
     "down": "runs nowhere",
     "possibly": "possibly running on {node}",

@@ -9,7 +9,9 @@ from ha_report.facts.model import Fact, FactKind
 from reports.content.report_data import Bar, Lane, Timeline
 from reports.timeline.lane_members import with_members
 
-_CALM_STATES = frozenset({"online", "starting", "started", "promoted", "unpromoted", "clone", "disabled", "removed"})
+_CALM_STATES = frozenset(
+    {"online", "starting", "started", "promoted", "unpromoted", "clone", "multi-primary", "disabled", "removed"}
+)
 _CLONE_OUTAGES = {FactKind.NOT_PROMOTED: "not-promoted", FactKind.DOWN: "down"}  # the later covers the earlier
 _MAX_CLONE_OUTAGES = 50  # of one kind in a lane: more could not be told apart
 

@@ -21,6 +21,7 @@ STATE_SIGNS = {
     "offline": "░",
     "booted": "b",
     "clone": "+",
+    "multi-primary": "+",
     "standby": "s",
     "maintenance": "m",
     "busy": "~",

@@ -42,7 +42,9 @@ def is_quiet(lane: Lane) -> bool:
     if lane.kind == "node":
         return all(bar.state in _UP_STATES for bar in lane.bars)
     if lane.kind == "clone":
-        instance_counts = [bar.quantity if bar.state in ("clone", "promoted") else 0 for bar in lane.bars]
+        instance_counts = [
+            bar.quantity if bar.state in ("clone", "promoted", "multi-primary") else 0 for bar in lane.bars
+        ]
         return (
             instance_counts == sorted(instance_counts)
             and len({bar.node for bar in lane.bars if bar.state == "promoted"}) <= 1

@@ -17,7 +17,7 @@ from reports.content.report_data import Bar, Lane
 _KINDS_BY_STATE: dict[str, tuple[FactKind, ...]] = {
     **dict.fromkeys(("down", "unsure", "disabled", "removed"), (FactKind.DOWN, FactKind.UNSEEN)),
     **dict.fromkeys(("started", "unpromoted", "part", "apart", "clone"), (FactKind.RAN,)),
-    **dict.fromkeys(("promoted", "promoted-twice"), (FactKind.PROMOTED,)),
+    **dict.fromkeys(("promoted", "multi-primary", "promoted-twice"), (FactKind.PROMOTED,)),
     **dict.fromkeys(("lost", "fenced", "shutdown", "booted", "offline", "unclean"), (FactKind.ABSENT,)),
     "cut-off": (FactKind.ABSENT, FactKind.MEMBER),  # of two equal sides, neither is absent
     "twice": (FactKind.RAN_TWICE,),

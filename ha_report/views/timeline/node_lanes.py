@@ -15,6 +15,7 @@ from ha_report.facts.model import Fact, FactKind
 from ha_report.history.changes.revisions import saved_configurations
 from ha_report.history.model import Membership, NodePeriod, Span
 from ha_report.history.nodes.absences import Onset, absences_of
+from ha_report.history.nodes.away_periods import away_periods, is_only_in_fencing_history
 from ha_report.history.nodes.dc_and_modes import dc_times
 from ha_report.history.periods import history_of
 from reports.content.report_data import Bar
@@ -65,7 +66,14 @@ def dated_periods(data: ClusterData, name: str) -> list[NodePeriod]:
             periods[index] = period._replace(state=Membership.LEFT)
         elif begin_us and before.begin_us and period.begin_us and before.begin_us < begin_us < period.begin_us:
             periods[index - 1 : index + 1] = before._replace(end_us=begin_us), period._replace(begin_us=begin_us)
-    return periods
+    unlogged = _fencings_with_unknown_end(data, name)
+    return [period for period in periods if period not in unlogged]
+
+
+def _fencings_with_unknown_end(data: ClusterData, name: str) -> set[NodePeriod]:
+    """Return the periods after fencings that no log covers: the node may have been back long before it is next seen."""
+    fenced = (run.periods[0] for run in away_periods(data, name) if is_only_in_fencing_history(data, run))
+    return {period for period in fenced if period.end_us is not None}
 
 
 def node_bars(periods: Iterable[NodePeriod], spans: Sequence[Span], lines: Lines, end_us: int) -> Iterator[Bar]:

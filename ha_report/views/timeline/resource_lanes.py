@@ -12,6 +12,7 @@ from itertools import accumulate
 from operator import attrgetter
 from typing import Any, NamedTuple
 
+from ha_report.answer.double_promotions import allows_one_promotion
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
 from ha_report.cluster.model.core import base_name
@@ -100,13 +101,15 @@ def _container_lane(
         bars = _group_lane_bars(_group_bars(data, names, all_runs, lane_data.end_us), members)
         return Lane(container.name, "group", tuple(bars), tuple(_without_duplicate_decisions(marks)), tuple(members))
     members = [
-        lane for name in names for lane in _instance_lanes(name, runs.get(name, []), lane_data, alone=len(names) == 1)
+        lane
+        for name in names
+        for lane in _instance_lanes(data, name, runs.get(name, []), lane_data, alone=len(names) == 1)
     ]
     agent = agent_of(data, names[0]) if len(names) == 1 else None
     return Lane(
         name=container.name,
         kind="clone",
-        bars=tuple(_clone_bars(all_runs, lane_data.end_us)),
+        bars=tuple(_clone_bars(data, all_runs, lane_data.end_us)),
         marks=tuple(marks),
         members=tuple(members),
         note=agent,
@@ -177,10 +180,14 @@ def _stack_overlapping(bars: list[Bar]) -> Iterator[Bar]:
     yield from (bar._replace(tracks=len(last_of_track)) for bar in placed)
 
 
-def _instance_lanes(name: str, runs: Sequence[RunInterval], lane_data: LaneData, *, alone: bool) -> Iterator[Lane]:
+def _instance_lanes(
+    data: ClusterData, name: str, runs: Sequence[RunInterval], lane_data: LaneData, *, alone: bool
+) -> Iterator[Lane]:
     """Yield the lane of one member of a clone; if it is the only one, a lane for each node that ran it."""
     if not alone:
-        yield Lane(name, "clone", tuple(_clone_bars(runs, lane_data.end_us)), tuple(lane_data.marks.get(name, ())))
+        yield Lane(
+            name, "clone", tuple(_clone_bars(data, runs, lane_data.end_us)), tuple(lane_data.marks.get(name, ()))
+        )
         return
     nodes = sorted({run.node for run in runs})
     for node in nodes:
@@ -292,13 +299,15 @@ def _without_duplicate_decisions(marks: Sequence[Mark]) -> Iterator[Mark]:
             times.add(mark.time)
 
 
-def _clone_bars(runs: Sequence[RunInterval], end_us: int) -> list[Bar]:
+def _clone_bars(data: ClusterData, runs: Sequence[RunInterval], end_us: int) -> list[Bar]:
     """Return on how many nodes a clone ran, and on which it was promoted."""
+    has_one_primary = any(allows_one_promotion(data, name) for name in {run.resource for run in runs})
+    with_several = "promoted-twice" if has_one_primary else "multi-primary"
     bars: list[Bar] = []
     for begin, end, current in _unchanged_periods(runs, end_us):
         promoted = {run.node for run in current if run.role == "Promoted"}
         node = next(iter(promoted)) if len(promoted) == 1 else None
-        state = {0: "clone", 1: "promoted"}.get(len(promoted), "promoted-twice")
+        state = {0: "clone", 1: "promoted"}.get(len(promoted), with_several)
         nodes = {run.node for run in current}
         bars.append(Bar(instant(begin), instant(end), state, node, quantity=len(nodes)))
     return _merge_adjacent(bars)

@@ -8,7 +8,7 @@
   }
   const { begin, one, tracks, whole, words } = timeline;
   const LEAST_HIDDEN = 2; // hiding a single lane saves no space
-  const CALM = ["online", "starting", "started", "promoted", "unpromoted", "clone"];
+  const CALM = ["online", "starting", "started", "promoted", "unpromoted", "clone", "multi-primary"];
 
   const lanes = all(".nodes > .lane, .resources > .lane").map((lane) => ({
     lane,

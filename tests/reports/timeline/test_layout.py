@@ -124,7 +124,8 @@ def test_a_lane_that_shows_two_bars_at_once_is_higher_and_each_has_half_of_it():
 
 
 STATES = ("online", "starting", "standby", "maintenance", "shutdown", "offline", "lost", "unclean", "fenced", "cut-off",
-          "silent", "started", "promoted", "unpromoted", "part", "apart", "clone", "promoted-twice", "down", "twice",
+          "silent", "started", "promoted", "unpromoted", "part", "apart", "clone", "multi-primary",
+          "promoted-twice", "down", "twice",
           "parted", "busy", "possibly", "unsure", "disabled", "removed")  # fmt: skip
 
 
