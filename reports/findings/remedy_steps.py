@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby
 from typing import NamedTuple
@@ -115,19 +115,21 @@ class RemedyStep(NamedTuple):
 
 def numbered(steps: Iterable[Step]) -> list[RemedyStep]:
     """Lay out steps in their order."""
+    steps = list(without_void(steps))
+    headings = HEADINGS | {Purpose.REPAIR: _repair_heading(steps)}
     return [
         RemedyStep(
             sentence=step.full_sentence,
             commands=labelled_commands(step),
             purpose=step.purpose,
             number=number,
-            heading=_heading_of(step),
+            heading=_heading_of(step, headings),
             alternatives=tuple(
                 StepAlternative(other.as_alternative, labelled_commands(other)) for other in step.alternatives
             ),
             outcome=step.outcome.sentence if step.outcome else None,
         )
-        for number, step in enumerate(without_void(steps), 1)
+        for number, step in enumerate(steps, 1)
     ]
 
 
@@ -195,7 +197,15 @@ def _where(command: Command) -> str | None:
     return PLACES.get(command.place) if command.place else None
 
 
-def _heading_of(step: Step) -> str:
+def _repair_heading(steps: Sequence[Step]) -> Phrase:
+    """Promise no fix where the steps only look for the cause, or clear failures."""
+    kinds = {step.kind for step in steps if step.purpose is Purpose.REPAIR and not step.is_clean_up}
+    if not kinds:
+        return Phrase("To clean up")
+    return Phrase("To find the cause") if kinds == {StepKind.SEARCH} else HEADINGS[Purpose.REPAIR]
+
+
+def _heading_of(step: Step, headings: Mapping[Purpose, str]) -> str:
     if step.purpose is Purpose.RESTORE and step.subject:
         return Phrase("To restore {subject}", subject=step.subject)
-    return HEADINGS[step.purpose]
+    return headings[step.purpose]

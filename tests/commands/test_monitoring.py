@@ -112,7 +112,7 @@ def test_the_verdict_has_the_first_step_of_each_kind_with_its_effect(show):
 
 def test_the_first_screen_begins_with_the_quickest_recovery(show):
     text = show(DOWN, "--brief").stdout
-    assert text.index("To restore web\n  1. Take blue out of standby") < text.index("To fix the cause\n  2. ")
+    assert text.index("To restore web\n  1. Take blue out of standby") < text.index("To find the cause\n  2. ")
 
 
 def test_a_clean_up_restores_only_a_service_that_is_down(show):

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from ha_report.diagnosis import advice
 from ha_report.knowledge.actions import Place
 from ha_report.results.command import Command
 from ha_report.results.step import Purpose, Step, StepKind
@@ -125,3 +126,17 @@ def test_no_heading_repeats_and_no_step_moves(kinds, expected):
     steps = numbered(Step("Do this.", purpose=Purpose(kind)) for kind in kinds.split())
     assert [(heading, len(run)) for heading, run in group_under_headings(steps)] == list(expected.items())
     assert [step for _, run in group_under_headings(steps) for step in run] == steps
+
+
+@pytest.mark.parametrize(
+    ("kinds", "heading"),
+    [
+        ((), "To clean up"),
+        ((StepKind.SEARCH,), "To find the cause"),
+        ((StepKind.SEARCH, StepKind.TASK), "To fix the cause"),
+    ],
+)
+def test_the_heading_promises_a_fix_only_if_a_step_is_one(kinds, heading):
+    clean_up = advice.clean_up_step(advice.cleanup(nic_none(), "r_ip", "node02")).with_purpose(Purpose.REPAIR)
+    steps = *(Step("Do it.", kind=kind) for kind in kinds), clean_up
+    assert {step.heading for step in numbered(steps)} == {heading}
