@@ -46,4 +46,4 @@ def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
     is_whole = service is None or name in parts or affected.issuperset(service.resources)
     if is_whole:
         return name
-    return Phrase("{parts} (service {service})", service=name, parts=list_text(parts))
+    return Phrase("part of {service} ({parts})", service=name, parts=list_text(parts))

@@ -58,3 +58,10 @@ def test_a_monitoring_agent_changes_nothing(tmp_path, command, seconds, is_chang
     rows = [line(second, f"sudo[50]:   nagios : PWD=/ ; USER=root ; COMMAND={command}") for second in seconds]
     with logs(tmp_path, {"node01/syslog": [*started(0), *rows, *started(3000, result="error")]}) as data:
         assert any(change.user == "nagios" for change in changes_of(data)) is is_change
+
+
+@pytest.mark.parametrize(("earlier_runs", "is_shown"), [((), True), (range(61, 3000, 60), False)])
+def test_a_job_during_a_timeout_is_recent_activity_unless_it_runs_all_the_time(tmp_path, earlier_runs, is_shown):
+    rows = [line(second, "CRON[8]: (root) CMD (/usr/local/sbin/archive)") for second in (*earlier_runs, 3001)]
+    first, _ = screens(tmp_path, rows, "Timed Out")
+    assert ("Recent activity" in first, "archive" in first) == (is_shown, is_shown)
