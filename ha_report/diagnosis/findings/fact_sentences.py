@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.fence_devices import resources_awaiting_fencing
 from ha_report.common.phrases import abbreviated_list
+from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact
 from ha_report.results.finding import Aspect, Part
@@ -27,11 +28,6 @@ def headline(fact: Fact, cause: str | None = None, alike: Sequence[Fact] = ()) -
 def state_headline(facts: Sequence[Fact], why: str | None = None) -> Phrase:
     """Return a title without a time for similar facts: in the present tense if they still hold, else in the past."""
     return with_reason((describe_state(facts, None) or describe_start(facts, None)).text, why)
-
-
-def with_reason(title: Phrase, cause: str | None) -> Phrase:
-    """Append the cause to a title, if there is one."""
-    return Phrase("{title}: {why}", title=title, why=cause) if cause else title
 
 
 def fact_parts(data: ClusterData, facts: Iterable[Fact | None], aspect: Aspect = Aspect.CAUSE) -> list[Part]:

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.common.reasons import with_reason
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import DRBD, HANA
@@ -65,7 +66,7 @@ def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
         ),
     )
     offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
-    frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why), before=saving)
+    frame = FindingFrame(lambda why: with_reason(clause, why), before=saving)
     return decided_finding(data, trouble_of_gap(data, gap), draft, offer, frame=frame)
 
 

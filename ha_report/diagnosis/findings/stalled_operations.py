@@ -10,6 +10,7 @@ from ha_report.cluster.model.node_system import PathStatus
 from ha_report.cluster.nodes.node_paths import statuses_of
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT, TROUBLE_ONSET
+from ha_report.common.reasons import with_reason
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
@@ -96,7 +97,7 @@ def _notification_finding(data: ClusterData, trouble: Trouble, request: Event, s
         ),
         claim=Claim(resources=tuple(stopped)),
     )
-    frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why))
+    frame = FindingFrame(lambda why: with_reason(clause, why))
     offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
     return decided_finding(data, trouble, draft, offer, frame=frame, match=_symptom_of(data, trouble, "notify"))
 
@@ -128,7 +129,7 @@ def stalled_finding(data: ClusterData, operation: str, draft: Finding, details: 
         node=node,
     )
     if found := _symptom_of(data, trouble, operation):
-        frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why), after=(_COLLECT_AGAIN,))
+        frame = FindingFrame(lambda why: with_reason(clause, why), after=(_COLLECT_AGAIN,))
         offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
         return decided_finding(data, trouble, draft, offer, frame=frame, match=found)
     if (edited := _edited_file(data, trouble, node)) is None:

@@ -5,11 +5,11 @@ from pathlib import PurePosixPath
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.phrases import listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.triggers.model import Trigger
 from ha_report.diagnosis.causes.triggers.wording import trigger_clause
-from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.evidence.stated_waits import says_it_waits
 from ha_report.facts.all_facts import facts_of
@@ -72,9 +72,7 @@ def cause_clause(decision: Decision, frame: FindingFrame) -> str:
     elif cause.quotation and not cause.clause:
         title = frame.title_for(quotation_clause(cause.quotation))
     elif cause.kind is CauseKind.PROBE and row and row.clause and trouble.agent is None and trouble.failure is None:
-        title = frame.title_for(
-            Phrase("{title}: {why}", title=row.clause, why=cause.clause)
-        )  # the row says what is down
+        title = frame.title_for(with_reason(row.clause, cause.clause))  # the row says what is down
     else:
         title = _with_quotation(frame.title_for(cause.clause), cause.quotation)
     return title
@@ -87,7 +85,7 @@ def _reasons(decision: Decision) -> Iterator[tuple[str, ProgramMessage | None]]:
     if not clause and (cause.longer_timeout_may_help or decision.trouble.timed_out):
         clause = decision.ending
     elif cause.longer_timeout_may_help:
-        clause = Phrase("{title}: {why}", title=decision.ending, why=clause)
+        clause = with_reason(decision.ending, clause)
     if decision.fact and decision.fact.clause:
         if quotation:
             yield decision.fact.clause, quotation
@@ -144,7 +142,7 @@ def _has_speaker(line: ProgramMessage) -> bool:
 def quotation_clause(line: ProgramMessage) -> str:
     """Return a clause that quotes a line, and names the program or log that it comes from unless that is the agent."""
     if not _has_speaker(line):
-        return line.words
+        return Phrase("“{words}”", words=line.words) if ": " in line.words else line.words
     if line.speaker.startswith("/"):
         return Phrase("{log} says: {words}", log=PurePosixPath(line.speaker).name, words=line.words)
     return Phrase("{program} logged: {words}", program=line.speaker, words=line.words)

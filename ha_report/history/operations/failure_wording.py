@@ -5,6 +5,7 @@ from ha_report.cluster.model.core import OcfRc
 from ha_report.common.elision import elide_middle
 from ha_report.common.message_clarity import clearest_message, without_traceback
 from ha_report.common.phrases import alternatives, listed, shortened
+from ha_report.common.reasons import with_reason
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.history.operations.failed_and_healthy_periods import new_lines_of_agent
@@ -113,13 +114,10 @@ def failure_title(failures: list[Failure], why: str, trigger: str | None = None)
     where = failure_nodes_phrase([failure for failure in failures if failure.operation == first.operation])
     if trigger:
         where = Phrase("{where} after {occasion}", where=where, occasion=trigger)
-    return Phrase(
-        "{resource} {attempted}{where}: {why}",
-        resource=first.resource,
-        attempted=failure_predicate(first),
-        where=where,
-        why=why,
+    failed = Phrase(
+        "{resource} {attempted}{where}", resource=first.resource, attempted=failure_predicate(first), where=where
     )
+    return with_reason(failed, why)
 
 
 def failure_nodes_phrase(failures: list[Failure]) -> str:

@@ -103,7 +103,7 @@ def test_of_two_jobs_at_that_time_neither_is_named(opened):
 
 def test_a_tool_that_names_the_thing_is_the_trigger(opened):
     log = job("sweep", 10, "userdel[5]: delete user 'till'") + exits("cannot get uid for user 'till'")
-    assert "after userdel ran: " in first_of(opened(log)).title
+    assert "after userdel ran; " in first_of(opened(log)).title
 
 
 @pytest.mark.parametrize(("words", "is_trigger"), [("rm /opt/rates", True), ("/opt/rates", False), ("rm /opt", False)])

@@ -25,7 +25,7 @@ def examined(tmp_path, said, statuses):
     [
         (f"{RATES}: Permission denied", CLOSED, Basis.CONFIRMED, "has mode 600 instead of 644"),
         (f"syntax error in {RATES}", EMPTY, Basis.CONFIRMED, f"{RATES} is empty"),
-        (f"{RATES}: Permission denied", SOUND, Basis.QUOTED, "Permission denied"),
+        (f"{RATES}: Permission denied", SOUND, Basis.QUOTED, f"“{RATES}: Permission denied”"),
         (f"{RATES} is already loaded", CLOSED, Basis.QUOTED, "is already loaded"),
         (
             "E41 the rates are invalid",
@@ -65,7 +65,7 @@ def test_a_long_quotation_keeps_its_reason_and_the_trigger_gives_way(tmp_path):
     words = f"{'while opening the books: ' * 4}/etc/books/a.db is corrupt"
     typed = line(10, "sudo[5]:  ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/cp /root/a /etc/books/a.db")
     finding = first_of(opener(tmp_path)(typed + failed_start(f"ledgerd[7]: {words}", EXITED.format("1/FAILURE"))))
-    assert finding.title == f"books could not start on node02: ledgerd logged: {words}"
+    assert finding.title == f"books could not start on node02; ledgerd logged: {words}"
     assert "ann " in finding.cause
 
 

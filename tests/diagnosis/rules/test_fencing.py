@@ -201,7 +201,7 @@ def test_fenced_of_cman_reports_in_its_own_words(first):
         "fence alpha failed",
     ]
     log = "\n".join(f"Mar 10 10:11:0{second} beta fenced[1400]: {line}" for second, line in enumerate(lines))
-    assert first(log).title == "The fencing of alpha failed: fence_ipmilan says: error from agent"
+    assert first(log).title == "The fencing of alpha failed; fence_ipmilan says: error from agent"
     assert first(log.replace("fence alpha failed", "fence alpha success")).title == "alpha was fenced"
 
 

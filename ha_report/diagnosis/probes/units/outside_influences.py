@@ -9,6 +9,7 @@ from ha_report.cluster.model.node_system import UnitSetting
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import CLUSTER_REACTION, PROCESS_REACTION
 from ha_report.common.phrases import abbreviated_list, format_time
+from ha_report.common.reasons import with_reason
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, Fault, best_faults
@@ -67,7 +68,7 @@ def failed_dependency_fault(service: UnitInquiry) -> Fault | None:
     fix = service.read_log_steps(unit)
     if reason:
         text = clause_of(reason.words)
-        title = Phrase("{title}: {why}", title=title, why=text)
+        title = with_reason(title, text)
         sentence = Phrase(
             'On {node}, correct the error that came with the failure of {resource|the service}: "{words}".',
             node=service.node,

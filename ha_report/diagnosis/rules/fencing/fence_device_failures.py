@@ -13,6 +13,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.nodes.fence_devices import TEST_ONLY_AGENTS, fence_devices
 from ha_report.common.message_clarity import clearest_message
+from ha_report.common.reasons import with_reason
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import microseconds, utc
 from ha_report.common.translation import Phrase
@@ -228,7 +229,7 @@ def _agent_error_findings(
     where = Phrase(" on {nodes}", nodes=node) if node and not request else ""
 
     def title_for(why: str | None) -> str:
-        return Phrase("{title}{where}: {why}", title=summary, where=where, why=why)
+        return with_reason(Phrase("{title}{where}", title=summary, where=where), why)
 
     # A log with results of operations, or a status with failures, would also have this one.
     lists_failures = not request and any(failure.is_fence_device for failure in failures(data))
@@ -301,7 +302,7 @@ def failed_unfencing_findings(data: ClusterData) -> Iterator[Finding]:
 
 def _unfencing_finding(data: ClusterData, event: Event, trouble: Trouble) -> Finding:
     def title_for(why: str | None) -> str:
-        return Phrase("{node} could not be unfenced: {why}", node=event.node, why=why)
+        return with_reason(Phrase("{node} could not be unfenced", node=event.node), why)
 
     summary = Phrase(
         "The fence device did not give {node} access to what it protects, such as shared disks.", node=event.node

@@ -26,6 +26,7 @@ from ha_report.cluster.nodes.fence_devices import (
     resources_awaiting_fencing,
 )
 from ha_report.common.phrases import listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
@@ -41,7 +42,7 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
 )
 from ha_report.diagnosis.cause import Cause
-from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline, with_reason
+from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.from_records import state_cause

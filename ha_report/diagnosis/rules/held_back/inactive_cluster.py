@@ -22,10 +22,10 @@ from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, Sourc
 from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES
 from ha_report.cluster.time_order import untimed_first
 from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
-from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import no_quorum_clause, offline_clause, standby_clause

@@ -12,6 +12,7 @@ from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence, base_name
 from ha_report.common.phrases import listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice import (
@@ -21,7 +22,6 @@ from ha_report.diagnosis.advice import (
     show_configuration,
     show_scores,
 )
-from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.stalled_operations import stalled_notification

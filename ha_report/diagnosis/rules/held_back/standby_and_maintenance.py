@@ -11,9 +11,9 @@ from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import FALSE, TRUE, Evidence
 from ha_report.common.phrases import listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
-from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import maintenance_clause, not_started_clause, standby_clause

@@ -7,9 +7,9 @@ from ha_report.cluster.config.lookups import properties_of, property_source
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import TRUE, Evidence
 from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.reasons import with_reason
 from ha_report.diagnosis.advice import status_check
 from ha_report.diagnosis.cause import Cause, CauseKind
-from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE

@@ -21,13 +21,13 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, ResourceState, base_name
 from ha_report.common.phrases import listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import only_current_copy, refused_copies
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
-from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.promotion_waits import wait_finding

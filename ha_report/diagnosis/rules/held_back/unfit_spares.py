@@ -6,11 +6,11 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import properties_of
 from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.common.phrases import listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.copies.states import copies_at
 from ha_report.copies.takeover import competes_after_loss
 from ha_report.diagnosis.advice import watch_attributes
-from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal

@@ -11,6 +11,7 @@ from ha_report.cluster.config.lookups import collected_nodes, configurations
 from ha_report.cluster.event_lookups import cluster_events, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.common.phrases import listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
@@ -87,7 +88,7 @@ def _finding_with_reason(data: ClusterData, symptom: Symptom, events: list[Event
     if not is_plain or (stated := reason_for_fencing(data, event)) is None:
         return _finding(data, symptom, events, FindingFrame())
     reason, line = stated
-    frame = FindingFrame(lambda clause: Phrase("{title}: {why}", title=clause, why=reason.clause))
+    frame = FindingFrame(lambda clause: with_reason(clause, reason.clause))
     finding = _finding(data, symptom, events, frame, details="")
     return finding._replace(evidence=(*quotes(data, [line]), *finding.evidence), steps=(Step(reason.step),))
 

@@ -24,6 +24,7 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.link_status import link_statuses
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, name_if_known, node_names
 from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
@@ -31,7 +32,7 @@ from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps
 from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.node_causes import token_timeout_parts
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, with_reason
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, fault_of_network

@@ -20,6 +20,7 @@ from ha_report.cluster.model.core import Event, Source, base_name
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
@@ -37,7 +38,7 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.cause import Cause
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, with_reason
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.state_clauses import split_clause

@@ -5,13 +5,14 @@ from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import START_OF_TIME, quotes
+from ha_report.common.reasons import with_reason
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import status_check, system
 from ha_report.diagnosis.advice.absent_nodes import rejoin, unexplained_reset_steps
 from ha_report.diagnosis.cause import Cause, CauseKind
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, with_reason
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame

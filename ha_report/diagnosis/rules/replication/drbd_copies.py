@@ -17,6 +17,7 @@ from ha_report.cluster.nodes.drbd_status import (
     unhealthy_state,
 )
 from ha_report.common.phrases import listed
+from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.copies.drbd_health import (
     DrbdCopy,
@@ -31,7 +32,6 @@ from ha_report.copies.model import CopyState
 from ha_report.diagnosis.advice import storage
 from ha_report.diagnosis.advice.drbd import show_drbd
 from ha_report.diagnosis.cause import Cause
-from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.rule_definition import rule
