@@ -8,6 +8,7 @@ from ha_report.answer.double_promotions import double_promotion_warnings
 from ha_report.answer.file_gaps import gaps_for
 from ha_report.answer.headline import finding_on_fault, headline_of, related_troubles_of
 from ha_report.answer.healthy_headline import has_logs, no_failure_headline
+from ha_report.answer.lost_writes import led_by_lost_writes
 from ha_report.answer.present_obstacle import led_by_obstacle, present_obstacle
 from ha_report.answer.remaining_risks import remaining_risk_lines
 from ha_report.answer.state_lines import state_lines_of
@@ -31,7 +32,7 @@ from reports.summary.answer_data import Answer, Headline, RelatedTrouble, StateL
 
 def short_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Answer:
     """Return the state and the causes, which is all that a monitoring plugin prints."""
-    return led_by_obstacle(data, choice, _causes_in_order(data, choice, findings, state))
+    return _with_most_urgent_first(data, choice, _causes_in_order(data, choice, findings, state))
 
 
 def _causes_in_order(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Answer:
@@ -78,7 +79,12 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     elif answer.headline.severity != "error":
         answer = answer._replace(events=events.planned_events(data))
     answer = answer._replace(plan=plan_of(data, account, own, answer.other_troubles, findings))
-    return led_by_obstacle(data, choice, answer)
+    return _with_most_urgent_first(data, choice, answer)
+
+
+def _with_most_urgent_first(data: ClusterData, choice: Choice, answer: Answer) -> Answer:
+    """Lead with what keeps a service down, or else with a loss of data."""
+    return led_by_lost_writes(data, choice.subject.incident, led_by_obstacle(data, choice, answer))
 
 
 def _state_lines(data: ClusterData, state: ServiceState, headline: Headline, choice: Choice) -> tuple[StateLine, ...]:

@@ -12,13 +12,19 @@ from ha_report.results.finding import Finding
 
 def warnings_for(data: ClusterData, incident: Incident | None) -> list[DataWarning]:
     """Return the warnings that bear on what people do next, and those on the losses of an incident."""
-    return [warning for warning in data_warnings(data) if warning.lasts or _is_part_of(incident, warning)]
+    return [warning for warning in data_warnings(data) if warning.lasts or is_part_of(incident, warning.time_us)]
+
+
+def final_loss_warnings(data: ClusterData) -> list[str]:
+    """Return the warnings on the writes lost in the period asked for, if no node is known to have them any more."""
+    final = (warning for warning in data_warnings(data) if not warning.lasts)
+    return [each.text for each in final if each.time_us and data.asked.meets(each.time_us, each.time_us)]
 
 
 def text_beside(headline: Finding | None, warning: DataWarning) -> str:
     """Return the text of a warning, or only who has the data if the headline's finding says how it was lost."""
     is_recoverable_loss = warning.kind is DataRisk.LOST_WRITES and bool(warning.nodes)
-    if not (is_recoverable_loss and _is_about_promotion_of(warning, headline)):
+    if not (is_recoverable_loss and is_about_promotion_of(warning, headline)):
         return warning.text
     return Phrase(
         "Only {nodes} may still have changes to {resource} that the primary lacks.",
@@ -27,7 +33,7 @@ def text_beside(headline: Finding | None, warning: DataWarning) -> str:
     )
 
 
-def _is_about_promotion_of(warning: DataWarning, finding: Finding | None) -> bool:
+def is_about_promotion_of(warning: DataWarning, finding: Finding | None) -> bool:
     """Say whether a finding is about the very promotion of an outdated copy that a warning is about."""
     trouble = finding.claim.reasoning.trouble_id if finding else None
     return trouble is not None and (trouble.kind, trouble.time_us) == (TroubleKind.REPLICATION.value, warning.time_us)
@@ -38,8 +44,8 @@ def warns_of_lost_writes(warnings: list[DataWarning]) -> bool:
     return any(warning.kind is DataRisk.LOST_WRITES for warning in warnings)
 
 
-def _is_part_of(incident: Incident | None, warning: DataWarning) -> bool:
-    """Without an incident, the loss came with planned work, and no other output would mention it."""
-    if incident is None or warning.time_us is None:
+def is_part_of(incident: Incident | None, time_us: int | None) -> bool:
+    """Say whether a loss belongs to an incident.  Without one, it came with planned work, and is told nowhere else."""
+    if incident is None or time_us is None:
         return True
-    return incident.span[0] <= warning.time_us <= incident.span[1] + SETTLED
+    return incident.span[0] <= time_us <= incident.span[1] + SETTLED

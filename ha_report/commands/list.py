@@ -8,6 +8,7 @@ from datetime import tzinfo
 import click
 
 from collectors.archives.limits import UnpackLimits
+from ha_report.answer.data_at_risk import final_loss_warnings
 from ha_report.answer.double_promotions import double_promotion_warnings
 from ha_report.answer.file_gaps import bears_on
 from ha_report.cluster.cluster_data import ClusterData, Window
@@ -159,7 +160,7 @@ def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
         replication_gaps=tuple(gap_entries(data, findings)),
         repairs_us=tuple(repaired_us(data, gap) for gap in gaps_in_window(data)),
         has_other_trouble=any(finding.claim.topic is not Topic.MISSING_DATA for finding in others),
-        notes=(*data.caveats, *double_promotion_warnings(data), *notes),
+        notes=(*data.caveats, *double_promotion_warnings(data), *final_loss_warnings(data), *notes),
     )
 
 

@@ -49,7 +49,7 @@ def data_warnings(data: ClusterData) -> list[DataWarning]:
 
 
 def _warnings_on(data: ClusterData, resource: str) -> Iterator[DataWarning]:
-    warnings = [_setback_warning(data, setback) for setback in setbacks_of(data, resource)]
+    warnings = [setback_warning(data, setback) for setback in setbacks_of(data, resource)]
     yield from warnings
     named = {node for warning in warnings for node in warning.nodes}
     for name, node in endangered_copies(data):
@@ -65,7 +65,8 @@ def _warnings_on(data: ClusterData, resource: str) -> Iterator[DataWarning]:
         yield DataWarning(DataRisk.ONLY_COPY, resource, (only,), None, text, sources)
 
 
-def _setback_warning(data: ClusterData, setback: Setback) -> DataWarning:
+def setback_warning(data: ClusterData, setback: Setback) -> DataWarning:
+    """Return the warning that a setback may have cost writes."""
     holders = tuple(remaining_holders(data, setback))
     sentences = [Phrase("{event}, so changes may be lost.", event=setback_clause(data, setback))]
     if setback.since_us:

@@ -102,7 +102,8 @@ def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> Analyse
         findings, mask = findings_of(data), Mask(data)
         losses = mask(rehearsal_of(data, with_resources=False))
         state = state_of(data, findings)
-        headline = short_answer(data, choose_subject(data, findings, state, Question()), findings, state).headline
+        answer = short_answer(data, choose_subject(data, findings, state, Question()), findings, state)
+        headline = (answer.from_first_fault if answer.data_loss else answer).headline  # the index groups by cause
         # Mask these before the failure signatures are derived from them.
         findings, headline, data.failed_operations, data.inputs = mask(
             (findings, headline, data.failed_operations, data.inputs)

@@ -163,7 +163,7 @@ def _entries(
 
 def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) -> Timeline | None:
     """Return the timeline, focused on the time of the leading finding."""
-    leading = report.headline.finding
+    leading = report.answer.main_finding
     candidates = [leading] if leading else [entry for entry in report.findings if not is_outdated(data, entry)]
     time = next((finding.time for finding in candidates if finding.time is not None), None)
     from ha_report.views.timeline.build_timeline import build_timeline  # noqa: PLC0415 - most views have none

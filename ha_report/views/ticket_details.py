@@ -82,7 +82,7 @@ def _listed_changes(report: Report, changes: Sequence[Change], own: set[Change])
 
     Where there are too many, the incident's `own` are kept.
     """
-    finding = report.headline.finding
+    finding = report.answer.main_finding
     failed_by_us = microseconds(finding.time) + SECOND if finding and finding.time else None
 
     def position(change: Change) -> tuple[bool, int]:
@@ -94,7 +94,7 @@ def _listed_changes(report: Report, changes: Sequence[Change], own: set[Change])
 
 def _relevant_settings(report: Report) -> tuple[ConfigurationRow, ...]:
     """Return the settings of the affected resources, their parents and constraints, the cluster, and their siblings."""
-    finding = report.headline.finding
+    finding = report.answer.main_finding
     names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name} if finding else set()
     if not finding:
         names |= {group.first.resource for group in report.failure_groups[:1]}

@@ -88,6 +88,8 @@ def nagios(summary: Summary) -> str:
 
 def _current_causes(answer: Answer) -> list[str]:
     """Return the headline and one more trouble that is not over, unless all of the incident is over."""
+    if answer.headline.finding is None:  # as for a loss of data that is past repair
+        answer = answer.from_first_fault
     fault = answer.headline.finding
     related_troubles = [finding.title for _, finding in answer.related_troubles if finding.claim.over_us is None][:1]
     if not related_troubles and (fault is None or fault.claim.over_us is not None):

@@ -9,12 +9,21 @@ from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
 from ha_report.results.finding import Aspect, Finding, Part
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import MOST_CLUES, with_clues
-from reports.findings.labelled_parts import SHORTEST_QUOTATION, LabelledParts, parts_not_in_account, parts_not_in_proof
+from reports.findings.labelled_parts import (
+    SHORTEST_QUOTATION,
+    LabelledParts,
+    parts_not_in_account,
+    parts_not_in_proof,
+    parts_not_in_state_lines,
+    short_title,
+)
 from reports.incident_list.account_rows import event_rows
 from reports.summary.answer_data import Answer, RelatedTrouble, StateLine
 from reports.timeline.incident_chart import IncidentChart, incident_chart
 
 FIRST_CLUES = 3  # that are shown without unfolding
+_EVENT_LENGTH = 160  # characters that fit into one line on a laptop
+_RESTATED_SHARE = 0.8  # of a sentence: the rest is no more than the name of a node
 _BANNER_TONES = ("bad", "doubtful", "good")  # the worst first
 _EVENT_TONES = {
     LinkRole.FAULT: "fault",
@@ -82,12 +91,13 @@ def banner_of(answer: Answer) -> Banner:
 
     The worst line leads.  Beside a warning on data, that nothing is down is only a detail.
     """
-    lines = [*answer.state_lines, *(StateLine("bad", None, warning) for warning in answer.data_warnings)]
-    main = [line for line in lines if line.label or line.text in answer.data_warnings]
+    warnings = answer.warnings_above_headline
+    lines = [*answer.state_lines, *(StateLine("bad", None, warning) for warning in warnings)]
+    main = [line for line in lines if line.label or line.text in warnings]
     kinds = {line.kind for line in main}
     tone = next((kind for kind in _BANNER_TONES if kind in kinds), "plain")
     finding = answer.headline.finding
-    if answer.data_warnings:
+    if warnings:
         main = [line for line in main if line.kind != "good"]
     elif tone == "good" and finding and finding.claim.at_end.is_live_warning:  # it runs, but it is not well
         tone = "doubtful"
@@ -102,6 +112,7 @@ def _event_lines(report: Report) -> Iterator[EventLine]:
     for link, row in zip(answer.events, event_rows(report), strict=True):
         related = None if link.claim is None else untold.pop(link.claim, None)
         text = related.finding.title if related else row.text
+        text = short_title(text, _EVENT_LENGTH - len(related.label if related else ""))
         yield EventLine(row.time, text, _tone_of(link, answer), next(iter(link.statement.sources), None), related)
 
 
@@ -143,6 +154,9 @@ def _explanation(report: Report, events: Sequence[AccountLink]) -> tuple[list[La
     """Return the cause with the best clues, and all else that is known of the headline."""
     headline = report.headline
     own, deciding = parts_not_in_proof(headline, report), report.proof(headline.evidence).deciding
+    if headline.finding is None and report.answer.first_fault:  # a loss of data has the clues of the fault behind it
+        headline = report.answer.first_fault
+        own = parts_not_in_state_lines(headline, report)
     best, whole = (
         parts_not_in_account(
             with_clues(own, headline.finding, most, deciding, has_bystanders=most == MOST_CLUES), events
@@ -152,7 +166,16 @@ def _explanation(report: Report, events: Sequence[AccountLink]) -> tuple[list[La
     first = [group for group in best if group.aspect in _FIRST_ASPECTS or not events]
     first = _without(first, _changes_among(first, events))
     first = _without(first, _quoted_by(report.answer.other_troubles, first))
+    first = _without(first, list(_restating(headline.sentence, first)))
     return first, _without(whole, [part for group in first for part in group.parts])
+
+
+def _restating(title: str, groups: Sequence[LabelledParts]) -> Iterator[Part]:
+    """Yield the sentences on the cause that say hardly more than the end of the title."""
+    clauses = list(_closing_clauses(title))
+    for part in (part for group in groups if group.aspect is Aspect.CAUSE for part in group.parts):
+        if any(clause in part.sentence and len(clause) >= _RESTATED_SHARE * len(part.sentence) for clause in clauses):
+            yield part
 
 
 def _changes_among(groups: Sequence[LabelledParts], events: Sequence[AccountLink]) -> list[Part]:

@@ -47,15 +47,6 @@ def phrase(text: str, say: Language = ENGLISH) -> Markup:
     return with_time_elements(text, lambda marked: translated_markup(marked, say, lambda part: escape(visible(part))))
 
 
-def headline_html(text: str, say: Language = ENGLISH) -> Markup:
-    """Return a headline.  In a chain of colons, the first is shown as a line break, unless it is part of a quotation."""
-    html, wording = phrase(text, say), say.text(text)
-    without_quoted_colons = say.text(with_words(text, lambda word: word.replace(": ", "  ")))
-    if wording.count(": ") > 1 and wording.find(": ") == without_quoted_colons.find(": "):
-        return html.replace(": ", Markup('<span class="joint">: </span>'), 1)
-    return html
-
-
 def translated_markup(text: str, say: Language, markup: Callable[[str], Markup]) -> Markup:
     """Return a text translated and passed through `markup`; untranslated parts get lang="en"."""
     if say.code == ENGLISH.code:

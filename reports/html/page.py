@@ -37,7 +37,6 @@ from reports.html.environment import environment, escaped, render_page
 from reports.html.first_screen import banner_of, chart_maker, first_screen
 from reports.html.markup import (
     event_table_rows,
-    headline_html,
     highlight_words,
     number_html,
     path_printer,
@@ -156,7 +155,6 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "window": window_text,
         "short_title": short_title,
         "path": path_printer(folder),
-        "headline": partial(headline_html, say=say),
         "marked": highlight_words,
         "whole_options": whole_options,
         "anchor": row_of_line,

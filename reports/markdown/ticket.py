@@ -122,7 +122,7 @@ def headline_blocks(report: Report, say: Language) -> Iterator[list[str]]:
         state.append(item)
     if state:
         yield [*state, ""]
-    for warning in report.answer.data_warnings:
+    for warning in report.answer.warnings_above_headline:
         yield [f"**{prose(warning, say)}**", ""]
     yield [f"# {prose(report.headline.sentence, say)}", ""]
 

@@ -62,16 +62,24 @@ class AlikeTroubles(NamedTuple):
     sentence: str  # that stands for them
 
 
+class DataLoss(NamedTuple):
+    """The loss of data that a headline is about."""
+
+    warning: str  # one of the answer's warnings on data
+    brief: str  # what stands for that warning above the headline
+
+
 class Answer(NamedTuple):
     """What is down, why, and what to do."""
 
     incident: int | None  # the number of the incident that it is about
     state_lines: tuple[StateLine, ...]
     risk_lines: tuple[StateLine, ...]  # what still runs, and what protection is gone
-    headline: Headline  # on what keeps a service down, or else on the fault of the incident
+    headline: Headline  # on what keeps a service down, or else on a loss of data or the fault of the incident
     related_troubles: tuple[RelatedTrouble, ...] = ()
     other_troubles: tuple[Finding, ...] = ()  # that hold now, outside the incident
     first_fault: Headline | None = None  # if the headline is on a later trouble
+    data_loss: DataLoss | None = None  # if that trouble is one
     # A monitoring plugin needs none of the following.
     data_warnings: tuple[str, ...] = ()
     events: tuple[AccountLink, ...] = ()  # a link keeps its `title` only if that is to be printed
@@ -80,6 +88,17 @@ class Answer(NamedTuple):
     other_incidents: str | None = None  # a sentence
     gaps: tuple[str, ...] = ()  # what the files lack
     alike: tuple[AlikeTroubles, ...] = ()
+
+    @property
+    def warnings_above_headline(self) -> list[str]:
+        """The warnings on data, with only a few words for the one that the headline tells."""
+        loss = self.data_loss
+        return [loss.brief if loss and text == loss.warning else text for text in self.data_warnings]
+
+    @property
+    def main_finding(self) -> Finding | None:
+        """The finding of the headline, or that of the fault behind a loss of data."""
+        return (self.from_first_fault if self.data_loss else self).headline.finding
 
     @property
     def distinct_troubles(self) -> list[Finding]:
@@ -96,11 +115,12 @@ class Answer(NamedTuple):
     @property
     def from_first_fault(self) -> "Answer":
         """The same answer with the first fault as its headline, as the postmortem and the verdict have it."""
-        if self.first_fault is None or self.headline.finding is None:
+        if self.first_fault is None:
             return self
+        label = Phrase("Then") if self.data_loss else Phrase("Still in the way")
+        leading = [RelatedTrouble(label, self.headline.finding)] if self.headline.finding else []
         later = (each for each in self.related_troubles if each.finding is not self.first_fault.finding)
-        related_troubles = RelatedTrouble(Phrase("Still in the way"), self.headline.finding), *later
-        return self._replace(headline=self.first_fault, first_fault=None, related_troubles=related_troubles)
+        return self._replace(headline=self.first_fault, first_fault=None, related_troubles=(*leading, *later))
 
     @property
     def leading_finding(self) -> Finding | None:

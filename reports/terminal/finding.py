@@ -28,7 +28,10 @@ def state_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield a line for each kind of trouble and for what was down, the counts with their time, and warnings on data."""
     for part in (*report.state_lines, *report.answer.risk_lines):
         if part.kind in STATE_LINE_STYLES:
-            yield from terminal.wrapped(part.full_text, "", "  ", STATE_LINE_STYLES[part.kind])
+            is_mixed_news = part.kind == "good" and report.answer.data_warnings
+            yield from terminal.wrapped(
+                part.full_text, "", "  ", None if is_mixed_news else STATE_LINE_STYLES[part.kind]
+            )
     for part in report.state_lines:
         if part.kind == "plain" and part.label:
             yield from terminal.wrapped(part.full_text, "", "  ")
@@ -37,7 +40,7 @@ def state_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     for part in report.state_lines:
         if part.kind == "caveat":
             yield from terminal.wrapped(part.full_text, style="soft")
-    for warning in report.answer.data_warnings:
+    for warning in report.answer.warnings_above_headline:
         yield from terminal.wrapped(warning, "", "  ", "error")
 
 

@@ -89,7 +89,7 @@ def all_logs(data: ClusterData, report: Report, mask: Mask) -> PageLogs:
 
 
 def _usual_messages(data: ClusterData, report: Report) -> UsualMessages:
-    finding = report.headline.finding
+    finding = report.answer.main_finding
     return baseline_beside(data, microseconds(finding.time) if finding and finding.time else None)
 
 
@@ -104,7 +104,7 @@ def _other_files(data: ClusterData, reader: LogReader) -> list[InputFile]:
 
 def _focuses(data: ClusterData, report: Report) -> Iterator[Focus]:
     """Yield the incidents that the page tells, and the time of its headline or else the end of the logs."""
-    last_us, finding, main = end_of_logs(data), report.headline.finding, report.main_incident
+    last_us, finding, main = end_of_logs(data), report.answer.main_finding, report.main_incident
     for entry in (main, *(tab.entry for tab in report.tabs)):
         if entry and entry.begin.time_us:
             yield Focus(entry.begin.time_us, entry.end_us or last_us, is_main=entry is main)

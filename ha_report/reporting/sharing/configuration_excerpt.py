@@ -23,7 +23,7 @@ def configuration_excerpt(data: ClusterData, report: Report) -> ConfigurationExc
     """Return the failed resources with what they refer to; for a fencing, also the devices and corosync's settings."""
     configuration, is_fencing = latest_configuration(data), _is_about_fencing(data, report)
     names = {name for name, _ in report.ticket.agents}
-    if finding := report.headline.finding:
+    if finding := report.answer.main_finding:
         names |= {base_name(name) for name in (finding.resource, *finding.claim.resources) if name}
     if is_fencing:
         names |= _fence_devices(configuration)

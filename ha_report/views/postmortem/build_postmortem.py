@@ -80,8 +80,10 @@ def _trouble_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
     answer = report.answer
     own = [line for line in _state_lines(answer) if _is_about_subject(line, report)]
     others = [line for line in _state_lines(answer) if line not in own]
+    losses = [answer.data_loss.warning] if answer.data_loss else []
     return {
         Phrase("Summary"): (
+            *paragraph(*losses),
             *paragraph(_headline_text(answer.headline), *cause_sentences(answer.headline)),
             *bullets(
                 [
@@ -94,7 +96,7 @@ def _trouble_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
         ),
         Phrase("Impact"): (
             *downtime_table(data, report),
-            *bullets(map(ListItem, answer.data_warnings)),
+            *bullets(ListItem(warning) for warning in answer.data_warnings if warning not in losses),
             *gap(_EFFECT_ON_USERS),
         ),
         Phrase("Timeline"): (

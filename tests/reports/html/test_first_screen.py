@@ -4,10 +4,11 @@ from dataclasses import replace
 
 import pytest
 
+from ha_report import demo
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import LinkRole, Tie
+from ha_report.results.finding import Aspect, Part
 from reports.html.first_screen import banner_of, first_screen
-from reports.html.markup import headline_html
 from reports.html.page import render
 from reports.incident_list.account_rows import event_rows
 from reports.summary.answer_data import RelatedTrouble, StateLine
@@ -88,20 +89,6 @@ def test_a_fencing_gets_no_tick(case):
     assert any("was fenced" in text for text in texts_in(story, "notice"))
 
 
-@pytest.mark.parametrize(
-    ("title", "first_line"),
-    [
-        (Phrase("web failed: {why}", why="bind: denied"), "web failed"),
-        (Phrase("web failed: {why}", why="denied"), "web failed: denied"),
-        (Phrase("web said {why}", why="web: bind: denied"), "web said web: bind: denied"),
-    ],
-)
-def test_a_chain_of_colons_is_broken_into_two_lines_outside_quotations(title, first_line):
-    html = headline_html(title)
-    assert str(html).partition('<span class="joint">')[0] == first_line
-    assert html.striptags() == title
-
-
 @each_case([OBSTRUCTED])
 def test_an_event_that_only_its_time_connects_is_not_drawn_as_a_repair(case):
     repair = case.report.answer.events[0]._replace(role=LinkRole.REPAIR)
@@ -162,3 +149,26 @@ def test_a_command_that_is_an_event_is_not_repeated_beside_the_steps():
 def test_what_keeps_a_service_down_comes_with_its_reason(case):
     assert "eth2 on node01 has no carrier" in texts_in(verdict_of(case.report), "explanation")[0]
     assert "How it began" in texts_in(verdict_of(case.report), "links")[0]
+
+
+@pytest.fixture(scope="module")
+def outage():
+    with data_of(demo.path("outage")) as data:
+        return Diagnosed(demo.path("outage"), data).report
+
+
+def test_a_long_message_in_an_event_is_shortened_to_one_line_and_keeps_its_error(outage):
+    title = Phrase("web failed: {why}", why=f"cannot open {'one more file, ' * 20}: Permission denied")
+    event = outage.answer.events[0]._replace(title=title, claim=None)
+    [line] = first_screen(with_answer(outage, events=(event,))).events
+    assert len(line.text) <= 160
+    assert line.text.endswith("Permission denied")
+
+
+def test_a_cause_that_restates_the_headline_is_folded(outage):
+    headline, why = outage.headline, Phrase("the certificate web.crt does not match the key web.key")
+    parts = Part(Aspect.CAUSE, f"On red, {why}."), Part(Aspect.CAUSE, "The key is older.")
+    headline = headline._replace(
+        sentence=Phrase("web failed: {why}", why=why), finding=headline.finding._replace(parts=parts)
+    )
+    assert first_screen(with_answer(outage, headline=headline)).explanation[0].parts == parts[1:]

@@ -56,7 +56,8 @@ def one_fault(case):
     if f"# {prose(sentence, ENGLISH)}" not in ticket.render(report):
         yield "report.md lacks the headline"
     for each in (report, *report.tabs):
-        opening = f"## Summary\n\n{prose(without_user_names(case.data, each.answer.from_first_fault.headline.sentence), ENGLISH)}"
+        loss = f"{prose(each.answer.data_loss.warning, ENGLISH)}\n\n" if each.answer.data_loss else ""
+        opening = f"## Summary\n\n{loss}{prose(without_user_names(case.data, each.answer.from_first_fault.headline.sentence), ENGLISH)}"
         if opening not in as_markdown.text_of(each.postmortem, ENGLISH):
             yield f"the postmortem of incident {each.answer.incident} does not open with the headline"
 

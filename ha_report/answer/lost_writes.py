@@ -1,0 +1,71 @@
+"""Puts a loss of data before the fault that led to it, once the service is running again."""
+
+from collections.abc import Sequence
+
+from ha_report.answer.data_at_risk import is_about_promotion_of, is_part_of
+from ha_report.answer.headline import headline_on
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import quotes
+from ha_report.common.translation import Phrase
+from ha_report.copies.data_warnings import DataWarning, setback_clause, setback_warning
+from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.setbacks import Setback, setbacks_of
+from ha_report.incidents.model import Incident
+from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, Step, Steps
+from ha_report.wording.times import time_formatter
+from reports.summary.answer_data import Answer, DataLoss, Headline, RelatedTrouble
+
+
+def led_by_lost_writes(data: ClusterData, incident: Incident | None, answer: Answer) -> Answer:
+    """Make the first loss of an incident the headline, unless something is down, and tell the fault below it."""
+    if incident is None or answer.keeps_down:
+        return answer
+    setback = _first_setback(data, incident)
+    if setback is None or any(outage.end is None for outage in incident.outages):
+        return answer
+    warning, fault = setback_warning(data, setback), answer.headline.finding
+    if answer.first_fault or is_about_promotion_of(warning, fault):
+        return answer
+    headline = _headline(data, setback, warning, answer.findings)
+    beginning = [RelatedTrouble(Phrase("How it began"), fault)] if fault else []  # or else the events tell it
+    later = (each for each in answer.related_troubles if each.finding is not headline.finding)
+    return answer._replace(
+        headline=headline,
+        first_fault=answer.headline,
+        data_loss=DataLoss(warning.text, Phrase("Possible data loss in {resource}", resource=setback.resource)),
+        related_troubles=(*beginning, *later),
+        other_troubles=tuple(each for each in answer.other_troubles if each is not headline.finding),
+        plan=(*_steps_without_a_copy(warning), *answer.plan),
+    )
+
+
+def _first_setback(data: ClusterData, incident: Incident) -> Setback | None:
+    setbacks = (setback for name in replicated_resources(data) for setback in setbacks_of(data, name))
+    own = (setback for setback in setbacks if is_part_of(incident, setback.time_us))
+    return min(own, key=lambda setback: setback.time_us, default=None)
+
+
+def _headline(data: ClusterData, setback: Setback, warning: DataWarning, findings: Sequence[Finding]) -> Headline:
+    """Return the headline on a loss, which has a finding only while some node may still have the writes."""
+    if finding := next((each for each in findings if is_about_promotion_of(warning, each)), None):
+        return headline_on(finding)
+    event = setback_clause(data, setback)
+    if setback.since_us:
+        since = time_formatter(data)(setback.since_us)
+        sentence = Phrase("Changes made after {time} may be lost: {event}", time=since, event=event)
+    else:
+        sentence = Phrase("Changes may be lost: {event}", event=event)
+    return Headline(sentence, "error", None, None, None, quotes(data, setback.sources))
+
+
+def _steps_without_a_copy(warning: DataWarning) -> Steps:
+    """Return what is left to do if no node is known to have the writes; otherwise the plan saves its copy."""
+    if warning.nodes:
+        return ()
+    sentence = Phrase(
+        "Keep the existing backups of {resource}. Have the owner of the data check which changes are missing, and"
+        " enter them again.",
+        resource=warning.resource,
+    )
+    return (Step(sentence).with_purpose(Purpose.PROTECT),)
