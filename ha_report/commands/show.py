@@ -27,9 +27,9 @@ from ha_report.incidents.model import Incident
 from ha_report.masking.mask import Mask
 from ha_report.reading.open_sources import STDIN
 from ha_report.reading.read_sources import read_cluster_data
+from ha_report.reporting.screen_findings import findings_for_screen
 from ha_report.results.finding import Finding
 from ha_report.views.build_summary import build_summary
-from ha_report.views.screen_findings import findings_for_screen
 from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import Summary
 from reports.summary.told_state import without_told_state

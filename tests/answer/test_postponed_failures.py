@@ -6,8 +6,8 @@ from ha_report.answer.subject import Question
 from ha_report.commands.options import terminal
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.reporting.screen_findings import findings_for_screen
 from ha_report.views.build_report import build_without_timeline
-from ha_report.views.screen_findings import findings_for_screen
 from reports.terminal import default_view
 from tests.support.all_cases import FIELD, STAGED, each_case, sampled_cases
 
@@ -52,5 +52,5 @@ def test_earlier_failures_are_investigated_only_when_asked_for(case):
 
 @each_case(["field/busy/05-four-at-once-and-whole-period"])
 def test_an_unexpected_subject_gets_a_whole_diagnosis(case):
-    with mock.patch("ha_report.views.screen_findings.likely_subjects", return_value=incidents_of(case.data)[:1]):
+    with mock.patch("ha_report.reporting.screen_findings.likely_subjects", return_value=incidents_of(case.data)[:1]):
         assert count_of_causes(findings_for_screen(case.data, Question())) == count_of_causes(case.findings)

@@ -9,7 +9,6 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
-from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.common.phrases import format_date_time, listed
 from ha_report.common.times import microseconds, utc
 from ha_report.common.translation import Phrase
@@ -24,6 +23,7 @@ from ha_report.diagnosis.findings.equal_failures import are_investigated_togethe
 from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_support
 from ha_report.diagnosis.findings.postponed_failures import are_postponed
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.same_cause import group_by_cause
 from ha_report.diagnosis.findings.title import open_question_of, title_of_failures, title_of_trouble
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
 from ha_report.diagnosis.impact.untested_repairs import untested_repair_step
@@ -38,8 +38,7 @@ from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
 from ha_report.history.run_gaps import is_superseded
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, rank_of
-from ha_report.logs.lines.message_form import is_mentioned
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, rank_of
 from ha_report.results.command import Command
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.results.step import Step, Steps, without_void
@@ -195,7 +194,7 @@ def _investigate_failures(
     draft = _draft(data, failures, draft_for(offer), consequences_of(failures))
     supported = with_support(offer, draft)
     decisions = [decide(data, from_failures.trouble_of_failure(data, failure), supported) for failure in failures]
-    for group in _group_by_cause(decisions):
+    for group in group_by_cause(decisions):
         members = {decision.trouble.failure for decision in group}
         group_failures = [failure for failure in failures if failure in members]
         if group_failures == failures:
@@ -244,50 +243,6 @@ def finding_from(data: ClusterData, failures: list[Failure], offer: Cause, earli
         data, from_failures.trouble_of_failure(data, failures[0]), with_support(offer, draft), nodes=nodes
     )
     return _finding_of(data, failures, draft, decision, [decision], earlier)
-
-
-def _group_by_cause(decisions: Iterable[Decision]) -> list[list[Decision]]:
-    """Group the decisions by cause, since two nodes can fail for different reasons."""
-    groups: list[list[Decision]] = []
-    for decision in sorted(decisions, key=lambda decision: decision.row is None):
-        if group := next(
-            (group for group in groups if all(_have_same_cause(decision, other) for other in group)), None
-        ):
-            group.append(decision)
-        else:
-            groups.append([decision])
-    return groups
-
-
-def _have_same_cause(first: Decision, second: Decision) -> bool:
-    """Say whether two failures have the same cause.
-
-    A failure with an unknown message matches any failure with the same return code. A systemd unit always fails with
-    the same code, so units are compared by their decisions.
-    """
-    if {CauseKind.INSTANCE, CauseKind.WAIT} & {first.cause.kind, second.cause.kind}:
-        return first.cause.key == second.cause.key
-    is_unit = unit_name(first.trouble.agent) is not None and first.trouble.node != second.trouble.node
-    proved = [side.cause.kind is CauseKind.PROBE and side.cause.confidence == CERTAIN for side in (first, second)]
-    if all(proved) or (is_unit and all(side.cause.kind is CauseKind.PROBE for side in (first, second))):
-        return first.cause.key == second.cause.key
-    if is_unit and (any(proved) or first.cause.basis.names_cause != second.cause.basis.names_cause):
-        return first.trouble.node in second.cause.also_on or second.trouble.node in first.cause.also_on
-    if first.trouble.node != second.trouble.node and _quote_different_reasons(first, second):
-        return False
-    if first.row and second.row:
-        return first.row.key == second.row.key
-    have_no_reason = not (first.row or second.row or first.reason or second.reason)
-    return have_no_reason or first.trouble.rc == second.trouble.rc
-
-
-def _quote_different_reasons(first: Decision, second: Decision) -> bool:
-    """Say whether two agents each gave a reason of their own that no row or probe unites."""
-    if (first.row and second.row) or not (first.reason and second.reason):
-        return False
-    reasons = first.reason.words, second.reason.words
-    nodes = [str(side.trouble.node) for side in (first, second)]
-    return not (is_mentioned(reasons[0], reasons[1], *nodes) or is_mentioned(reasons[1], reasons[0], *nodes))
 
 
 def _frame(data: ClusterData, failures: list[Failure], cause: Cause) -> FindingFrame:

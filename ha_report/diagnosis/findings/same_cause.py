@@ -1,0 +1,52 @@
+"""Says which failures of a resource have the same cause, and so share a finding."""
+
+from collections.abc import Iterable
+
+from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.diagnosis.cause import CauseKind, Decision
+from ha_report.knowledge.confidence import CERTAIN
+from ha_report.logs.lines.message_form import is_mentioned
+
+
+def group_by_cause(decisions: Iterable[Decision]) -> list[list[Decision]]:
+    """Group the decisions by cause, since two nodes can fail for different reasons."""
+    groups: list[list[Decision]] = []
+    for decision in sorted(decisions, key=lambda decision: decision.row is None):
+        if group := next(
+            (group for group in groups if all(_have_same_cause(decision, other) for other in group)), None
+        ):
+            group.append(decision)
+        else:
+            groups.append([decision])
+    return groups
+
+
+def _have_same_cause(first: Decision, second: Decision) -> bool:
+    """Say whether two failures have the same cause.
+
+    A failure with an unknown message matches any failure with the same return code. A systemd unit always fails with
+    the same code, so units are compared by their decisions.
+    """
+    if {CauseKind.INSTANCE, CauseKind.WAIT} & {first.cause.kind, second.cause.kind}:
+        return first.cause.key == second.cause.key
+    is_unit = unit_name(first.trouble.agent) is not None and first.trouble.node != second.trouble.node
+    proved = [side.cause.kind is CauseKind.PROBE and side.cause.confidence == CERTAIN for side in (first, second)]
+    if all(proved) or (is_unit and all(side.cause.kind is CauseKind.PROBE for side in (first, second))):
+        return first.cause.key == second.cause.key
+    if is_unit and (any(proved) or first.cause.basis.names_cause != second.cause.basis.names_cause):
+        return first.trouble.node in second.cause.also_on or second.trouble.node in first.cause.also_on
+    if first.trouble.node != second.trouble.node and _quote_different_reasons(first, second):
+        return False
+    if first.row and second.row:
+        return first.row.key == second.row.key
+    have_no_reason = not (first.row or second.row or first.reason or second.reason)
+    return have_no_reason or first.trouble.rc == second.trouble.rc
+
+
+def _quote_different_reasons(first: Decision, second: Decision) -> bool:
+    """Say whether two agents each gave a reason of their own that no row or probe unites."""
+    if (first.row and second.row) or not (first.reason and second.reason):
+        return False
+    reasons = first.reason.words, second.reason.words
+    nodes = [str(side.trouble.node) for side in (first, second)]
+    return not (is_mentioned(reasons[0], reasons[1], *nodes) or is_mentioned(reasons[1], reasons[0], *nodes))
