@@ -126,7 +126,7 @@ def read(
     readings.has_zone = dates.is_zone_known or not any(map(_has_local_times, files))
     _drop_needless_bans(readings)
     _date_facts(dates.files, readings)
-    _assign_facts_to_nodes(files, readings)
+    _assign_to_listed_nodes(files, readings)
     readings.secret_sources = [file.secret_source(options.jobs) for file in files if file.may_label_secrets()]
     return readings
 
@@ -365,8 +365,11 @@ def _date_facts(files: Sequence[DatedFile], readings: Readings) -> None:
     ]
 
 
-def _assign_facts_to_nodes(files: Iterable[BundleFile], readings: Readings) -> None:
-    """Assign facts to the node that their directory is named after, if only a status mentions that node."""
+def _assign_to_listed_nodes(files: Iterable[BundleFile], readings: Readings) -> None:
+    """Assign facts, and signs of a stopped cluster, to the node of their directory, if only a status mentions that node."""
     known_nodes = Counter(node.name for snapshot in readings.snapshots for node in snapshot.nodes)
     nodes = {file.found.name: file_node(file.found.folders, None, known_nodes) for file in files}
     readings.facts = [facts._replace(node=facts.node or nodes[facts.file]) for facts in readings.facts]
+    for entry in readings.inputs:
+        if entry.node is None and entry.marks_stopped_cluster:
+            entry.node = nodes[entry.path]

@@ -126,7 +126,16 @@ def _other_troubles(
     causes = (finding for subject in choice.others for finding in _main_causes(data, subject))
     shown = {*headline.evidence, *(line for related in related_troubles for line in related.finding.evidence)}
     new = (finding for finding in causes if id(finding) not in own and not _rests_on(finding, shown))
+    new = (finding for finding in new if not _is_earlier_effect(finding, headline.finding))
     return tuple({id(finding): finding for finding in new}.values())
+
+
+def _is_earlier_effect(finding: Finding, leading: Finding | None) -> bool:
+    """Say whether a replica fell behind an earlier primary for the reason that the headline gives for the same node."""
+    is_past_gap = finding.claim.scope.is_about_replicas and finding.resource is None
+    if leading is None or not is_past_gap:
+        return False
+    return finding.symptom is not None and (finding.symptom, finding.node) == (leading.symptom, leading.node)
 
 
 def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:

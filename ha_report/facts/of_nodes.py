@@ -7,7 +7,6 @@ from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
-from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failures_with_on_fail
@@ -15,6 +14,7 @@ from ha_report.facts.specifics import BootedKernel, MachineShutdown, ModeCause, 
 from ha_report.history.mode_switches import (
     changes_of_setting,
     cluster_maintenance,
+    node_with_id,
     switch_in_status,
     switched_on_periods,
     switches_in_changes,
@@ -213,11 +213,10 @@ def maintenances(data: ClusterData) -> list[Fact]:
 
 
 def _mode_facts(data: ClusterData, kind: FactKind, mode: str) -> Iterator[Fact]:
-    names = node_names(data)  # without a CIB, a change has only the id of its node
     by_subject = changes_of_setting(data, f"attributes {mode}")
     changes = {}
     for subject, node_changes in by_subject.items():
-        node = names.get(subject, label_for_node_id(subject)) if subject.isdecimal() else subject
+        node = node_with_id(data, subject) if subject.isdecimal() else subject
         changes[node] = node_changes
     observed = _observed_modes(data)
     for node in dict.fromkeys([*known_nodes(data), *changes]):

@@ -36,7 +36,7 @@ from ha_report.history.time_bounds import (
     within,
 )
 from ha_report.history.transitions import decision_to_stop
-from ha_report.history.unobserved_runs import is_observed, may_have_run_until
+from ha_report.history.unobserved_runs import are_unlogged_nodes_stopped, is_observed, may_have_run_until
 
 
 def outages(data: ClusterData, kind: FactKind) -> list[Fact]:
@@ -85,6 +85,7 @@ def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: i
     is_unconfirmed = fact.lasts and not fact.is_intended and is_status_outdated
     if is_unconfirmed:
         end_us = data.window_us[1]
+        is_unconfirmed = not are_unlogged_nodes_stopped(data)
     if fact.kind is FactKind.DOWN and stopped_us and end_us and stopped_us <= end_us:
         until_us = may_have_run_until(data, name, stopped_us, end_us)
     elif fact.kind is FactKind.DOWN and fact.begin.earliest_us and stopped_us is None:  # its last run has no known end

@@ -27,7 +27,7 @@ from ha_report.history.nodes.departures import Departure
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.transitions import origin_of
 
-_SCHEDULERS = ("pacemaker-schedulerd", "pengine")  # crm_simulate prints plans, too
+SCHEDULERS = ("pacemaker-schedulerd", "pengine")  # crm_simulate prints plans, too
 
 
 class LostResource(NamedTuple):
@@ -60,12 +60,17 @@ def undisturbed_runs(data: ClusterData, results: Sequence[Observation]) -> Itera
     active = {result.resource for result in results if (result.operation, result.state) != ("monitor", State.STOPPED)}
     for name in sorted({name for name, _ in probed} - active - multi_node_resources(data)):
         plans = [
-            plan for plan in events_about(data, [name], "action-left", "action-planned") if plan.program in _SCHEDULERS
+            plan for plan in events_about(data, [name], "action-left", "action-planned") if plan.program in SCHEDULERS
         ]
         left = next((plan for plan in plans if plan.kind == "action-left" and plan.resource == name), None)
-        if left is None or any(map(origin_of, plans)):
+        if left is None:
             continue
         role, _, node = left.value_text.partition(" ")
+        if (plans[-1].kind, plans[-1].writer, plans[-1].value) == (left.kind, node, left.value):
+            # Its own node still has it, so nothing came of what the other side of a split had planned.
+            plans = [plan for plan in plans if plan.writer == node]
+        if any(map(origin_of, plans)):
+            continue
         if role == "Started" and node not in ("", "unmanaged") and (name, node) not in probed:
             yield Observation(left.time_us, name, node, State.RUNNING, Source(left.file, left.line), is_exact=False)
 

@@ -108,6 +108,16 @@ def collected_since_us(data: ClusterData) -> int | None:
     return first_of(*(entry.first_time_us for entry in logs))
 
 
+@per_cluster
+def known_since_us(data: ClusterData) -> int | None:
+    """Return the first time in the files, apart from logs that belong to no bundle and have nothing about the cluster."""
+    loose = {entry.path for entry in data.inputs if entry.is_log and entry.path not in data.collected}
+    unrelated = loose - _logs_about_cluster(data, loose)
+    if not unrelated:
+        return data.window_us[0]
+    return first_of(*(entry.first_time_us for entry in data.inputs if entry.path not in unrelated))
+
+
 def _logs_about_cluster(data: ClusterData, paths: set[str]) -> set[str]:
     events = (event for event in data.event_rows if event.file in paths)
     return {event.file for event in events if not is_about_other_unit(data, event.program, event.text)}

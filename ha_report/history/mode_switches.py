@@ -5,10 +5,11 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import properties_of, property_source
-from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by
+from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by, timed_events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import DELETED, SETTING, Change
 from ha_report.cluster.model.core import TRUE, Source
+from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
 from ha_report.history.changes.configuration import configuration_history
 from ha_report.history.changes.revisions import saved_configurations
@@ -93,6 +94,25 @@ def changes_of_setting(data: ClusterData, *names: str) -> dict[str, list[Change]
     """Return the changes of a setting, which is named as in the crm shell, by the node or resource that has it."""
     changes = (change for change in configuration_changes(data)[0] if change.kind == SETTING and change.name in names)
     return grouped(changes, lambda change: change.subject)
+
+
+@per_cluster
+def node_with_id(data: ClusterData, node_id: str) -> str:
+    """Return the name of the node that a change gives only by its id; if nothing shows it, a label."""
+    if name := node_names(data).get(node_id):
+        return name
+    changes = changes_of_setting(data, "attributes standby").get(node_id, ())
+    switched_us = next((switch.time.latest_us for switch in switches_in_changes(changes) if switch.is_on), None)
+    names = _newly_in_standby(data, switched_us) - set(node_names(data).values()) if switched_us else set()
+    return names.pop() if len(names) == 1 else label_for_node_id(node_id)
+
+
+def _newly_in_standby(data: ClusterData, time_us: int) -> set[str]:
+    """Return the nodes that the scheduler first shows in standby right after a time."""
+    lines = [event for event in timed_events_of(data, "online-status") if event.value == "standby"]
+    earlier = {line.node for line in lines if line.time_us < time_us - CLOCK_SKEW}
+    prompt = (line.node for line in lines if abs(line.time_us - time_us) <= CLOCK_SKEW)
+    return {node for node in prompt if node and node not in earlier}
 
 
 def switches_in_changes(changes: Iterable[Change], on: Iterable[str] = TRUE) -> Iterator[SwitchObservation]:

@@ -20,6 +20,7 @@ from ha_report.history.nodes.dc_and_modes import node_mode_spans
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.node_periods import node_periods
 from ha_report.history.nodes.signs_of_life import last_sign_of_life, silent_since
+from ha_report.history.overdue_starts import overdue_starts
 from ha_report.history.period_recorder import PeriodRecorder, Removal, StateEvidence
 from ha_report.history.results import result_observations
 from ha_report.history.statuses import recorded_on_lost_nodes, recorded_operation_times, statuses
@@ -59,7 +60,8 @@ def history_of(data: ClusterData) -> History:
         disabled_or_removed_spans(data, results),
     )
     recorder = PeriodRecorder(data, times, StopCauses(data, unwanted, node_modes))
-    for _, _, evidence in sorted(_timed_evidence(data, results, nodes, unwanted), key=itemgetter(0, 1)):
+    observations = [*results, *undisturbed_runs(data, results), *overdue_starts(data, results, nodes, times)]
+    for _, _, evidence in sorted(_timed_evidence(data, observations, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
     return History(recorder.periods, nodes, modes=node_modes, disabled_spans=unwanted, results=timed, times=times)
@@ -97,7 +99,7 @@ def _timed_evidence(
     all_statuses = statuses(data)
     last_us = max((status.order_us for status in all_statuses if not status.is_cib), default=END_OF_TIME)
     status_times = {status.snapshot.file: status.order_us for status in reversed(all_statuses)}  # for undated results
-    for result in (*results, *undisturbed_runs(data, results)):
+    for result in results:
         time_us = result.time_us
         if not time_us and result.source:
             time_us = status_times.get(result.source.file)

@@ -7,15 +7,16 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import any_between, distinct_events, events_of
+from ha_report.cluster.event_lookups import any_between, distinct_events, events_of, written_by
 from ha_report.cluster.model.core import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source, base_name
 from ha_report.cluster.model.return_codes import NO_RESULT_YET
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
 from ha_report.common.times import microseconds
-from ha_report.history.log_times import LogTimes
+from ha_report.history.log_times import CONTROLLER_EVENTS, LogTimes
 from ha_report.history.model import Observation, PeriodCause, State
 from ha_report.history.nodes.ended_units import unit_exits_found_by_monitors
 from ha_report.history.operations.old_records import may_be_recovered
+from ha_report.history.time_bounds import is_later
 from ha_report.history.unanswered_stops import stops_seen_by_systemd
 
 STATE_AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
@@ -51,7 +52,7 @@ def result_observations(data: ClusterData, times: LogTimes) -> list[Observation]
     """Return what the results of operations show; a node's own log comes first, and other reports fill its gaps."""
     node_results = [event for event in distinct_events(events_of(data, "operation-result")) if _is_result(event)]
     logged = _LoggedResults(node_results)
-    confirmed = [event for event in _results_from_dc_log(data) if _fills_gap(event, times, logged)]
+    confirmed = [event for event in _results_from_dc_log(data) if _fills_gap(data, event, times, logged)]
     lost_roles = _monitors_that_found_demotion(data, node_results)
     dated_by_log = set(lost_roles.values())
     failures = (each for each in data.failed_operations if each not in dated_by_log and _adds_information(each, logged))
@@ -91,13 +92,23 @@ def _monitors_that_found_demotion(data: ClusterData, results: Sequence[Event]) -
     }
 
 
-def _fills_gap(event: Event, times: LogTimes, logged: "_LoggedResults") -> bool:
+def _fills_gap(data: ClusterData, event: Event, times: LogTimes, logged: "_LoggedResults") -> bool:
     """Say whether the DC's line about an operation shows what the log of its node does not."""
     if event.status == _NODE_LOST:
         return not logged.has_answer(event)
-    if event.node is None or times.covers(event.node, event.time_us):
+    if event.node is None:
+        return False
+    if times.covers(event.node, event.time_us) and not _precedes_first_start(data, event):
         return False
     return _is_result(event) and not logged.has_result(event)
+
+
+def _precedes_first_start(data: ClusterData, result: Event) -> bool:
+    """Say whether a node ran an operation before the start with which its cluster lines begin, so that its log has a hole."""
+    first = next(iter(written_by(data, result.node, ("stack-started", *CONTROLLER_EVENTS))), None)
+    if first is None or first.kind != "stack-started" or result.time_us is None:
+        return False
+    return is_later(first.time_us, result.time_us + LARGE_CLOCK_SKEW)
 
 
 def _is_result(result: Event | FailedOperation) -> bool:

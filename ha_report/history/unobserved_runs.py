@@ -32,7 +32,7 @@ from ha_report.cluster.time_tolerances import (
     ROUNDING,
     SETTLED,
 )
-from ha_report.history.last_state import cluster_nodes
+from ha_report.history.last_state import cluster_nodes, has_stopped_cluster
 from ha_report.history.log_times import collected_since_us, has_older_events, merge_spans
 from ha_report.history.model import (
     INACTIVE_STATES,
@@ -110,6 +110,13 @@ def unlogged_spans(data: ClusterData, begin_us: int, end_us: int) -> list[SpanUs
     nodes = _nodes_with_log_gaps(data)
     gaps = merge_spans(span for node in nodes for span in _log_gaps(data, node).overlapping(begin_us, end_us))
     return [span for span in gaps if span[1] - span[0] > ROUND_TRIP]
+
+
+def are_unlogged_nodes_stopped(data: ClusterData) -> bool:
+    """Say whether some nodes have no log for the end of the files, and a collector found the cluster stopped on each."""
+    end_us = data.window_us[1] or END_OF_TIME
+    unlogged = [node for node in _nodes_with_log_gaps(data) if _log_gaps(data, node).touches(end_us, end_us)]
+    return bool(unlogged) and all(has_stopped_cluster(data, node) for node in unlogged)
 
 
 def may_have_run_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:

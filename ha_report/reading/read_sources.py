@@ -104,13 +104,13 @@ def read_cluster_data(
         )
         readings, window = _read_window(named_roots, zone, window, options)
         drop_crm_report_events(readings)
-        drop_events_before_window(readings)
         _annotate_archives(opened, is_only_folder, readings.inputs)
         for source in opened:
             readings.inputs += _refused_members(source, is_only_folder)
             readings.notes += _unopened_notes(source)
             problems += source.problems
         manifests = list(_manifests(readings))
+        drop_events_before_window(readings, [manifest.begin for _, manifest, _ in manifests])
         readings.caveats += _uncollected_caveats(manifests, readings)
         problems += _record_absent_files(manifests, readings)
         readings.notes += _truncation_notes(readings)

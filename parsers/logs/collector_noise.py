@@ -7,13 +7,16 @@ from bisect import bisect_left, bisect_right, insort
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable
 from contextlib import suppress
+from datetime import datetime
 from itertools import islice
 from pathlib import Path
 
 from ha_report.cluster.cluster_data import Readings
-from ha_report.cluster.model.core import Event, OcfRc, Source
+from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS
+from ha_report.cluster.model.core import Event, InputFile, OcfRc, Source
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import microseconds
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 
@@ -55,16 +58,16 @@ def drop_crm_report_events(readings: Readings) -> None:
     _drop(readings, noise)
 
 
-def drop_events_before_window(readings: Readings) -> None:
+def drop_events_before_window(readings: Readings, asked_begins: Collection[datetime]) -> None:
     """Remove the lines on resources and peers from before a bundle's window, which only the tails of earlier boots have.
 
     A tail is collected to show how its machine went down.  Of any older incident, it has only one node's fragments.
     """
     logs = [entry for entry in readings.inputs if entry.is_log and entry.path in readings.collected]
     tails = {entry.path for entry in logs if entry.path.endswith("boot_ends.txt")}
-    windowed = (entry for entry in logs if entry.path not in tails and not entry.path.endswith(SERVICE_LOGS_FILE))
-    begin_us = min((entry.first_time_us for entry in windowed if entry.first_time_us), default=None)
-    if not tails or begin_us is None:
+    windowed = [entry for entry in logs if entry.path not in tails and not entry.path.endswith(SERVICE_LOGS_FILE)]
+    begin_us = _window_begin_us(readings, windowed, asked_begins) if tails else None
+    if begin_us is None:
         return
     early = [event for event in readings.events if event.file in tails and event.time_us and event.time_us < begin_us]
     noise = {event for event in early if event.resource or event.node not in (None, event.writer)}
@@ -72,6 +75,18 @@ def drop_events_before_window(readings: Readings) -> None:
     sources = {Source(event.file, event.line) for event in noise}
     readings.records = [record for record in readings.records if record.source not in sources]
     _drop(readings, noise)
+
+
+def _window_begin_us(readings: Readings, logs: list[InputFile], asked_begins: Collection[datetime]) -> int | None:
+    """Return from when the logs tell of the cluster.  Before the period of the manifests, only its own lines show that."""
+    first_us = min((entry.first_time_us for entry in logs if entry.first_time_us), default=None)
+    asked_us = min(map(microseconds, asked_begins), default=None)
+    if first_us is None or asked_us is None or asked_us <= first_us:
+        return first_us
+    paths = {entry.path for entry in logs}
+    events = (event for event in readings.events if event.file in paths and event.program not in SYSTEM_PROGRAMS)
+    has_earlier_events = any(event.time_us and event.time_us < asked_us for event in events)
+    return first_us if has_earlier_events else asked_us
 
 
 def _starts_of_lasting_runs(events: Iterable[Event]) -> set[Event]:

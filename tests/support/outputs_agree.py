@@ -28,7 +28,7 @@ def disagreements(data, report):
     facts = {fact.id: fact for fact, _ in report.facts}
     claims = {
         "the first line has nothing down": {*outages} if "Nothing is down" in first_line else set(),
-        "the list of resources has running": {row["id"] for row in written["resources"] if row["node"] and row["role"] != "Stopped"} & down,
+        "the list of resources has running": {row["id"] for row in written["resources"] if row["node"] and row["role"] != "Stopped" and not row["failed"]} & down,
         "placement has running": {stay["resource"] for stay in written["placement"] if stay["to"] is None} & down,
         "downtime has down": {gap["resource"] for gap in written["downtime"] if gap["to"] is None} & running,
         "why has running": {entry["resource"] for entry in written["why"] if entry["verdict"] == "runs"} & down,

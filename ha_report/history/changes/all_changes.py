@@ -20,13 +20,12 @@ from ha_report.cluster.model.changes import (
     TICKET,
     Change,
 )
-from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ONE_MOMENT, SLOW_COMMAND
 from ha_report.common.times import SECOND
 from ha_report.history.changes.machines import node_changes
 from ha_report.history.changes.tickets_and_dates import rule_date_changes, ticket_changes
 from ha_report.history.later_recovery import end_of_set_up
-from ha_report.history.mode_switches import configuration_changes
+from ha_report.history.mode_switches import configuration_changes, node_with_id
 from ha_report.history.run_intervals import all_run_intervals
 
 _CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())
@@ -65,7 +64,7 @@ def changes_of(data: ClusterData) -> tuple[Change, ...]:
 def _with_node_name(data: ClusterData, change: Change) -> Change:
     """Name the node whose attribute changed: without a CIB, a change has only its id."""
     if change.subject.isdecimal() and change.name_text.startswith("attributes "):
-        return change._replace(subject=node_names(data).get(change.subject) or label_for_node_id(change.subject))
+        return change._replace(subject=node_with_id(data, change.subject))
     return change
 
 

@@ -26,7 +26,7 @@ def without_states(snapshot: Snapshot) -> Snapshot:
     return replace(
         snapshot,
         nodes=[node._replace(state=None) for node in snapshot.nodes],
-        resources=[resource._replace(role=None) for resource in snapshot.resources],
+        resources=[resource._replace(role=None, node=None) for resource in snapshot.resources],
         unjoined_nodes=tuple(snapshot.nodes),
     )
 

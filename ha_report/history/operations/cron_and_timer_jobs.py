@@ -4,6 +4,8 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import results_of, timed_between
+from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, CLOCK_SKEW, SIGN_TO_FAILURE, TROUBLE_ONSET
 from ha_report.common.safe_regex import lazy_compile
@@ -28,9 +30,17 @@ def is_recurring_monitor(failure: Failure) -> bool:
 def jobs_before(data: ClusterData, failure: Failure) -> list[list[ScheduledJob]]:
     """For each of the monitor's first failures, return the jobs that started since its previous run."""
     failure_times = [microseconds(run.time) for run in failure.operations if run.time is not None][:_MAX_FAILURES]
-    look_back_us = _detection_us(failure)
-    runs = (scheduled_jobs(data, failure.node, TimeRange(time_us - look_back_us, time_us)) for time_us in failure_times)
+    runs = (scheduled_jobs(data, failure.node, _time_of_fault(data, failure, time_us)) for time_us in failure_times)
     return [[job for job in jobs if not _SYSSTAT.search(job.name)] for jobs in runs]
+
+
+def _time_of_fault(data: ClusterData, failure: Failure, failed_us: int) -> TimeRange:
+    """Return the time from the service's previous check, or its successful start if that is later, to a failed check."""
+    checked_us = failed_us - _detection_us(failure)
+    # In a log with whole seconds, the restart after a failure can have the time of that failure.
+    results = timed_between(results_of(data, failure.resource), checked_us, failed_us - 1)
+    starts = (each for each in results if (each.operation, each.rc, each.node) == ("start", OcfRc.OK, failure.node))
+    return TimeRange(max((start.time_us for start in starts), default=checked_us), failed_us)
 
 
 def is_usually_harmless(data: ClusterData, failure: Failure, job_name: str) -> bool:

@@ -22,7 +22,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.cluster.time_order import follows_within, known_times, untimed_first
-from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_MOMENT, USUAL_TIMEOUT
+from ha_report.cluster.time_tolerances import LONGEST_BOOT, NEW_MEMBERSHIP, ONE_MOMENT, USUAL_TIMEOUT
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, utc
 from ha_report.history.nodes.fence_agent_messages import is_from_fence_agent
@@ -58,12 +58,20 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
         timed_out = node not in nodes_with_results and any(event.kind == "agent-timeout" for event in run)
         if (
             timed_out
-            or node not in nodes_with_reports
+            or (node not in nodes_with_reports and not _was_cut_short(data, run))
             or _has_error_after(run, unfinished.get(name))
             or any(map(_raises_fail_count, run))
             or _is_recovered_monitor(data, run)
         ) and has_trouble(name):
             yield _operation_from_lines(data, run)
+
+
+def _was_cut_short(data: ClusterData, run: list[Event]) -> bool:
+    """Say whether a machine went down while an agent was at work.  Unlike an excerpt, its whole log would have a result."""
+    last = run[-1]
+    if last.kind != "agent-error" or last.file not in data.collected or last.time_us is None:
+        return False
+    return bool(logged_by(data, last.writer, last.time_us, last.time_us + LONGEST_BOOT, "booted"))
 
 
 def is_plain_output(event: Event) -> bool:

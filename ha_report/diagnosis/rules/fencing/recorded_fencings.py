@@ -20,6 +20,7 @@ from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import fact_of_fencing, lasting_absence
 from ha_report.facts.model import ids_of
 from ha_report.history.last_state import is_node_up
+from ha_report.history.log_times import known_since_us
 from ha_report.history.nodes.fencing import Fencing, fencings
 from ha_report.history.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.history.remaining_effects import outside_cluster
@@ -102,10 +103,10 @@ def fenced_without_log(data: ClusterData) -> Iterator[Finding]:
 
     The history keeps a fencing until the whole cluster is stopped, so earlier ones are left out.
     """
-    begin_us, end_us = data.window_us
-    for fencing in fencings(data):
+    for fencing in (each for each in fencings(data) if each.is_from_status_only):
+        begin_us, end_us = known_since_us(data), data.window_us[1]
         is_recent = begin_us is not None and end_us is not None and begin_us <= fencing.end_us <= end_us
-        is_unlogged = fencing.is_from_status_only and not any(file.logs(fencing.end_us) for file in data.inputs)
+        is_unlogged = not any(file.logs(fencing.end_us) for file in data.inputs)
         is_unexplained = fencing.succeeded and is_recent and is_unlogged and is_node_up(data, fencing.node)
         if is_unexplained and not is_bygone(data, [fact_of_fencing(data, fencing)]):
             yield _history_finding(data, fencing)

@@ -1,6 +1,6 @@
 """Gaps in the data: logs that are missing or end too early, damaged files, and lines that were dropped."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -15,19 +15,25 @@ from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.bundle_format import uncollected_caveat
+from ha_report.history.nodes.ended_units import is_about_other_unit
 from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Aspect, ClaimScope, Depth, Finding, Part, Topic
 from ha_report.results.step import Step, Steps
 
 
+def _is_unrelated(data: ClusterData, event: Event) -> bool:
+    return event.program == "systemd" and is_about_other_unit(data, event.program, event.text)
+
+
 def _logs_by_node(data: ClusterData) -> dict[str, list[TimeRange]]:
     """Return the periods of each node's logs that have cluster messages."""
     logs: dict[str, list[TimeRange]] = defaultdict(list)
+    unrelated = Counter(event.file for event in events_of(data, "unit-failed") if _is_unrelated(data, event))
     for file in data.inputs:
         if (
             file.node
-            and file.events
+            and file.events > unrelated[file.path]
             and file.first_time_us is not None
             and file.last_time_us is not None
             and file.is_log
@@ -46,7 +52,8 @@ def log_gap(data: ClusterData) -> Iterator[Finding]:
     hosts = {node.name: {node.name, *other_names(data, node.name)} for node in data.nodes if "guest" not in node.roles}
     missing = [node for node, names in hosts.items() if names.isdisjoint(logs)]
     if missing:
-        writers = {event.writer for event in data.event_rows}  # a central log has lines from several nodes
+        # A central log has lines from several nodes.
+        writers = {event.writer for event in data.event_rows if not _is_unrelated(data, event)}
         missing = [node for node in missing if hosts[node].isdisjoint(writers)]
     if missing:
         if any(_writer_of(data, file) in missing for file in data.inputs if file.is_log and file.last_time_us):
