@@ -81,3 +81,12 @@ def test_the_failure_of_an_unrelated_unit_is_no_cluster_message(tmp_path):
     files = {"blue/crm_mon.txt": UNJOINED, "blue/messages": started(10, "blue"), "red/messages": red}
     with logs(tmp_path, files) as data:
         assert "The logs have no cluster messages from red" in [finding.title for finding in findings_of(data)]
+
+
+def test_the_start_of_pacemaker_does_not_end_the_wait_for_all_nodes(tmp_path):
+    lines = [
+        line(10, "corosync[5]: [VOTEQ ] Waiting for all cluster members. Current votes: 1 expected_votes: 2"),
+        line(12, "pacemakerd[8]: notice: Starting Pacemaker 2.1.5"),
+    ]
+    with logs(tmp_path, {"node01/messages": lines}) as data:
+        assert "waiting until it has seen all nodes" in findings_of(data)[0].title

@@ -336,6 +336,8 @@ def _waiting_events(data: ClusterData) -> list[Event]:
 def _has_wait_ended(data: ClusterData, waiting: Event) -> bool:
     """Say whether the node logged the end of its wait after `waiting`, possibly within the same second."""
     for end in reversed(events_of(data, *_WAIT_END_KINDS)):
+        if end.kind == "stack-started" and end.program == "pacemakerd":
+            continue  # it starts while corosync waits
         if end.writer == waiting.writer and end.value not in NO_QUORUM_VALUES:
             is_next = end.time_us == waiting.time_us and end.file == waiting.file and end.line > waiting.line
             if is_next or untimed_first(end) > untimed_first(waiting):
