@@ -78,6 +78,7 @@ class ClaimScope(NamedTuple):
     repeats_caveat: bool = False  # a caveat beside the answer already names this gap in the data
     gap_times_us: tuple[int, ...] = ()  # when lines are missing; empty if a gap is not limited to some times
     unlogged_us: tuple[int, ...] = ()  # of a gap that concerns only some failures: their times
+    is_mere_preference: bool = False  # its constraints exclude no node, so they keep nothing down
 
 
 class Reasoning(NamedTuple):

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.core import Evidence, Source
 from ha_report.common.translation import Phrase, words_in
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
 from ha_report.results.finding import Aspect, Finding, Part
@@ -77,11 +77,12 @@ def first_screen(report: Report) -> FirstScreen:
 def chart_maker(report: Report) -> Callable[[Report], IncidentChart | None]:
     """Return the function that gives the timeline of the incident of the report, or of one of its tabs."""
     facts = {fact.id: fact for fact, _ in report.facts}
+    as_of_us = report.state.confirmed_us or report.state.time_us
 
     def chart_of(view: Report) -> IncidentChart | None:
         if report.timeline is None:
             return None
-        return incident_chart(report.timeline, view.main_incident, view.answer.events, facts)
+        return incident_chart(report.timeline, view.main_incident, view.answer.events, facts, as_of_us)
 
     return chart_of
 
@@ -167,7 +168,9 @@ def _explanation(report: Report, events: Sequence[AccountLink]) -> tuple[list[La
     first = _without(first, _changes_among(first, events))
     first = _without(first, _quoted_by(report.answer.other_troubles, first))
     first = _without(first, list(_restating(headline.sentence, first)))
-    return first, _without(whole, [part for group in first for part in group.parts])
+    first = _without(first, _quoted_in(deciding, first))
+    first = _without(first, _pointers_to(report.answer.related_troubles, first))
+    return _with_one_label_each(first), _without(whole, [part for group in first for part in group.parts])
 
 
 def _restating(title: str, groups: Sequence[LabelledParts]) -> Iterator[Part]:
@@ -190,6 +193,27 @@ def _quoted_by(troubles: Sequence[Finding], groups: Sequence[LabelledParts]) -> 
     messages = [word for word in words_in(trouble.title for trouble in troubles) if len(word) >= SHORTEST_QUOTATION]
     parts = (part for group in groups for part in group.parts)
     return [part for part in parts if part.words and any(message in part.words for message in messages)]
+
+
+def _quoted_in(lines: Sequence[Evidence], groups: Sequence[LabelledParts]) -> list[Part]:
+    """Return the quotations whose message is in one of `lines`, although they cite another log."""
+    parts = (part for group in groups for part in group.parts)
+    return [part for part in parts if part.words and any(part.words in line.text for line in lines)]
+
+
+def _pointers_to(troubles: Sequence[RelatedTrouble], groups: Sequence[LabelledParts]) -> list[Part]:
+    """Return the sentences that only name a trouble which has its own line."""
+    pointers = {Phrase("Related finding: {why}.", why=related.finding.title) for related in troubles}
+    return [part for group in groups for part in group.parts if part.sentence in pointers]
+
+
+def _with_one_label_each(groups: Sequence[LabelledParts]) -> list[LabelledParts]:
+    """Merge the groups whose labels differ only in case, as those of the agent Squid and the program squid do."""
+    merged: dict[str, LabelledParts] = {}
+    for group in groups:
+        earlier = merged.get(group.label.lower())
+        merged[group.label.lower()] = earlier._replace(parts=(*earlier.parts, *group.parts)) if earlier else group
+    return list(merged.values())
 
 
 def _without(groups: Sequence[LabelledParts], shown: Sequence[Part]) -> list[LabelledParts]:

@@ -10,6 +10,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.cluster.model.core import ClusterFacts, Evidence, FailedOperation, Source
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import words_in
 from ha_report.history.service_state_model import ServiceState
 from ha_report.results.finding import Finding
@@ -21,6 +22,8 @@ CERTAIN_TROUBLES = ("down", "runs twice", "not promoted")
 if TYPE_CHECKING:
     from typing_extensions import Self
 
+# A line of the CIB, or a logged change to it whose content is on the following lines.
+_BARE_XML = lazy_compile(r'^\s*<|<\w+ id="[^"]*"/>$')
 FIRST_LINES = 3  # the lines of a proof that are shown first; of different kinds if possible
 
 
@@ -44,7 +47,7 @@ class Proof(NamedTuple):
     @property
     def deciding(self) -> tuple[Evidence, ...]:
         """The one line that is shown by default; empty if the first lines are all XML, which is hard to read."""
-        return tuple(line for line in self.first if not line.text.lstrip().startswith("<"))[:1]
+        return tuple(line for line in self.first if not _BARE_XML.search(line.text))[:1]
 
     @property
     def supporting(self) -> tuple[Evidence, ...]:

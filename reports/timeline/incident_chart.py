@@ -66,7 +66,11 @@ class IncidentChart(NamedTuple):
 
 
 def incident_chart(
-    timeline: Timeline, entry: IncidentEntry | None, events: Sequence[AccountLink], facts: Mapping[str, Fact]
+    timeline: Timeline,
+    entry: IncidentEntry | None,
+    events: Sequence[AccountLink],
+    facts: Mapping[str, Fact],
+    as_of_us: int | None,
 ) -> IncidentChart | None:
     """Return the chart of an incident, or of the planned work in `events`; None if no lane shows anything of it."""
     own_facts = [facts[name] for name in entry.facts if name in facts] if entry else []
@@ -83,7 +87,7 @@ def incident_chart(
     best = sorted(lanes, key=lambda lane: _rank(lane, subjects, entry))[:MAX_LANES]
     layout = TimelineLayout(timeline._replace(begin=begin, end=end), row_of_line=lambda _: None)
     rows = list(_rows(layout, [lane for lane in lanes if lane in best]))
-    pins = sorted(_pins(layout, rows, events, subjects, timeline.end), key=lambda pin: pin.x)
+    pins = sorted(_pins(layout, rows, events, subjects, _now(timeline, events, as_of_us)), key=lambda pin: pin.x)
     return IncidentChart(layout, rows, pins, len(lanes) - len(rows))
 
 
@@ -109,10 +113,18 @@ def _period(
     return max(min(times) - margin, timeline.begin), min(max(times) + margin, timeline.end)
 
 
-def _time_of(event: AccountLink, end_of_files: datetime) -> datetime | None:
+def _now(timeline: Timeline, events: Sequence[AccountLink], as_of_us: int | None) -> datetime:
+    """Return the time of what still holds: that of the reported state, which is known to the second, or of a later event."""
+    if as_of_us is None:
+        return timeline.end
+    now = instant(max([as_of_us, *filter(None, (event.time.time_us for event in events))]))
+    return timeline.end if abs(now - timeline.end) <= timedelta(seconds=1) else now
+
+
+def _time_of(event: AccountLink, now: datetime) -> datetime | None:
     if event.time.time_us:
         return instant(event.time.time_us)
-    return end_of_files if event.holds or event.states_time else None
+    return now if event.holds or event.states_time else None
 
 
 def _lane_of(event: AccountLink, lanes: Sequence[Lane], facts: Mapping[str, Fact]) -> Lane | None:
@@ -144,10 +156,10 @@ def _pins(
     rows: Sequence[ChartRow],
     events: Sequence[AccountLink],
     subjects: Sequence[Lane | None],
-    end_of_files: datetime,
+    now: datetime,
 ) -> Iterator[Pin]:
     for number, (event, lane) in enumerate(zip(events, subjects, strict=True), 1):
-        if time := _time_of(event, end_of_files):
+        if time := _time_of(event, now):
             x = layout.x_percent(time)
             y = next((row.top + (row.height + TOP_MARGIN) // 2 for row in rows if row.lane is lane), None)
             yield Pin(number, round(min(max(x, 0), 100), 3), is_in_period=0 <= x <= 100, y=y)  # noqa: PLR2004 -- percent

@@ -168,6 +168,8 @@ class SvgWriter:
         if bar.begin == bar.end:  # it has room only for a sign
             sign = _SNAPSHOT_SIGNS.get(bar.state, "")
             return f"{sign} {words}".strip(), sign
+        if self.excerpt_of and bar.state == "possibly":  # without a legend, the node's name alone would read as uptime
+            return words, str(state_macro("possibly-short", bar.is_dc, "", 0, brief=True)).strip()
         return words, self._node_of(bar)
 
     def _node_of(self, bar: Bar) -> str:

@@ -141,6 +141,13 @@ def test_a_constraint_left_by_a_move_is_something_to_do(report_on):
     assert report.headline.reminder.resource == "web"
 
 
+def test_a_preference_left_by_a_move_keeps_nothing_down(report_on):
+    pin = '<rsc_location id="cli-prefer-web" rsc="web" node="red" score="INFINITY"/>'
+    report = report_on(cib=cib(constraints=pin), status=HEALTHY.replace("Started blue", "Stopped"))
+    assert first_line(report).startswith("Down")
+    assert [each.claim.outages for each in report.findings if "is pinned" in each.title] == [()]
+
+
 def test_a_node_in_maintenance_is_not_in_standby_and_nobody_watches_its_resources(report_on):
     mode = '<instance_attributes id="a"><nvpair id="m" name="maintenance" value="on"/></instance_attributes>'
     report = report_on(cib=cib(attributes=mode))

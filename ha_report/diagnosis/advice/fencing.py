@@ -129,17 +129,18 @@ def _steps_to_query_device(data: ClusterData, device: str, action: str, target: 
     parameters = parameters_of(data, device) or {}
     if program in _AGENTS_WITH_SHORT_OPTIONS:
         yield Step.run(
-            Phrase("Ask the device which machines it knows. This powers nothing off:"),
+            Phrase("Ask the device which machines it knows. {note|} This powers nothing off:", note=""),
             Command(f"{program} -o list", "fence agent", place=Place.ANY_NODE),
         )
     elif program.startswith("fence_") and parameters:
-        if action == "status":
-            request = Phrase("Ask the device for the power state. This powers nothing off; expect ON or OFF:")
-        else:
-            request = Phrase("Ask the device which machines it knows. This powers nothing off:")
         blanks = ("SCRIPT",) if any(name in parameters for name in _PASSWORDS) else ()
-        if blanks:
-            request = Phrase.joined([Phrase("SCRIPT stands for your own script that prints the password."), request])
+        note = Phrase("SCRIPT stands for your own script that prints the password.") if blanks else ""
+        if action == "status":
+            request = Phrase(
+                "Ask the device for the power state. {note|} This powers nothing off; expect ON or OFF:", note=note
+            )
+        else:
+            request = Phrase("Ask the device which machines it knows. {note|} This powers nothing off:", note=note)
         text = " ".join([quote(program), f"--action={action}", *_arguments(program, parameters, target), "--verbose"])
         yield Step.run(request, Command(text, "fence agent", place=Place.ANY_NODE, blanks=blanks))
     else:

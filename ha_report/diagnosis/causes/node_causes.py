@@ -174,7 +174,7 @@ def _steps_after_watchdog_reset(end: BootEnd) -> Iterator[Step]:
             Phrase("On {node}, look at the disk and the paths to it:", node=node),
             *(command.on(node) for command in (cluster_daemons.SBD_SETTINGS, system.DISKS, system.DISK_PATHS)),
         )
-        yield Step(Phrase("Repair the path to the storage. With three SBD disks, the loss of one resets no node."))
+        yield Step(Phrase("Repair the path to the storage."))
     elif "quorum" in end.sbd_problems:
         yield Step(
             Phrase("Find out why {node} lost the other nodes. The reset itself worked as intended.", node=node),

@@ -44,7 +44,7 @@ def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
     if claim.over_us is not None or claim.depth >= Depth.QUOTATION:
         return False
     if claim.topic == Topic.HELD_BACK:  # even a notice, as of a resource that somebody disabled
-        return True
+        return not claim.scope.is_mere_preference
     return finding.severity != "notice" and not _has_run_since(data, finding)
 
 

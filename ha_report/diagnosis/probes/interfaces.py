@@ -104,7 +104,8 @@ def rename_or_unset_nic_steps(data: ClusterData, resource: str, nic: str, actual
     """Return the steps for an address whose interface has another name on a node."""
     instead = Phrase(" instead of {interfaces}", interfaces=actual_interfaces) if actual_interfaces else ""
     omit = Phrase(
-        "Remove nic from {resource}, so that each node uses its own interface in that segment:", resource=resource
+        "Remove nic from {resource}, so that each node uses its own interface in the address's subnet:",
+        resource=resource,
     )
     rename = Phrase("Give the interface the same name on every node, here {nic}{instead}.", nic=nic, instead=instead)
     step = Step.run(omit, *delete_parameter(data, resource, "nic"))

@@ -45,7 +45,7 @@ def probe_port(inquiry: Inquiry, port: int, like: ListeningPort | None = None) -
     name = holder.process or Phrase("another process")
     process = f"{holder.process} (pid {holder.pid})" if holder.process and holder.pid else name
     words = {"process": process, "node": inquiry.node, "port": str(port), "resource": inquiry.resource}
-    fact = Phrase("On {node}, {process} is using port {port}, on which {resource|the service} listens.", **words)
+    fact = Phrase("On {node}, {process} is using port {port}, which {resource|the service} needs.", **words)
     part = inquiry.fact(fact, holder.source, like.source if like else None)
     verify = (
         Step.run(Phrase("Only the service itself may be listening on port {port}:", **words), networking.LISTENERS),

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from ha_report import demo
+from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import LinkRole, Tie
 from ha_report.results.finding import Aspect, Part
@@ -12,6 +13,7 @@ from reports.html.first_screen import banner_of, first_screen
 from reports.html.page import render
 from reports.incident_list.account_rows import event_rows
 from reports.summary.answer_data import RelatedTrouble, StateLine
+from reports.summary.summary_data import Proof
 from tests.reports.html.page_text import of_class, text_lines, tree_of
 from tests.support.all_cases import Diagnosed, each_case
 from tests.support.cluster_data import data_of
@@ -172,3 +174,25 @@ def test_a_cause_that_restates_the_headline_is_folded(outage):
         sentence=Phrase("web failed: {why}", why=why), finding=headline.finding._replace(parts=parts)
     )
     assert first_screen(with_answer(outage, headline=headline)).explanation[0].parts == parts[1:]
+
+
+def explanation_with(report, parts, **answer):
+    headline = report.headline._replace(finding=report.headline.finding._replace(parts=parts, observed=None))
+    return first_screen(with_answer(report, headline=headline, **answer)).explanation
+
+
+def test_an_agent_and_a_program_of_the_same_name_share_a_label(outage):
+    parts = tuple(Part(Aspect.SAID, name, speaker=name, words=f"{name} gave up") for name in ("Squid", "squid"))
+    assert explanation_with(outage, parts)[0].parts == parts
+
+
+def test_a_trouble_with_its_own_line_is_not_named_again_in_the_cause(outage):
+    related = RelatedTrouble("Then", outage.headline.finding._replace(title="red is outside"))
+    parts = Part(Aspect.CAUSE, "Related finding: red is outside."), Part(Aspect.CAUSE, "The key is older.")
+    assert explanation_with(outage, parts, related_troubles=(related,))[0].parts == parts[1:]
+
+
+def test_a_logged_element_without_content_is_not_the_deciding_line():
+    empty = Evidence("pacemaker.log", 1, 'info: ++ /cib/configuration:  <meta_attributes id="a"/>')
+    setting = Evidence("pacemaker.log", 2, 'info: ++ <nvpair id="b" name="standby" value="on"/>')
+    assert Proof((empty, setting), (), ()).deciding == (setting,)

@@ -22,11 +22,11 @@ WEB = Lane("web", "resource", (bar(0, 1000), bar(1000, 1100, "down"), bar(1100, 
 LOST = Lane("red", "node", (bar(0, 1000, "online"), bar(1000, 9000, "lost")))
 
 
-def chart_of(nodes=(), resources=(WEB,), events=(FAULT,), outage=OUTAGE):
+def chart_of(nodes=(), resources=(WEB,), events=(FAULT,), outage=OUTAGE, as_of_us=None):
     timeline = Timeline(second(0), second(9000), None, {}, nodes, resources, (), (), ())
     end_us, downtimes = outage.end and outage.end.time_us, (ServiceDowntime("web", Bounds()),)
     entry = IncidentEntry(1, outage.begin, end_us, outage.lasts, downtimes, "", "web failed", None, (outage.id,))
-    return incident_chart(timeline, entry, events, {outage.id: outage, OLD_ABSENCE.id: OLD_ABSENCE})
+    return incident_chart(timeline, entry, events, {outage.id: outage, OLD_ABSENCE.id: OLD_ABSENCE}, as_of_us)
 
 
 def names(chart):
@@ -81,3 +81,9 @@ def test_a_clone_shows_when_it_was_certainly_not_promoted():
 
 def test_an_incident_that_ended_before_the_timeline_has_no_chart():
     assert chart_of(events=(), outage=OUTAGE._replace(begin=moment(-90), end=moment(-50))) is None
+
+
+def test_what_still_holds_is_pinned_at_the_time_of_the_reported_state():
+    ban = FAULT._replace(role=LinkRole.OBSTACLE, time=Bounds(), holds=True)
+    chart = chart_of(events=(FAULT, ban), outage=OUTAGE._replace(end=None), as_of_us=moment(1020).time_us)
+    assert chart.pins[-1].x == round(chart.layout.x_percent(second(1020)), 3)

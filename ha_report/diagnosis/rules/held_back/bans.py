@@ -63,7 +63,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import links_of
 from ha_report.placement.reasons.without_cib import node_state_sentence
-from ha_report.results.finding import Claim, Finding
+from ha_report.results.finding import Claim, ClaimScope, Finding
 from ha_report.results.step import Step
 
 _LONGEST_REASONS = 100  # characters in a headline
@@ -182,7 +182,7 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
         )
         draft = Finding(
             severity="warning" if bans_current_node else "notice",
-            claim=Claim(stated=ids_of(*bans)),
+            claim=Claim(stated=ids_of(*bans), scope=ClaimScope(is_mere_preference=not banned_from)),
             evidence=quotes(data, [constraint.source for constraint in move_constraints]),
             steps=(
                 Step.run(
