@@ -27,6 +27,14 @@ def shell_for(name):
     return os.environ.get("HALAB_SHELL") or ("crm", "pcs")[zlib.crc32(name.encode()) % 2]
 
 
+def marks_of(name):
+    """The scenarios take most of the release check's time, so both processes with clusters get a share."""
+    if name in IN_CI:
+        return ()
+    is_of_a_lab = name.startswith(("halab", "unitlab"))
+    return pytest.mark.sweeps, pytest.mark.xdist_group("other clusters" if is_of_a_lab else "cluster of two")
+
+
 def plan_of(*commands):
     """Return a plan with a step for each pair of a command and its effect."""
     common = {"placeholders": [], "shell": None, "nodes": [], "place": "any node", "action": {"verb": "change cluster"}}
@@ -62,9 +70,7 @@ def test_the_driver_notices_a_failed_command_a_silent_restart_and_an_outage(labs
     ]
 
 
-@pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=() if name in IN_CI else pytest.mark.sweeps) for name in SCENARIOS]
-)
+@pytest.mark.parametrize("name", [pytest.param(name, marks=marks_of(name)) for name in SCENARIOS])
 def test_the_plan_works(name, labs, tmp_path_factory):
     scenario, folder = SCENARIOS[name], tmp_path_factory.mktemp(name, numbered=False)
     reader = Driver(labs.staged(scenario), scenario, shell_for(name), folder)
