@@ -4,6 +4,7 @@ import pytest
 
 from ha_report import demo
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.reading.read_sources import read_cluster_data
@@ -71,8 +72,8 @@ def test_the_help_text_of_a_program_decides_nothing():
 @pytest.mark.parametrize("language", ["en", pytest.param("ja", marks=pytest.mark.translations)])
 def test_a_long_title_keeps_the_end_of_its_message_in_a_list_and_can_still_be_translated(language):
     def title(why):
-        words = {"resource": "db", "attempted": Phrase("could not start"), "where": "", "why": why}
-        return Phrase("{resource} {attempted}{where}: {why}", **words)
+        words = {"resource": "db", "attempted": Phrase("could not start"), "where": ""}
+        return with_reason(Phrase("{resource} {attempted}{where}", **words), why)
 
     assert short_title(title("no disk")) == "db could not start: no disk"
     cut = short_title(title("the pool cannot be imported " * 9 + "from sdb"))
