@@ -187,12 +187,25 @@ class PeriodRecorder:
         if before is not None and before.state == observation.state:
             is_lost = before.state == State.POSSIBLY_RUNNING and before.cause == PeriodCause.LOST_NODE
             self._observe(observation._replace(role=before.role) if is_lost else observation)
+            self._date_first_run(status, observation)
         elif before is None or not self._is_outdated(status, before, observation):
             after_us = before.confirmed_us if before else None
             recorded = with_recorded_begin(status, observation, after_us)
             self._observe(recorded)
             if recorded != observation:  # it has been so from that operation until the status
                 self._observe(observation)
+
+    def _date_first_run(self, status: ClusterStatus, observation: Observation) -> None:
+        """Begin a run at its start in the CIB, if the logs show only a later monitor, as after maintenance mode."""
+        periods = self.periods[observation.resource][observation.node]
+        run = periods[0]
+        if len(periods) > 1 or (run.state, run.operation, run.cause) != (State.RUNNING, "monitor", None):
+            return
+        start = with_recorded_begin(status, observation, None)
+        if start.operation == "start" and is_later(run.begin_us, start.time_us or END_OF_TIME):
+            periods[0] = run._replace(
+                begin_us=start.time_us, operation="start", cause=PeriodCause.PLACEMENT, source=start.source
+            )
 
     def _is_on_reconnected_node(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
         """Say whether a resource ran on a remote node that has just reconnected: it is shown as stopped until its probe."""

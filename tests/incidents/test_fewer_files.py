@@ -29,7 +29,7 @@ def faults_of_forms(whole, bundle, scratch):
 
 
 @pytest.mark.long
-@sampled_cases(BUNDLES)
+@sampled_cases(BUNDLES, always=["field/second-night/12-left-unmanaged"])  # only its CIB has the starts
 def test_no_form_of_a_bundle_contradicts_the_whole(case):
     with case.copy() as folder, TemporaryDirectory() as scratch:  # tmp_path would keep all forms of every bundle
         unpack_archives(folder)
