@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.config.lookups import parents_of, primitives_in
 from ha_report.cluster.grouping import grouped
 from ha_report.common.translation import Phrase
 from ha_report.history.service_state_model import Outage
@@ -46,4 +46,10 @@ def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
     is_whole = service is None or name in parts or affected.issuperset(service.resources)
     if is_whole:
         return name
+    if not all(_is_member(data, part, name) for part in parts):  # only a constraint ties it to the others
+        return Phrase("{parts} (service {service})", service=name, parts=list_text(parts))
     return Phrase("part of {service} ({parts})", service=name, parts=list_text(parts))
+
+
+def _is_member(data: ClusterData, part: str, name: str) -> bool:
+    return part in primitives_in(data, name) or any(parent.id == name for parent in parents_of(data, part))

@@ -77,7 +77,7 @@ MAIL_CHANGED = [*MAIL_STOPPED, *target_role(560, "mail", "Started")]
         (
             [*outage(595, "mail"), *outage(600, "shop")],
             ["colocation together inf: mail store"],
-            "part of store (mail and shop)",
+            "mail and shop (service store)",
         ),
     ],
     ids=["one member", "all members", "a member and a colocated resource"],
