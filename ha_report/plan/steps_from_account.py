@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, parameters_of
 from ha_report.cluster.model.changes import ADDED, CONSTRAINT, FILE, PACKAGE, SETTING, Change
 from ha_report.diagnosis import advice
+from ha_report.facts.all_facts import fact_with_id
 from ha_report.files.masked_values import MASKED
 from ha_report.incidents.account.attribution import tied_changes
 from ha_report.incidents.account.model import IncidentAccount
@@ -75,6 +76,14 @@ def _undoing_commands(data: ClusterData, change: Change) -> tuple[Command, ...]:
 def _parameter_of(change: Change) -> str | None:
     section, _, name = change.name_text.partition(" ")
     return name if change.kind == SETTING and section == "params" else None
+
+
+def steps_after_moves(data: ClusterData, account: IncidentAccount, findings: Sequence[Finding]) -> Steps:
+    """Return the steps that remove the preferences that the incident's own moves have left behind."""
+    facts = (fact_with_id(data, each) for link in account.links for each in link.statement.facts)
+    moved = {fact.resource for fact in facts if fact.change_kind == CONSTRAINT}
+    leftovers = (each for each in findings if each.claim.scope.is_mere_preference and each.resource in moved)
+    return tuple(step for finding in leftovers for step in finding.steps)
 
 
 def fence_race_steps(data: ClusterData, account: IncidentAccount) -> Steps:

@@ -9,7 +9,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.common.translation import Phrase
-from ha_report.knowledge.actions import SHELLS, Effect, Place
+from ha_report.knowledge.actions import SHELLS, Effect, Place, Verb
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, without_void
@@ -198,11 +198,15 @@ def _where(command: Command) -> str | None:
 
 
 def _repair_heading(steps: Sequence[Step]) -> Phrase:
-    """Promise no fix where the steps only look for the cause, or clear failures."""
-    kinds = {step.kind for step in steps if step.purpose is Purpose.REPAIR and not step.is_clean_up}
+    """Promise no fix where the steps only look for the cause, or clear failures and moves."""
+    kinds = {step.kind for step in steps if step.purpose is Purpose.REPAIR and not _only_clears(step)}
     if not kinds:
         return Phrase("To clean up")
     return Phrase("To find the cause") if kinds == {StepKind.SEARCH} else HEADINGS[Purpose.REPAIR]
+
+
+def _only_clears(step: Step) -> bool:
+    return step.is_clean_up or {action.verb for action in step.actions} == {Verb.CLEAR_BANS}
 
 
 def _heading_of(step: Step, headings: Mapping[Purpose, str]) -> str:

@@ -2,7 +2,9 @@
 
 import pytest
 
+from ha_report.knowledge.actions import Verb
 from ha_report.results.step import Purpose, StepKind
+from reports.findings.remedy_steps import numbered
 from tests.support.all_cases import each_case, staged
 
 
@@ -65,3 +67,11 @@ def test_an_interface_is_not_renamed_to_stand_in_for_its_vlan(case):
     fix = restoring(case)[0]
     assert [action.name for action in fix.actions] == ["nic"]
     assert not fix.alternatives
+
+
+@pytest.mark.long
+@each_case(["busy_night/09-storage-renamed"])
+def test_the_move_that_uncovered_a_fault_is_cleared_once_the_service_is_back(case):
+    changing = [step for step in case.report.answer.plan if step.actions]
+    assert [(each.verb, each.resource) for each in changing[-1].actions] == [(Verb.CLEAR_BANS, "grp_docs")]
+    assert numbered(changing)[-1].heading == "To clean up"
