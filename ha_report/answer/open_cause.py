@@ -13,7 +13,7 @@ from reports.content.report_data import Report
 
 def attachment_request(report: Report) -> str | None:
     """Return a sentence on which files would reveal the cause of an error; None if the cause is known."""
-    headline, finding = report.headline, report.headline.finding
+    headline, finding = report.answer.main_headline, report.answer.main_finding
     if finding is None or headline.severity != "error":
         return None
     has_open_question = any(part.aspect is Aspect.OPEN for part in finding.parts) and headline.confidence != "certain"
@@ -68,7 +68,7 @@ def _periods(files: Iterable[InputFile]) -> list[tuple[int, int]]:
 
 def time_to_look_at(report: Report) -> datetime | None:
     """Return the time of the leading finding, if its cause is open to doubt and a log covers it."""
-    finding = report.headline.finding
+    finding = report.answer.main_finding
     if finding is None or finding.is_cause_settled:
         return None
     if finding.observed:

@@ -142,7 +142,7 @@ def share(
         summary = summary_lines(files, _contents(report, copy, kept_values), options.terminal("en"))
         click.echo("\n".join([*state_and_headline(report, terminal), "", *summary]))
     print_problems(map(one_line, [*copy.notes, *warnings]))
-    if cause_of(report.headline.finding) != copy.subject.verdict.cause:
+    if cause_of(report.answer.main_finding) != copy.subject.verdict.cause:
         print_problems(["with names and secrets replaced, the diagnosis is different; compare it with that of show"])
     exit_with_problems([*problems, *copy.problems])
 

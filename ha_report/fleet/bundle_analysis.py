@@ -103,7 +103,7 @@ def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> Analyse
         losses = mask(rehearsal_of(data, with_resources=False))
         state = state_of(data, findings)
         answer = short_answer(data, choose_subject(data, findings, state, Question()), findings, state)
-        headline = (answer.from_first_fault if answer.data_loss else answer).headline  # the index groups by cause
+        headline = answer.main_headline  # the index groups by cause
         # Mask these before the failure signatures are derived from them.
         findings, headline, data.failed_operations, data.inputs = mask(
             (findings, headline, data.failed_operations, data.inputs)

@@ -96,9 +96,14 @@ class Answer(NamedTuple):
         return [loss.brief if loss and text == loss.warning else text for text in self.data_warnings]
 
     @property
+    def main_headline(self) -> Headline:
+        """The headline, or that of the fault behind a loss of data."""
+        return (self.from_first_fault if self.data_loss else self).headline
+
+    @property
     def main_finding(self) -> Finding | None:
         """The finding of the headline, or that of the fault behind a loss of data."""
-        return (self.from_first_fault if self.data_loss else self).headline.finding
+        return self.main_headline.finding
 
     @property
     def distinct_troubles(self) -> list[Finding]:

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from ha_report.reporting.sharing.shortest_copy import subject_of
 from reports.exports import verdict_json
 from reports.html.first_screen import banner_of, first_screen
 from reports.markdown import ticket
@@ -49,6 +50,19 @@ def test_the_page_and_the_ticket_lead_with_it_and_the_verdict_keeps_its_fields(t
 def test_the_page_keeps_the_clues_to_the_fault(tmp_path):
     report = report_on(tmp_path, restarted(later=[line(598, "kernel: tape0: error: the drive is jammed")]))
     assert any("jammed" in group.text for group in first_screen(report).explanation)
+
+
+def test_the_open_cause_of_the_fault_is_still_pursued(tmp_path):
+    report = report_on(tmp_path, restarted())
+    assert "To determine the cause, attach" in ticket.render(report)
+    assert f"{report.time_to_look_at:%T}" == "00:10:00"
+
+
+def test_a_shared_copy_must_keep_both_the_loss_and_the_cause_of_the_fault(tmp_path):
+    with logs(tmp_path, restarted()) as data:
+        verdict = subject_of(data, None).verdict
+    assert "service-died" in verdict.cause
+    assert verdict.loss.startswith(LOSS)
 
 
 def test_the_postmortem_opens_with_it(tmp_path):

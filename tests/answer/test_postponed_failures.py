@@ -37,6 +37,11 @@ def test_the_screen_is_the_same(case):
 
 
 @sampled_cases(WHOLE_PERIODS)
+def test_so_is_that_of_status(case):
+    assert_same_screen(case.data, Question(asked_us=case.data.window_us[1]), case.findings)
+
+
+@sampled_cases(WHOLE_PERIODS)
 def test_so_is_that_of_a_chosen_incident(case):
     for incident in incidents_of(case.data)[1::4]:
         assert_same_screen(case.data, Question(incident), findings_of(case.data, incident))

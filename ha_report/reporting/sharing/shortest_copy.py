@@ -34,6 +34,7 @@ class KeptVerdict(NamedTuple):
     sentence: str
     confidence: str | None
     cause: tuple[object, ...]  # see `cause_of`
+    loss: str | None  # the headline on a loss of data that the fault led to
 
 
 class ReportSubject(NamedTuple):
@@ -59,8 +60,9 @@ def subject_of(data: ClusterData, chosen: Incident | None) -> ReportSubject:
     """Return the subject of the report on an incident, or of the default report."""
     findings = findings_of(data, chosen)
     answer = build_summary(data, findings, version=__version__, is_short=True, question=Question(chosen)).answer
-    headline = answer.headline
-    verdict = KeptVerdict(str(headline.sentence), headline.confidence, cause_of(headline.finding))
+    headline = answer.main_headline
+    loss = str(answer.headline.sentence) if answer.data_loss else None
+    verdict = KeptVerdict(str(headline.sentence), headline.confidence, cause_of(headline.finding), loss)
     incident = next((each for each in incidents_of(data) if each.number == answer.incident), None)
     if incident is None or not incident.begin.time_us:
         return ReportSubject(verdict, None)
