@@ -172,7 +172,7 @@ def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapp
 
 def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     """Return when the first of some facts began; None if only the last status shows it."""
-    first = min((fact for fact in facts if not _is_mere_gap(fact)), key=order_of, default=None)
+    first = min((fact for fact in facts if not _is_mere_gap(data, fact)), key=order_of, default=None)
     if first is None or first.time_us is None:
         return None
     status_times = known_times(snapshot for snapshot in data.snapshots if snapshot.format != "cib")
@@ -200,9 +200,10 @@ def _failures_before(data: ClusterData, facts: Sequence[Fact], first: Fact) -> I
                 yield Bounds(good_us, failure.span[1])
 
 
-def _is_mere_gap(fact: Fact) -> bool:
+def _is_mere_gap(data: ClusterData, fact: Fact) -> bool:
     """Say whether the files only lose sight of a resource, as when it moves to a node whose log is missing."""
-    return fact.kind is FactKind.UNSEEN and fact.follows is None and fact.stop_cause is None
+    has_no_reason = fact.follows is None and fact.stop_cause is None
+    return (fact.kind is FactKind.UNSEEN and has_no_reason) or present_state(data).precedes_loss(fact)
 
 
 def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:

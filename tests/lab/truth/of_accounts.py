@@ -109,7 +109,9 @@ class AccountJudge:
             if lasts and link.role == "aftermath":  # no obstacle, as a history ends with all services running
                 return Verdict(Grade.TRUE, str(link))
             return Verdict(Grade.FALSE, f"{link} holds at the end", "it held nothing up" if lasts else "it was over")
-        moves_bystanders = link.kind in ARRIVALS and link.resources and link.resources <= self.bystanders
+        moves_bystanders = (
+            link.kind in (*ARRIVALS, "ran-twice") and link.resources and link.resources <= self.bystanders
+        )
         if link.kind in UNJUDGED or moves_bystanders or not link.has_time:
             return Verdict(Grade.UNDECIDED, str(link))
         steps = self.steps_matching(link)
