@@ -33,6 +33,7 @@ from ha_report.common.times import MILLISECOND, SECOND
 from ha_report.history.changes.earlier_settings import was_fencing_off
 from ha_report.history.model import ANY_NODE, Observation, PeriodCause, State
 from ha_report.history.nodes.node_views import View, last_views
+from ha_report.history.nodes.own_views import without_lone_inputs
 from ha_report.history.results import STATE_AFTER_SUCCESS
 from ha_report.history.time_bounds import Bounds, is_later, is_same_or_later, last_of
 
@@ -84,7 +85,7 @@ def statuses(data: ClusterData) -> tuple[ClusterStatus, ...]:
             last_views(data),
             is_fencing_on=not was_fencing_off(data, snapshot.time_us),
         )
-        for snapshot in data.snapshots
+        for snapshot in without_lone_inputs(data.snapshots)
         if snapshot.shows_state
     ]
     # Undated output, such as crm_simulate's, adds nothing to crm_mon's XML in the same folder, and may be older.

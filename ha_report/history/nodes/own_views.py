@@ -33,12 +33,23 @@ def without_states(snapshot: Snapshot) -> Snapshot:
 
 def views_of_cluster(snapshots: Sequence[Snapshot]) -> list[Snapshot]:
     """Return the snapshots without the own views of nodes, if the last collection has a status from a partition with quorum."""
-    timed = [snapshot for snapshot in snapshots if snapshot.time_us and not snapshot.input_name]
-    last = [snapshot for snapshot in timed if follows_within(snapshot, timed[-1], ONE_COLLECTION)]
-    quorate = next((each for each in reversed(last) if each.cluster.quorum and each.cluster.dc), None)
+    quorate = _last_quorate(snapshots)
     if quorate is None:
         return list(snapshots)
     return [snapshot for snapshot in snapshots if not _is_outside(snapshot, quorate)]
+
+
+def without_lone_inputs(snapshots: Sequence[Snapshot]) -> list[Snapshot]:
+    """Drop the scheduler inputs that a node without quorum saved during the collection: they would outdate the status."""
+    quorate = _last_quorate(snapshots)
+    if quorate is None:
+        return list(snapshots)
+
+    def is_lone(snapshot: Snapshot) -> bool:
+        delay_us = (snapshot.time_us or 0) - (quorate.time_us or 0)
+        return bool(snapshot.input_name) and 0 <= delay_us <= ONE_COLLECTION and _is_outside(snapshot, quorate)
+
+    return [snapshot for snapshot in snapshots if not is_lone(snapshot)]
 
 
 def has_unjoined_view(data: ClusterData) -> bool:
@@ -46,6 +57,13 @@ def has_unjoined_view(data: ClusterData) -> bool:
     views = [snapshot for snapshot in views_of_cluster(data.snapshots) if snapshot.nodes]
     outputs = [snapshot for snapshot in views if snapshot.format != "cib"] or views
     return bool(outputs) and bool(outputs[-1].unjoined_nodes)
+
+
+def _last_quorate(snapshots: Sequence[Snapshot]) -> Snapshot | None:
+    """Return the latest status of the last collection that has quorum and a DC."""
+    timed = [snapshot for snapshot in snapshots if snapshot.time_us and not snapshot.input_name]
+    last = [snapshot for snapshot in timed if follows_within(snapshot, timed[-1], ONE_COLLECTION)]
+    return next((each for each in reversed(last) if each.cluster.quorum and each.cluster.dc), None)
 
 
 def _is_outside(snapshot: Snapshot, quorate: Snapshot) -> bool:
