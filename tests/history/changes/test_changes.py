@@ -188,7 +188,9 @@ def test_a_cib_is_read_again_only_for_a_new_epoch_and_only_so_many(read, epochs,
     versions = [number * epochs // 450 for number in range(0, 450, 1 if epochs > 2 else 45)]
     data = read(RUNS, files=inputs(*(saved(second, epoch + 1, port=epoch) for second, epoch in enumerate(versions))))
     opened = []
-    data.cibs = {name: lambda reader=reader: opened.append(1) or reader() for name, reader in data.cibs.items()}
+    data.cibs = {
+        name: lambda reader=reader, **parts: opened.append(1) or reader(**parts) for name, reader in data.cibs.items()
+    }
     assert [change.after for change in changes_of(data)][-1:] == [str(epochs - 1)] * (epochs > 1)
     assert len(opened) <= most_read
 
