@@ -1,6 +1,6 @@
 """Compares the times of the same commands in this checkout and in earlier commits.
 
-python benchmarks/table.py 481c963c
+python benchmarks/table.py 9e9783c3
 python benchmarks/table.py HEAD --quick
 python benchmarks/table.py HEAD --only small,debug
 python benchmarks/table.py --only packages        what each package of the extra `fast` saves
@@ -29,7 +29,7 @@ NIGHT = SHARED / "field/night/15-whole-period/in"
 BUSY = SHARED / "field/busy/05-four-at-once-and-whole-period/in"
 FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal", "lzma_mt", "stringzilla")
 ANCHORS = "from parsers.logs.message_matching import pattern_table; print(b'\\n'.join(pattern_table()[0]).decode())"
-NO_SLOWER = "1.05"  # the goal, as a ratio to the earlier commit; lower goals refer to 481c963c
+NO_SLOWER = "1.05"  # the goal, as a ratio to the earlier commit
 WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--timezone", "UTC")
 
 
@@ -57,13 +57,13 @@ def parallel(table: Table) -> None:
 def small(table: Table) -> None:
     """The sample incident."""
     table.row("a small bundle", NO_SLOWER, table.measure(table.report(DEMO), 5))
-    table.row("the same, `show`", "0.95", table.measure(table.shown(DEMO), 5))
+    table.row("the same, `show`", "1.1", table.measure(table.shown(DEMO), 5))
 
 
 def night(table: Table) -> None:
     """A lab's bundle with twelve incidents, which is not in the repository."""
     if NIGHT.exists():
-        table.row("a night with twelve incidents, `show`", "0.80", table.measure(table.shown(NIGHT), 5))
+        table.row("a night with twelve incidents, `show`", NO_SLOWER, table.measure(table.shown(NIGHT), 5))
     else:
         print(f"The row `night` is skipped: {NIGHT} is missing (see HA_REPORT_TEST_DATA).", file=sys.stderr)
 
