@@ -10,6 +10,8 @@ from ha_report.copies.hana_replication import HanaDatabase, HanaSite
 from ha_report.copies.model import Copy
 from ha_report.diagnosis.advice import clean_up_step, cleanup, sap, start_cluster
 from ha_report.history.last_state import is_node_up
+from ha_report.history.operations.folded_failures import failures_at
+from ha_report.history.remaining_effects import end_of_failures
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.results.command import Blank, Command
 from ha_report.results.step import Step
@@ -29,6 +31,9 @@ def registration_steps(
         sap.HANA_STATE.fill(sid=database.sid).on([former.node, primary.node]),
     )
     yield _registration_step(data, database, former, primary)
+    failures = failures_at(data, database.name, former.node)
+    if failures and end_of_failures(data, failures):  # they are cleared, and the agent has started there since
+        return
     yield Step.run(
         Phrase(
             "Then let the cluster start HANA on {former}. Without the registration, the start fails again:", **words
