@@ -36,6 +36,7 @@ _AFFECTS_STACK = lazy_compile(
     r"|^systemctl (?:reboot|poweroff)|^ip .*\b(?:set|del|flush)\b|^(?:crm|pcs) (?:cluster|node|stonith) "
 )
 _ADDRESS_COMMAND = lazy_compile(r"ip (?:-\S+ )*a(?:ddr(?:ess)?)? .*\bdev (?P<card>[\w.-]+)")
+_START_STATE_FILE = lazy_compile(r"/etc/(?:default|sysconfig)/pacemaker")  # it can make a node join in standby
 _STOP_COMMAND = lazy_compile(r"(?:systemctl|service) .*\bstop\b|(?:pkill|killall) ")
 _FENCING_PROPERTY = lazy_compile(r"property (?:stonith|fencing|priority-fencing|startup-fencing|no-quorum)")
 
@@ -58,6 +59,8 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
     related = [
         change for change in recent if _concerns(finding, resources, change, end_us, is_about_stack=is_about_stack)
     ]
+    if is_about_stack and _is_standby(data, trouble):
+        related = [change for change in related if change.kind != FILE or _START_STATE_FILE.fullmatch(change.subject)]
     if finding.claim.topic is Topic.NETWORK and not resources:
         related = [change for change in related if not _is_to_other_card(data, change)]
     if finding.resource and finding.claim.topic is not Topic.FAULT:  # nothing failed, so it has no evidence
@@ -79,6 +82,11 @@ def _can_follow_change(finding: Finding, trouble: Trouble) -> bool:
     if claim.topic is Topic.HELD_BACK:  # its chain of reasons may have the change, and none costs quorum
         return not (claim.scope.includes_quorum or any(part.aspect is Aspect.CHANGED for part in finding.parts))
     return trouble.time_us is not None
+
+
+def _is_standby(data: ClusterData, trouble: Trouble) -> bool:
+    in_standby = (node.name for node in data.nodes if node.is_in_standby)
+    return trouble.kind is TroubleKind.REFUSED_START and trouble.node in in_standby
 
 
 def _blamed_fence_devices(data: ClusterData, finding: Finding) -> set[str]:
