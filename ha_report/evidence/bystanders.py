@@ -14,10 +14,11 @@ from ha_report.cluster.config.constraint_graph import linked_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import LONG_JOB, QUICK_COMMAND, TROUBLE_ONSET
-from ha_report.evidence.troubles.model import Trouble
+from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.unusual import is_about_machine
 from ha_report.evidence.used_things import UsedThings
 from ha_report.evidence.voice import Voice, voice_of, voice_of_resource
+from ha_report.facts.all_facts import fact_with_id
 from ha_report.history.nodes.departures import departures
 from ha_report.history.operations.failed_and_healthy_periods import period_of
 from ha_report.history.operations.folded_failures import failures_between
@@ -44,9 +45,15 @@ class Bystanders:
             # With such a tie, the same line a little earlier is a first sign.
             return self._is_usual(message, TROUBLE_ONSET)
         is_wait = self._trouble.timed_out or not self._trouble.resource
-        if is_wait and message.time_us >= self._period.begin_us:
+        if is_wait and self._period.begin_us <= message.time_us <= self._latest_cause_us:
             return self._is_usual(message, QUICK_COMMAND)
         return True
+
+    @cached_property
+    def _latest_cause_us(self) -> int:
+        """By when the cause had struck.  Nodes can lose contact long before both sides have noticed."""
+        facts = self._trouble.facts if self._trouble.kind is TroubleKind.SPLIT else ()
+        return min((fact_with_id(self._data, each).time_us or END_OF_TIME for each in facts), default=END_OF_TIME)
 
     def _is_usual(self, message: LogMessage, distance_us: int) -> bool:
         """Say whether the like was logged on several occasions without a trouble, at some distance from this one."""
