@@ -30,7 +30,7 @@ class Verb(Enum):
     READ = "read"
     SHOW_STATUS = "show status"  # nothing that `ha-report status` would not show
     SEARCH_LOG = "search log"  # resource: the cluster's own log
-    CHANGE_MACHINE = "change machine"  # name: the file, package or unit, if there is one
+    CHANGE_MACHINE = "change machine"  # name: the file, package or unit, if there is one; value: "restart" for that
     CHANGE_CLUSTER = "change cluster"  # in a way that no other verb describes
     SITE_COMMAND = "site command"  # from a site's file, and it does more than read: it may do anything
 
@@ -110,9 +110,10 @@ class Action(NamedTuple):
 
     @property
     def stops(self) -> bool:
-        """Whether its purpose is to stop or restart a resource or a node."""
+        """Whether its purpose is to stop or restart a resource, a unit or a node."""
         disables = (self.verb, self.name, self.value) == (Verb.SET_META, "target-role", "Stopped")
-        return disables or self.verb in (Verb.STOP_NODE, Verb.RESTART)
+        restarts_unit = (self.verb, self.value) == (Verb.CHANGE_MACHINE, "restart")
+        return disables or restarts_unit or self.verb in (Verb.STOP_NODE, Verb.RESTART)
 
     @property
     def settles_fencing(self) -> bool:
