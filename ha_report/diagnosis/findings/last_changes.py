@@ -85,7 +85,7 @@ def _can_follow_change(finding: Finding, trouble: Trouble) -> bool:
 
 
 def _is_standby(data: ClusterData, trouble: Trouble) -> bool:
-    in_standby = (node.name for node in data.nodes if node.is_in_standby)
+    in_standby = {node.name for node in data.nodes if node.is_in_standby}
     return trouble.kind is TroubleKind.REFUSED_START and trouble.node in in_standby
 
 
