@@ -57,8 +57,10 @@ def remaining(names, folder):
                 yield path.name, found[0]
 
 
-def conclusions(findings, pseudonyms):
+def conclusions(findings, pseudonyms, users):
     def renamed(name):
+        if name in users:  # unlike a host, a user is replaced only as a whole name
+            return users[name]
         name = name and re.sub(r"\d+(?:\.\d+){3}", lambda address: pseudonyms.get(address[0], address[0]), name)
         return name and re.sub(
             r"[A-Za-z0-9]+", lambda word: pseudonyms.get(word[0], word[0]), pseudonyms.get(name, name)
@@ -81,8 +83,8 @@ def check_anonymised_copy(bundle, findings, scratch):
     assert set(remaining(names, copy)) == set()
     (copy / RECORD).unlink()
     found, expected = (
-        conclusions(diagnosed(copy), {}),
-        conclusions(findings, tables["hosts"] | tables["users"] | tables["addresses"]),
+        conclusions(diagnosed(copy), {}, {}),
+        conclusions(findings, tables["hosts"] | tables["addresses"], tables["users"]),
     )
     if bundle.parts[-3] in LESS_CERTAIN:
         found, expected = ([row[:2] + row[4:] for row in rows] for rows in (found, expected))
