@@ -57,10 +57,8 @@ def remaining(names, folder):
                 yield path.name, found[0]
 
 
-def conclusions(findings, pseudonyms, users):
+def conclusions(findings, pseudonyms):
     def renamed(name):
-        if name in users:  # unlike a host, a user is replaced only as a whole name
-            return users[name]
         name = name and re.sub(r"\d+(?:\.\d+){3}", lambda address: pseudonyms.get(address[0], address[0]), name)
         return name and re.sub(
             r"[A-Za-z0-9]+", lambda word: pseudonyms.get(word[0], word[0]), pseudonyms.get(name, name)
@@ -82,9 +80,12 @@ def check_anonymised_copy(bundle, findings, scratch):
     assert names
     assert set(remaining(names, copy)) == set()
     (copy / RECORD).unlink()
+    # Within a resource's name, a user is replaced only if some resource has the same name.
+    cibs = "".join(path.read_text() for path in original.glob("*/cib.xml"))
+    users = {old: new for old, new in tables["users"].items() if f' id="{old}"' in cibs or not cibs}
     found, expected = (
-        conclusions(diagnosed(copy), {}, {}),
-        conclusions(findings, tables["hosts"] | tables["addresses"], tables["users"]),
+        conclusions(diagnosed(copy), {}),
+        conclusions(findings, tables["hosts"] | users | tables["addresses"]),
     )
     if bundle.parts[-3] in LESS_CERTAIN:
         found, expected = ([row[:2] + row[4:] for row in rows] for rows in (found, expected))
