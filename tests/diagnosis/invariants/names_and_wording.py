@@ -24,6 +24,7 @@ NODES = "again always because both every here most never same since still than".
 ROLES = "primary source standby target their under until where while whole without".split()
 # Other names, such as apache or db, are also those of programs and paths.
 MADE_UP = re.compile(r"[a-z]+_\w+|node0\d")
+BUNDLE_FOLDER = re.compile(r"\bbundle(?:\.tar\.xz|/bundle)/")  # a copy is unpacked before its names are replaced
 
 
 def new_names(data, roles_for="nodes"):
@@ -45,7 +46,7 @@ def conclusions(diagnosed, names=None):
 def plan_rows(diagnosed, names=None):
     """Return each step of the plan with all its data, and with `names` replaced."""
     plan = build_summary(diagnosed.data, diagnosed.findings, version="0").answer.plan
-    return [renamed(str(entry), names or {}) for entry in plan_entries(plan)]
+    return [renamed(BUNDLE_FOLDER.sub("", str(entry)), names or {}) for entry in plan_entries(plan)]
 
 
 def renamed(text, names):
