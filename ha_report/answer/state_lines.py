@@ -22,6 +22,7 @@ from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
+from ha_report.incidents.trouble_pieces import much_later_loss
 from ha_report.wording.times import common_since_phrase, since_phrase, time_formatter
 from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import CERTAIN_TROUBLES, is_state_unknown
@@ -203,7 +204,7 @@ def _failures_before(data: ClusterData, facts: Sequence[Fact], first: Fact) -> I
 def _is_mere_gap(data: ClusterData, fact: Fact) -> bool:
     """Say whether the files only lose sight of a resource, as when it moves to a node whose log is missing."""
     has_no_reason = fact.follows is None and fact.stop_cause is None
-    return (fact.kind is FactKind.UNSEEN and has_no_reason) or present_state(data).precedes_loss(fact)
+    return (fact.kind is FactKind.UNSEEN and has_no_reason) or much_later_loss(data, fact) is not None
 
 
 def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:

@@ -16,7 +16,6 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.model.core import TRUE, base_name
-from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import facts_of, facts_of_resource, facts_of_services
 from ha_report.facts.model import Fact, FactKind
@@ -27,8 +26,9 @@ from ha_report.history.last_state import current_away_periods
 from ha_report.history.model import PeriodCause
 from ha_report.history.run_intervals import concurrent_runs
 from ha_report.history.service_state_model import Outage, OutageKind
-from ha_report.history.time_bounds import first_of, is_later
+from ha_report.history.time_bounds import first_of
 from ha_report.incidents.resource_downtime import OutagePeriod, outage_periods
+from ha_report.incidents.trouble_pieces import much_later_loss
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.reason import Reason
 
@@ -125,12 +125,6 @@ class PresentState(FinalResources):
         """Return the facts of `kinds` about `nodes` that are still true."""
         return [fact for fact in self.facts(*kinds) if fact.node in nodes]
 
-    def precedes_loss(self, fact: Fact) -> bool:
-        """Say whether the files lose sight of a resource as it moves to a node that was lost only later."""
-        if fact.kind is not FactKind.UNSEEN or fact.time_us is None:
-            return False
-        return is_later(self._loss_us([str(fact.resource)]), fact.time_us + SETTLED)
-
     def _loss_us(self, members: Iterable[str]) -> int | None:
         """Return when the first of the nodes was lost on which some primitives may still run."""
         lost = [current_away_periods(self._data, node) for member in members for node in self.location(member).possibly]
@@ -143,7 +137,7 @@ class PresentState(FinalResources):
             lasting = (second for first, second in concurrent_runs(self._data) if first.end_us is second.end_us is None)
             return outage._replace(since_us=first_of(*(run.begin_us for run in lasting if run.resource in members)))
         periods = filter(None, (_lasting_period(self._data, member) for member in members))
-        own = (period for period in periods if not self.precedes_loss(period.fact))
+        own = (period for period in periods if not much_later_loss(self._data, period.fact))
         first = min(own, key=lambda period: (not period.has_run, period.begin_us), default=None)
         facts = [first.fact] if first else self.facts_of_services(members, FactKind.DOWN, FactKind.UNSEEN)
         cause = _CAUSES.get(facts[0].stop_cause) if facts else None

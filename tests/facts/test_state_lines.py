@@ -1,5 +1,9 @@
 """The times and the facts of the state lines."""
 
+import pytest
+
+from ha_report.common.times import SECOND
+from ha_report.incidents.present_state import present_state
 from ha_report.views.build_report import build_report
 from tests.facts.fact_references import without_facts
 from tests.support.excerpts import lost, result, row, split, start, status, stop
@@ -67,3 +71,17 @@ def test_a_member_that_is_unclean_is_to_be_fenced_and_not_lost(read):
 def test_neither_of_two_equal_sides_of_a_split_is_called_lost(read):
     lines = state_lines(read(start(0), split(100), start(110, node="blue"), start(120, "db")))
     assert [line for line in lines if line.startswith("Node")] == ["Nodes in separate partitions: blue and red"]
+
+
+@pytest.mark.parametrize(("has_failed", "since"), [(False, 900), (True, 99)])
+def test_a_doubt_dates_from_the_loss_of_a_node_unless_the_service_had_failed_before(read, has_failed, since):
+    """The log of blue, which took web over, is missing."""
+    failure = [result(99, "monitor", 1)] if has_failed else []
+    shown = status(
+        row("web", "Started blue (UNCLEAN)"), second=910, nodes="Node blue: UNCLEAN (offline)\nOnline: [ red ]"
+    )
+    data = read(start(0), *failure, stop(100), lost(900, "blue"), files={"crm_mon.txt": shown})
+
+    [outage] = present_state(data).outages
+    assert outage.since_us == data.window_us[0] + since * SECOND
+    assert any(line.startswith("May be down: web, since") for line in state_lines(data)) is has_failed
