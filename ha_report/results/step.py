@@ -59,6 +59,7 @@ class Step:
     alternatives: tuple[Step, ...] = ()  # what to do instead
     subject: str | None = None  # the resource or node that it is about; in a plan, the services that it restores
     outcome: Outcome | None = None
+    only_tidies: bool = False  # what it removes keeps nothing from running
 
     @classmethod
     def run(cls, sentence: str, *commands: Command | None) -> Step:

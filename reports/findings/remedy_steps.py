@@ -9,7 +9,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.common.translation import Phrase
-from ha_report.knowledge.actions import SHELLS, Effect, Place, Verb
+from ha_report.knowledge.actions import SHELLS, Effect, Place
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, without_void
@@ -206,7 +206,7 @@ def _repair_heading(steps: Sequence[Step]) -> Phrase:
 
 
 def _only_clears(step: Step) -> bool:
-    return step.is_clean_up or {action.verb for action in step.actions} == {Verb.CLEAR_BANS}
+    return step.is_clean_up or step.only_tidies
 
 
 def _heading_of(step: Step, headings: Mapping[Purpose, str]) -> str:

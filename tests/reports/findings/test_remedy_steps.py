@@ -140,3 +140,8 @@ def test_the_heading_promises_a_fix_only_if_a_step_is_one(kinds, heading):
     clean_up = advice.clean_up_step(advice.cleanup(nic_none(), "r_ip", "node02")).with_purpose(Purpose.REPAIR)
     steps = *(Step("Do it.", kind=kind) for kind in kinds), clean_up
     assert {step.heading for step in numbered(steps)} == {heading}
+
+
+def test_lifting_a_ban_is_a_fix():
+    [step] = numbered([Step.run("Lift the ban:", advice.clear_bans(nic_none(), "r_ip"))])
+    assert step.heading == "To fix the cause"

@@ -5,6 +5,7 @@ migration-threshold.
 """
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import (
@@ -180,19 +181,15 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
             CERTAIN,
             _effect_sentence(name, move_constraints, is_banned=bool(banned_from)),
         )
+        removal = Step.run(
+            Phrase("Remove the constraint that the move of {name} left behind, unless you still need it:", name=name),
+            clear_bans(data, name),
+        )
         draft = Finding(
             severity="warning" if bans_current_node else "notice",
             claim=Claim(stated=ids_of(*bans), scope=ClaimScope(is_mere_preference=not banned_from)),
             evidence=quotes(data, [constraint.source for constraint in move_constraints]),
-            steps=(
-                Step.run(
-                    Phrase(
-                        "Remove the constraint that the move of {name} left behind, unless you still need it:",
-                        name=name,
-                    ),
-                    clear_bans(data, name),
-                ),
-            ),
+            steps=(replace(removal, only_tidies=not banned_from),),
             checks=(Step.run(Phrase("The constraint must no longer be listed:"), constraints_of(data, name)),),
         )
         yield decided_finding(data, trouble, draft, offer)
