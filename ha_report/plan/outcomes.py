@@ -61,18 +61,18 @@ def _is_void(state: SettledCluster, step: Step) -> bool:
 def _with_possible_interruptions(data: ClusterData, step: Step, before: SettledCluster) -> Step:
     after = before.after_each(step.actions)
     stopped = interrupted_resources(data, before, after) if after else []
-    interrupted = [name for name in stopped if not _is_still_down(data, name, before)]
+    interrupted = _running_among(data, stopped, before)
     if not interrupted:
         return step
     resources = listed(collapse_groups(data, interrupted))
     return _as_interrupting(step, Phrase("This may interrupt {resources}.", resources=resources))
 
 
-def _is_still_down(data: ClusterData, name: str, state: SettledCluster) -> bool:
-    """Say whether a resource is down now, and none of the steps that led to a state has started it."""
+def _running_among(data: ClusterData, names: Sequence[str], state: SettledCluster) -> list[str]:
+    """Leave out the resources that are down now, and that none of the steps that led to a state has started."""
     operations = operations_between(starting_state(data) or state, state)
-    is_restored = any(each.task == "start" and each.resource == name for each in operations)
-    return bool(present_state(data).is_down(name)) and not is_restored
+    started = {each.resource for each in operations if each.task == "start"}
+    return [name for name in names if name in started or not present_state(data).is_down(name)]
 
 
 def operations_between(before: SettledCluster, after: SettledCluster) -> Sequence[Operation]:
