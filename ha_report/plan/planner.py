@@ -51,8 +51,8 @@ def plan_of(
     """
     planner = _Planner(data, own, others, findings, undoing_steps(data, account, own) if account else ())
     steps = [*planner.rehearsed_ways(), *planner.other_ways(), *planner.rejoining(), *planner.repairs()]
-    if account and not any(map(_removes_constraint, steps)):
-        steps += _for(Purpose.REPAIR, steps_after_moves(data, account, findings))
+    if account:
+        steps += _for(Purpose.REPAIR, steps_after_moves(data, account, findings, steps))
     steps += _for(Purpose.PREVENT, (*planner.preventions(), *(fence_race_steps(data, account) if account else ())))
     plan = advice.for_this_cluster(data, each_once(data, (*protecting_steps(data), *steps)))
     changes = (command.action for command in commands_in(plan) if not command.action.only_reads)
@@ -221,10 +221,6 @@ class _Planner:
         """Yield the advice against a repeat."""
         steps = (step for finding in self._own[:_MAX_FINDINGS_TO_REPAIR] for step in finding.steps)
         return (step for step in steps if step.purpose is Purpose.PREVENT)
-
-
-def _removes_constraint(step: Step) -> bool:
-    return any(action.verb in (Verb.CLEAR_BANS, Verb.REMOVE_CONSTRAINT) for action in step.actions)
 
 
 def _is_up(state: SettledCluster, service: ClientService) -> bool:

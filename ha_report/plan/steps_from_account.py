@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraints
 from ha_report.cluster.config.lookups import configurations, parameters_of
 from ha_report.cluster.model.changes import ADDED, CONSTRAINT, FILE, PACKAGE, SETTING, Change
 from ha_report.diagnosis import advice
@@ -78,12 +79,25 @@ def _parameter_of(change: Change) -> str | None:
     return name if change.kind == SETTING and section == "params" else None
 
 
-def steps_after_moves(data: ClusterData, account: IncidentAccount, findings: Sequence[Finding]) -> Steps:
-    """Return the steps that remove the preferences that the incident's own moves have left behind."""
+def steps_after_moves(
+    data: ClusterData, account: IncidentAccount, findings: Sequence[Finding], earlier: Sequence[Step]
+) -> Steps:
+    """Return the steps that remove the preferences that the incident's moves and the `earlier` steps leave behind."""
     facts = (fact_with_id(data, each) for link in account.links for each in link.statement.facts)
     moved = {fact.resource for fact in facts if fact.change_kind == CONSTRAINT}
+    moved.difference_update(_unpinned_resources(data, earlier))
     leftovers = (each for each in findings if each.claim.scope.is_mere_preference and each.resource in moved)
     return tuple(step for finding in leftovers for step in finding.steps)
+
+
+def _unpinned_resources(data: ClusterData, steps: Sequence[Step]) -> Iterator[str | None]:
+    """Yield the resources from which some steps remove the constraint of a move."""
+    actions = [action for step in steps for action in step.actions]
+    yield from (action.resource for action in actions if action.verb is Verb.CLEAR_BANS)
+    removed = {action.name for action in actions if action.verb is Verb.REMOVE_CONSTRAINT}
+    for constraint in constraints(data, "location"):
+        if constraint.id in removed and str(constraint.id).startswith(MOVE_CONSTRAINT_PREFIXES):
+            yield from constraint.resources
 
 
 def fence_race_steps(data: ClusterData, account: IncidentAccount) -> Steps:

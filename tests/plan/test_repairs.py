@@ -2,8 +2,14 @@
 
 import pytest
 
+from ha_report.diagnosis import advice
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.course import course_of
+from ha_report.incidents.their_findings import findings_by_number
 from ha_report.knowledge.actions import Verb
-from ha_report.results.step import Purpose, StepKind
+from ha_report.plan.steps_from_account import steps_after_moves
+from ha_report.results.step import Purpose, Step, StepKind
 from reports.findings.remedy_steps import numbered
 from tests.support.all_cases import each_case, staged
 
@@ -75,3 +81,16 @@ def test_the_move_that_uncovered_a_fault_is_cleared_once_the_service_is_back(cas
     changing = [step for step in case.report.answer.plan if step.actions]
     assert [(each.verb, each.resource) for each in changing[-1].actions] == [(Verb.CLEAR_BANS, "grp_docs")]
     assert numbered(changing)[-1].heading == "To clean up"
+
+
+@pytest.mark.long
+@each_case(["busy_night/09-storage-renamed"])
+@pytest.mark.parametrize(
+    ("constraint", "is_needed"), [("cli-prefer-grp_docs", False), ("cli-prefer-grp_erp", True), ("docs-after-db", True)]
+)
+def test_only_the_removal_of_its_own_constraint_makes_that_needless(case, constraint, is_needed):
+    earlier = Step.run("Remove it:", *advice.remove_constraint(case.data, constraint))
+    [incident] = (each for each in incidents_of(case.data) if each.number == case.report.answer.incident)
+    own = findings_by_number(case.data, case.findings)[incident.number]
+    account = account_of(case.data, incident, own, course_of(case.data, incident))
+    assert bool(steps_after_moves(case.data, account, case.findings, [earlier])) is is_needed
