@@ -32,7 +32,7 @@ def registration_steps(
     )
     yield _registration_step(data, database, former, primary)
     failures = failures_at(data, database.name, former.node)
-    if failures and end_of_failures(data, failures):  # they are cleared, and the agent has started there since
+    if failures and end_of_failures(data, failures):  # the cluster has no record of them left to clear
         return
     yield Step.run(
         Phrase(
