@@ -169,7 +169,7 @@ bench: $(TOOLS)
 
 locked:
 	@$(PYTHON) -m venv --clear $(VENV)
-	@$(PIP) --require-hashes --requirement requirements-dev.txt
+	@$(PIP) --no-compile --require-hashes --requirement requirements-dev.txt
 	@$(PIP) --no-deps --no-build-isolation --editable .
 	@touch $(EMPTY) $(PROGRAM) $(TOOLS)
 
