@@ -39,7 +39,17 @@ def events_of(
     is_fault_alone = [link.role for link in links] == [LinkRole.FAULT]
     if is_fault_alone and is_vague(links[0].time):
         return ()  # it would repeat the headline, and not even date it
-    return tuple(main_links(links, MAX_EVENTS))
+    events = main_links(links, MAX_EVENTS)
+    return tuple(link for link in events if not _repeats_request(link, events))
+
+
+def _repeats_request(link: AccountLink, events: Sequence[AccountLink]) -> bool:
+    """Say whether a link only says that a node is still in the standby that another event put it in."""
+    is_lasting_standby = link.kind is FactKind.STANDBY and link.time.time_us is None
+    if not is_lasting_standby or link.claim is not None:
+        return False
+    requests = (each for each in events if each.kind is FactKind.CHANGED and each.node == link.node)
+    return any(not set(request.statement.sources).isdisjoint(link.statement.sources) for request in requests)
 
 
 def _is_said_above(explained: ExplainedLink, stated: set[str], shown_ids: Collection[int]) -> bool:

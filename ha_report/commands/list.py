@@ -144,7 +144,9 @@ def _fixed_window(asked: AskedWindow) -> AskedWindow:
 def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
     findings = findings_of(data)
     others = [each for each in findings_by_number(data, findings).get(None, ()) if _deserves_note(data, each)]
-    notes = [Phrase("{label}: {text}", label=Phrase("Also found"), text=finding.title) for finding in others]
+    incidents, notes = incident_entries(data, findings), [finding.title for finding in others]
+    if incidents:
+        notes = [Phrase("{label}: {text}", label=Phrase("Also found"), text=title) for title in notes]
     period, services = covered_period(data, asked), None
     try:
         services = availability_of(data, period) if period else None
@@ -153,7 +155,7 @@ def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
     return list_output.IncidentList(
         zone=data.zone,
         period=period,
-        incidents=incident_entries(data, findings),
+        incidents=incidents,
         planned=planned_entries(data),
         services=services,
         is_short_period=period is not None and period[1] - period[0] < DAY,

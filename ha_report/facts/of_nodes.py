@@ -11,6 +11,7 @@ from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failures_with_on_fail
 from ha_report.facts.specifics import BootedKernel, MachineShutdown, ModeCause, NodeExit
+from ha_report.history.last_state import has_node_list
 from ha_report.history.mode_switches import (
     changes_of_setting,
     cluster_maintenance,
@@ -35,7 +36,7 @@ _MAY_KEEP_RUNNING = (Onset.CUT_OFF, Onset.LOST)
 def absent_facts(data: ClusterData) -> dict[Absence, Fact]:
     """Return the fact of each absence."""
     ordered = sorted(absences(data), key=lambda absence: absence.begin.time_us or END_OF_TIME)
-    return dict(zip(ordered, sorted_with_ids(map(_absence_fact, ordered)), strict=True))
+    return dict(zip(ordered, sorted_with_ids(_absence_fact(data, absence) for absence in ordered), strict=True))
 
 
 def all_absence_facts(data: ClusterData) -> list[Fact]:
@@ -49,7 +50,7 @@ def id_of_absence(data: ClusterData, node: str | None, time_us: int | None) -> s
     return absence and absent_facts(data)[absence].id
 
 
-def _absence_fact(absence: Absence) -> Fact:
+def _absence_fact(data: ClusterData, absence: Absence) -> Fact:
     end = absence.boots[0] if absence.boots else None
     proof: list[Source | Event | None] = [absence.periods[0].source]
     if absence.departure:
@@ -65,9 +66,23 @@ def _absence_fact(absence: Absence) -> Fact:
         absence.end,
         node=absence.node,
         others=absence.observers,
-        specifics=NodeExit(absence.onset, shutdown),
+        specifics=NodeExit(absence.onset, shutdown, _is_back_alone(data, absence)),
         sources=distinct_sources(*proof),
     )
+
+
+def _is_back_alone(data: ClusterData, absence: Absence) -> bool:
+    """Say whether a node came back from a boot when all others had left, and none of them ever returned."""
+    back_us = absence.end.earliest_us if absence.end else None
+    if back_us is None or not absence.boots:
+        return False
+    nodes = {*known_nodes(data), *history_of(data).nodes} - {absence.node}
+    return bool(nodes) and has_node_list(data) and all(_is_gone_for_good(data, node, back_us) for node in nodes)
+
+
+def _is_gone_for_good(data: ClusterData, node: str, time_us: int) -> bool:
+    absence = absence_at(data, node, time_us) if node in history_of(data).nodes else None
+    return absence is not None and absence.end is None and (absence.begin.latest_us or END_OF_TIME) < time_us
 
 
 def member_facts(data: ClusterData) -> list[Fact]:

@@ -110,6 +110,7 @@ class NodeExit(NamedTuple):
 
     onset: Onset
     shutdown: MachineShutdown | None = None
+    is_back_alone: bool = False  # all other nodes were away when it ended
 
 
 class ModeCause(_Choice):

@@ -60,6 +60,7 @@ class Step:
     subject: str | None = None  # the resource or node that it is about; in a plan, the services that it restores
     outcome: Outcome | None = None
     only_tidies: bool = False  # what it removes keeps nothing from running
+    doubted_value: str | None = None  # its sentence says that it applies only if this value is right
 
     @classmethod
     def run(cls, sentence: str, *commands: Command | None) -> Step:

@@ -24,7 +24,7 @@ from ha_report.wording.slots import Slots, Wording
 
 
 def _describe_departure(slots: Slots) -> Phrase:
-    (onset, shutdown), words = slots.fact.specifics_as(NodeExit), slots.words
+    (onset, shutdown, _), words = slots.fact.specifics_as(NodeExit), slots.words
     if onset is Onset.REQUEST and shutdown is MachineShutdown.REBOOT:
         return Phrase.counted(
             "{node} was rebooted cleanly {when|}", "{node} were rebooted cleanly {when|}", len(slots.nodes), **words
@@ -52,9 +52,11 @@ def _describe_departure(slots: Slots) -> Phrase:
 
 
 def _describe_rejoin(slots: Slots) -> Phrase | None:
-    if slots.fact.end and slots.fact.end.latest_us:
-        return Phrase("{node} rejoined the cluster {when|}", **slots.words)
-    return None
+    if not (slots.fact.end and slots.fact.end.latest_us):
+        return None
+    if slots.fact.specifics_as(NodeExit).is_back_alone:
+        return Phrase("{node} came back alone {when|}", **slots.words)
+    return Phrase("{node} rejoined the cluster {when|}", **slots.words)
 
 
 def _describe_ongoing_absence(slots: Slots) -> Phrase:

@@ -21,6 +21,7 @@ from reports.text.language import ENGLISH, Language
 # Replaces a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
 _TIME_PLACEHOLDER = lazy_compile("\ue000(\\d{1,6})\ue001")
 _OPTION = lazy_compile(r"(?<= )--?[A-Za-z]{1,15}")
+_CARRIAGE_RETURN = Markup('<samp class="cr"><samp>␍</samp></samp>')
 
 
 def number_html(value: int) -> Markup:
@@ -44,7 +45,13 @@ def prose(text: str | None, say: Language = ENGLISH) -> Markup:
 
 def phrase(text: str, say: Language = ENGLISH) -> Markup:
     """Return a sentence; parts without a translation are marked as English."""
-    return with_time_elements(text, lambda marked: translated_markup(marked, say, lambda part: escape(visible(part))))
+    return with_time_elements(text, lambda marked: translated_markup(marked, say, _legible))
+
+
+def _legible(text: str) -> Markup:
+    r"""Return a text escaped.  Many fonts lack the symbol of a carriage return, so the style sheet draws it as \r."""
+    html = escape(visible(text))
+    return html.replace("␍", _CARRIAGE_RETURN) if "␍" in text else html
 
 
 def translated_markup(text: str, say: Language, markup: Callable[[str], Markup]) -> Markup:
@@ -63,10 +70,10 @@ def translated_markup(text: str, say: Language, markup: Callable[[str], Markup])
 def with_code(text: str) -> Markup:
     """Return a text with its `quoted` words as code."""
     if "`" not in text:
-        return escape(visible(text))
+        return _legible(text)
     parts = re.split(r"`([^`\n]+)`", text)
     return Markup("").join(
-        Markup("<code>{}</code>").format(visible(part)) if number % 2 else escape(visible(part))
+        Markup("<code>{}</code>").format(_legible(part)) if number % 2 else _legible(part)
         for number, part in enumerate(parts)
     )
 
@@ -111,8 +118,8 @@ def whole_options(sentence: Markup) -> Markup:
 def highlight_words(text: str, words: tuple[str, ...]) -> Markup:
     """Return a text with `words` in <mark>."""
     if not any(word in text for word in words):
-        return escape(visible(text))
-    parts = [escape(visible(part)) for part in _any_of_pattern(words).split(text)]
+        return _legible(text)
+    parts = [_legible(part) for part in _any_of_pattern(words).split(text)]
     parts[1::2] = [Markup(f"<mark>{part}</mark>") for part in parts[1::2]]  # noqa: S704 -- escaped above
     return Markup("".join(parts))  # noqa: S704 -- as above
 

@@ -50,6 +50,11 @@ class Proof(NamedTuple):
         return tuple(line for line in self.first if not _BARE_XML.search(line.text))[:1]
 
     @property
+    def below_headline(self) -> tuple[Evidence, ...]:
+        """The line below the headline of the page.  XML will do there if its deciding words are marked."""
+        return self.deciding or (self.first[:1] if self.highlighted_words else ())
+
+    @property
     def supporting(self) -> tuple[Evidence, ...]:
         """All other lines."""
         return tuple(line for line in (*self.first, *self.rest) if line not in self.deciding)

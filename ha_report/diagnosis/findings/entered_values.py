@@ -34,10 +34,19 @@ def with_entered_values(data: ClusterData, decision: Decision, steps: Steps) -> 
     fixes = {step for cause in (decision.cause, decision.row, decision.fact) if cause for step in cause.fix}
     repairs = [step for step in steps if step in fixes and _is_repair(step)]
     others = [step for step in steps if step.kind is not StepKind.SEARCH]
-    conditional = {step: _if_values_stay(decision.trouble.resource, step) for step in repairs}
+    resource = decision.trouble.resource
+    parameters = parameters_of(data, resource) or {}
+    suspects = {parameters.get(name) for _, name in _parameters_set_by(corrections) if name}
+    conditional = {
+        step: step if _has_condition_on(step, suspects) else _if_values_stay(resource, step) for step in repairs
+    }
     if len(corrections) == len(repairs) == 1:
         return tuple(corrections[0].or_else(conditional[step]) if step in repairs else step for step in others)
     return *corrections, *(conditional.get(step, step) for step in others)
+
+
+def _has_condition_on(step: Step, values: set[str | None]) -> bool:
+    return step.doubted_value is not None and values == {step.doubted_value}
 
 
 def _if_values_stay(resource: str, step: Step) -> Step:

@@ -21,12 +21,16 @@ def stopped_clause(data: ClusterData, names: Sequence[str], label: str | None = 
     return Phrase.counted("{resources} is stopped", "{resources} are stopped", len(names), resources=label)
 
 
-def not_started_clause(data: ClusterData, names: Sequence[str], label: str | None = None) -> Phrase:
-    """Return "web is not started", for resources that the cluster refuses to start."""
+def not_started_clause(
+    data: ClusterData, names: Sequence[str], label: str | None = None, *, count: int | None = None
+) -> Phrase:
+    """Return "web is not started", for resources that the cluster refuses to start.  `label` has `count` names."""
     label = label or abbreviated_list(names)
     if not _holds_for_resources(data, names, FactKind.DOWN):
         return Phrase("{resources} cannot be started", resources=label)
-    return Phrase.counted("{resources} is not started", "{resources} are not started", len(names), resources=label)
+    return Phrase.counted(
+        "{resources} is not started", "{resources} are not started", count or len(names), resources=label
+    )
 
 
 def unpromoted_clause(data: ClusterData, name: str, label: str | None = None) -> Phrase:

@@ -189,7 +189,7 @@ def probe_route(inquiry: Inquiry, ip: Ip) -> ProbeResult:
     if own:
         return sound(own.source)
     part = inquiry.fact(Phrase("No route of {node} leads to {address}.", **words), network.routes[0].source)
-    step = Step(Phrase("If {address} is right, add a route to it on {node}.", **words))
+    step = Step(Phrase("If {address} is right, add a route to it on {node}.", **words), doubted_value=str(ip))
     return broken(fault._replace(parts=(part,), fix=(step,), verify=()))  # the address may be what is wrong
 
 

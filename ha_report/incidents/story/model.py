@@ -89,7 +89,7 @@ def start_step_kind(fact: Fact) -> str:
     if fact.kind is FactKind.FENCING_FAILED:
         return f"not-fenced{suffix}"
     if fact.kind is FactKind.ABSENT:
-        onset, shutdown = fact.specifics_as(NodeExit)
+        onset, shutdown, _ = fact.specifics_as(NodeExit)
         return shutdown.value if shutdown else _ABSENCE_STEP_KINDS.get(onset, onset.value)
     if fact.kind is FactKind.DOWN and fact.lasts:
         return "down-for-good"

@@ -92,3 +92,13 @@ def test_the_nodes_are_repaired_only_if_several_new_values_are_kept(failed_after
     finding = failed_after(before, after, "Unable to find nic or netmask. Netmask 24", kind="IPaddr2")
     assert settings(finding) == before
     assert finding.steps[2].sentence.startswith("Only if you keep the new parameters of web: Give red")
+
+
+def test_a_step_that_already_doubts_the_new_value_gets_no_second_condition(failed_after, tmp_path):
+    for node in ("red", "blue"):
+        (tmp_path / node).mkdir()
+        (tmp_path / node / "ip_route.txt").write_text("192.0.2.0/24 dev eth0 proto kernel scope link\n")
+    route = {"destination": "203.0.113.0/24", "gateway": "198.51.100.1"}
+    finding = failed_after(None, route, "Gateway address 198.51.100.1 is unreachable.", kind="Route")
+    [alternative] = finding.steps[0].alternatives
+    assert alternative.sentence.startswith("If 198.51.100.1 is right, add a route")

@@ -164,12 +164,6 @@ def no_quorum_findings(data: ClusterData, stopped: list[str], failed: list[str])
         if votes:
             lines += quotes(data, [votes.sources.get("total_votes")])
         lines += quotes(data, [*_quorum_loss_events(data), property_source(data, "no-quorum-policy")])
-    if failed:
-        earlier_failures = Phrase(
-            "{resources} had failed earlier. Once quorum is back, see the findings below.",
-            resources=abbreviated_list(failed),
-        )
-        cause = Phrase.joined([cause, earlier_failures])
     confidence = CERTAIN if lines else LIKELY
     if _may_ignore_quorum(data, [*stopped, *failed]):
         doubt = Phrase(

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import properties_of, property_source
+from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import TRUE, Evidence
 from ha_report.common.phrases import abbreviated_list, listed
@@ -19,6 +20,8 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import WHAT_LED_TO_IT, Basis, Claim, ClaimScope, Finding
 from ha_report.results.step import Steps
+
+_FEW_NAMES = 2  # that a title lists even if they make up a group
 
 
 def not_started_finding(
@@ -63,10 +66,11 @@ def _basis(data: ClusterData, names: Sequence[str], evidence: Sequence[Evidence]
 
 
 def _headline(data: ClusterData, names: Sequence[str], why: str) -> str:
-    """Return the title, with as many of the names as fit."""
+    """Return the title, with as many of the names as fit.  In a longer list, a group stands for all its members."""
+    shown = list(collapse_groups(data, names)) if len(names) > _FEW_NAMES else names
     titles = [
-        with_reason(not_started_clause(data, names, resources), why)
-        for resources in (abbreviated_list(names), listed(names, 3), listed(names, 1))
+        with_reason(not_started_clause(data, names, resources, count=len(shown)), why)
+        for resources in (abbreviated_list(shown), listed(shown, 3), listed(shown, 1))
     ]
     return next((title for title in titles if len(title) <= LONGEST_HEADLINE), min(titles, key=len))
 

@@ -190,8 +190,8 @@ def _not_installed_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     elif has_other_reason:
         clause = Phrase("its agent returned {answer}", answer=return_code_text(first))
         cause = Phrase(
-            "The agent returned 5 (not installed) on {nodes}. Agents also return this when something else is"
-            " missing on a node.",
+            "The agent returned 5 (not installed) on {nodes}. Agents also use this code for other problems with"
+            " a node's setup.",
             nodes=nodes,
         )
     elif programs and absent is None:
