@@ -8,11 +8,13 @@ from ha_report.cluster.config.lookups import group_of
 
 def collapse_groups(data: ClusterData, names: Iterable[str]) -> dict[str, list[str]]:
     """Map each name to itself, or a group to its members if all of them are in `names`."""
-    wanted = dict.fromkeys(names)
+    group_by_name = {name: group_of(data, name) for name in names}
+    members = {group.id: group.children for group in group_by_name.values() if group}
+    whole = {
+        group for group, children in members.items() if len(children) > 1 and set(children) <= group_by_name.keys()
+    }
     services: dict[str, list[str]] = {}
-    for name in wanted:
-        group = group_of(data, name)
-        is_whole_group = group is not None and len(group.children) > 1 and set(group.children) <= wanted.keys()
-        service = group.id if group is not None and is_whole_group else name
+    for name, group in group_by_name.items():
+        service = group.id if group and group.id in whole else name
         services.setdefault(service, []).append(name)
     return services
