@@ -183,6 +183,11 @@ class Fact(NamedTuple):
         """The `kind` of a change."""
         return self.specifics.kind if isinstance(self.specifics, ChangeSummary) else None
 
+    @property
+    def initial_specifics(self) -> Specifics | None:
+        """The specifics without how it ended, which does not matter for whether two facts are alike."""
+        return self.specifics._replace(is_back_alone=False) if isinstance(self.specifics, NodeExit) else self.specifics
+
     def with_onset(self, onset: Onset) -> "Fact":
         """Return an absence as if it had begun in another way."""
         return self._replace(specifics=self.specifics_as(NodeExit)._replace(onset=onset))

@@ -198,7 +198,7 @@ def _key_without_resource(fact: Fact) -> tuple[object, ...]:
         fact.kind,
         fact.node,
         fact.others,
-        fact.specifics,
+        fact.initial_specifics,
         fact.occurrences,
         fact.lasts,
         bool(fact.follows),

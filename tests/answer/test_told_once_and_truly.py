@@ -50,15 +50,26 @@ def test_nothing_is_called_missing_where_a_file_is_in_the_way(case):
     assert "missing" not in case.report.headline.finding.cause
 
 
+def reboot_of_red(second, seen=""):
+    boot = line(second, "red", "kernel", "Linux version 6.1.0-18-amd64 (builder@example.org) #1 SMP").replace("[8]", "")
+    idle = controller(second + 30, "red", "State transition S_TRANSITION_ENGINE -> S_IDLE")
+    return boot + stack_started(second + 10, "red") + seen + idle
+
+
+def test_repeated_crashes_are_told_together_however_the_last_one_ended(tmp_path):
+    with_peer = reboot_of_red(50) + back(81, "blue") + reboot_of_red(100) + back(131, "blue")
+    (tmp_path / "messages").write_text(start(1) + with_peer + lost(140, "blue") + reboot_of_red(160))
+    (tmp_path / "status.txt").write_text(status(row("web", "Stopped"), nodes=RED_ALONE))
+    assert printed("show", tmp_path).partition("Also found")[2].count("red went silent") == 1
+
+
 @pytest.mark.parametrize(
     ("seen", "nodes", "sentence"),
     [("", RED_ALONE, "red came back alone"), (back(311, "blue"), "Online: [ blue red ]", "red rejoined the cluster")],
     ids=["the other node stays away", "the other node is there"],
 )
 def test_a_rebooted_node_rejoins_only_if_there_is_another(tmp_path, seen, nodes, sentence):
-    boot = line(300, "red", "kernel", "Linux version 6.1.0-18-amd64 (builder@example.org) #1 SMP").replace("[8]", "")
-    idle = controller(330, "red", "State transition S_TRANSITION_ENGINE -> S_IDLE")
-    (tmp_path / "messages").write_text(start(1) + lost(100, "blue") + boot + stack_started(310, "red") + seen + idle)
+    (tmp_path / "messages").write_text(start(1) + lost(100, "blue") + reboot_of_red(300, seen))
     (tmp_path / "status.txt").write_text(status(row("web", "Stopped"), nodes=nodes))
     with data_of(tmp_path) as data:
         [absence] = [fact for fact in all_absence_facts(data) if fact.node == "red"]

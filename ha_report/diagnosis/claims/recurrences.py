@@ -85,7 +85,7 @@ def _fault_key(data: ClusterData, finding: Finding, failed: Sequence[Failure], r
     if not finding.claim.facts:
         return subject, lasts, finding.node, message
     fact = fact_with_id(data, finding.claim.facts[0])
-    return subject, lasts, finding.node, fact.kind, fact.specifics, fact.sides
+    return subject, lasts, finding.node, fact.kind, fact.initial_specifics, fact.sides
 
 
 def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:

@@ -78,7 +78,7 @@ def _planned_work_by_fact(data: ClusterData) -> dict[str, Incident]:
 
 def _recurring_groups(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
     """Yield groups of facts that recurred, on the same node or after a long interval."""
-    for group in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.specifics)).values():
+    for group in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.initial_specifics)).values():
         places = {(fact.node, fact.others if fact.kind is FactKind.LINK_DOWN else ()) for fact in group}
         times = [fact.time_us for fact in group if fact.time_us]
         is_spread = bool(times) and max(times) - min(times) > RETRY_PAUSE

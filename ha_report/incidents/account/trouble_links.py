@@ -46,7 +46,7 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
     def repeat_key(fact: Fact) -> tuple[object, ...]:
         owner = owners.get(fact.id)
         peers = fact.others if fact.kind is FactKind.LINK_DOWN else ()
-        return fact.kind, fact.resource or fact.node, peers, fact.specifics, owner and cause_key(owner)
+        return fact.kind, fact.resource or fact.node, peers, fact.initial_specifics, owner and cause_key(owner)
 
     groups = grouped(_without_lesser_signs(list(_later_troubles(incident, onset))), repeat_key)
     if onset:
