@@ -51,8 +51,10 @@ class Proof(NamedTuple):
 
     @property
     def below_headline(self) -> tuple[Evidence, ...]:
-        """The line below the headline of the page.  XML will do there if its deciding words are marked."""
-        return self.deciding or (self.first[:1] if self.highlighted_words else ())
+        """The line below the headline of the page.  A line of the CIB will do there if its deciding words are marked."""
+        if self.deciding or not self.highlighted_words:
+            return self.deciding
+        return tuple(line for line in self.first[:1] if line.text.lstrip().startswith("<"))
 
     @property
     def supporting(self) -> tuple[Evidence, ...]:

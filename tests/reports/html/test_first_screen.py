@@ -196,3 +196,4 @@ def test_a_logged_element_without_content_is_not_the_deciding_line():
     empty = Evidence("pacemaker.log", 1, 'info: ++ /cib/configuration:  <meta_attributes id="a"/>')
     setting = Evidence("pacemaker.log", 2, 'info: ++ <nvpair id="b" name="standby" value="on"/>')
     assert Proof((empty, setting), (), ()).deciding == (setting,)
+    assert Proof((empty,), (), ("meta_attributes",)).below_headline == ()
