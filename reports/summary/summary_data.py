@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
 # A line of the CIB, or a logged change to it whose content is on the following lines.
 _BARE_XML = lazy_compile(r'^\s*<|<\w+ id="[^"]*"/>$')
+_LONGEST_ELEMENT = 200  # characters: enough for a constraint, but not for the record of an operation
 FIRST_LINES = 3  # the lines of a proof that are shown first; of different kinds if possible
 
 
@@ -35,6 +36,10 @@ class FailureGroup(NamedTuple):
     last_time: datetime | None
     exit_reasons: tuple[str, ...]  # distinct, in order of time
     sources: tuple[Source, ...]
+
+
+def _is_short_element(text: str) -> bool:
+    return text.startswith("<") and len(text) <= _LONGEST_ELEMENT
 
 
 class Proof(NamedTuple):
@@ -51,10 +56,10 @@ class Proof(NamedTuple):
 
     @property
     def below_headline(self) -> tuple[Evidence, ...]:
-        """The line below the headline of the page.  A line of the CIB will do there if its deciding words are marked."""
+        """The line below the headline of the page.  A short line of the CIB will do there if its deciding words are marked."""
         if self.deciding or not self.highlighted_words:
             return self.deciding
-        return tuple(line for line in self.first[:1] if line.text.lstrip().startswith("<"))
+        return tuple(line for line in self.first[:1] if _is_short_element(line.text.strip()))
 
     @property
     def supporting(self) -> tuple[Evidence, ...]:

@@ -197,3 +197,8 @@ def test_a_logged_element_without_content_is_not_the_deciding_line():
     setting = Evidence("pacemaker.log", 2, 'info: ++ <nvpair id="b" name="standby" value="on"/>')
     assert Proof((empty, setting), (), ()).deciding == (setting,)
     assert Proof((empty,), (), ("meta_attributes",)).below_headline == ()
+
+
+def test_a_long_line_of_the_cib_is_not_quoted_below_the_headline():
+    record = Evidence("cib.xml", 1, f'<lrm_rsc_op exit-reason="inactive" transition-key="{"0" * 300}"/>')
+    assert Proof((record,), (), ("inactive",)).below_headline == ()
