@@ -12,7 +12,6 @@ from ha_report.history.last_state import is_node_up
 from ha_report.incidents.present_state import present_state
 from ha_report.reading.read_sources import read_cluster_data
 from tests.support.paths import ADMINS_PATH, ROOT
-from tests.support.sample import ONE_IN, Turn
 
 OWN_CIBS = sorted(
     path
@@ -61,9 +60,8 @@ def test_our_cibs_give_the_same_state_as_crm_mon():
 
 @pytest.mark.long
 @pytest.mark.commands
-@pytest.mark.parametrize("turn", [pytest.param(turn, marks=Turn(turn, ONE_IN).mark) for turn in range(ONE_IN)])
-def test_a_cib_of_pacemakers_tests_gives_what_crm_mon_gives(scheduler_cases, tmp_path, turn):
+def test_a_cib_of_pacemakers_tests_gives_what_crm_mon_gives(scheduler_cases, tmp_path):
     subprocess.run(["tar", "-xf", scheduler_cases, "-C", tmp_path, "xml"], check=True)
     cibs = [cib for cib in sorted(tmp_path.rglob("*.xml")) if cib.stem not in DEPENDS_ON_VERSION]
     assert len(cibs) > 100
-    assert [line for cib in cibs[turn::ONE_IN] for line in differences(cib, crm_mon(cib))] == []
+    assert [line for cib in cibs for line in differences(cib, crm_mon(cib))] == []
