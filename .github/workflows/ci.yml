@@ -33,8 +33,20 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: ${{ matrix.python }}
-      - run: make locked
       - run: make pytest ARGS=--durations=40
+
+  newest:
+    name: quick, newest libraries
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: make newest
+      - run: make test
 
   part:
     name: ${{ matrix.part }}

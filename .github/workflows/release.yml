@@ -43,7 +43,7 @@ jobs:
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: make locked
+      - run: make venv
       - run: make ${{ matrix.targets }}
       - uses: actions/upload-artifact@v4
         with:

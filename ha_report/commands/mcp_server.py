@@ -60,7 +60,7 @@ def serve(catalogue: BundleCatalogue) -> None:
     ended: Future[None] = Future()
     ended.add_done_callback(lambda _: jobs.put(None))
     threading.Thread(
-        target=_run_into_future, args=(partial(anyio.run, server.run_stdio_async), ended), daemon=True
+        target=_run_into_future, args=(lambda: anyio.run(server.run_stdio_async), ended), daemon=True
     ).start()
     for call, answer in iter(partial(_next_job, jobs), None):
         _run_into_future(call, answer)
