@@ -47,6 +47,22 @@ def pack(bundle: Path, archive: Path) -> None:
         raise write_error(archive, error) from error
 
 
+def pack_new(bundle: Path, archive: Path) -> None:
+    """Like `pack`, but replace no file, and name the directory after the archive; raises OSError.
+
+    It uses gzip unless the name asks for another compression, or for none.
+    """
+    compression = None if archive.suffix == ".tar" else _COMPRESSION_BY_SUFFIX.get(archive.suffix, "gzip")
+    name = archive.stem.removesuffix(".tar").strip(".") or "bundle"
+    file = create_private_file(archive)
+    try:
+        with _open_tar(file, compression) as tar:
+            _add_paths(tar, bundle.iterdir(), f"{name}/")
+    except BaseException:
+        archive.unlink()
+        raise
+
+
 def pack_folder(folder: Path, archive: Path, compression: str | None) -> None:
     """Write a new archive of the files in `folder`."""
     with _open_tar(create_private_file(archive), compression) as tar:

@@ -5,6 +5,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timezone
 from pathlib import Path
+from typing import Any
 
 import click
 
@@ -79,11 +80,7 @@ def fresh_job(options: CollectOptions, access: Access, known: cluster_members.Cl
     archive = destination.archive_of(dest, options.archive) if options.archive else None
     destination.check(dest, archive, force=options.force)
     cluster, local_node = _choose_nodes(options, access, known)
-    asked = {
-        "ha_logs": list(options.ha_logs), "extra_logs": list(options.extra_logs), "quick": options.quick,
-        "log_limit": options.log_limit, "secrets": list(options.secrets), "sanitize": options.sanitize,
-        "service_config": options.service_config, "vendor_traces": options.vendor_traces,
-    }  # fmt: skip
+    asked = repeated_options(options)
     if addresses := {node: address for node, address in cluster.remote.items() if address != node}:
         asked["addresses"] = addresses
     manifest = Manifest(
@@ -100,6 +97,15 @@ def fresh_job(options: CollectOptions, access: Access, known: cluster_members.Cl
         window_ends_now=end >= now,
         hints=cluster.hints,
     )
+
+
+def repeated_options(options: CollectOptions) -> dict[str, Any]:
+    """Return the options that a manifest records for --retry."""
+    return {
+        "ha_logs": list(options.ha_logs), "extra_logs": list(options.extra_logs), "quick": options.quick,
+        "log_limit": options.log_limit, "secrets": list(options.secrets), "sanitize": options.sanitize,
+        "service_config": options.service_config, "vendor_traces": options.vendor_traces,
+    }  # fmt: skip
 
 
 def retry_job(options: CollectOptions) -> CollectJob:

@@ -17,6 +17,8 @@ from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import temporary_folder
 from ha_report.reading.read_sources import read_cluster_data
 
+BUNDLE_FOLDER = "cluster"  # within the temporary directory
+
 
 def logs_scope(folder: Path, login: Login, live: LiveState, asked: Scope | None) -> Scope:
     """Return which logs to read: those of the times that are `asked`, or else those that explain the CIB."""
@@ -36,11 +38,11 @@ def collected_logs(
 
     if screen.supports_escapes(errors=True):
         click.echo("Reading the logs ...", err=True)
-    manifest = collect(folder / "cluster", scope, cib, login)
+    manifest = collect(folder / BUNDLE_FOLDER, scope, cib, login)
     lacks = manifest.missing_without_limit_hints()
     if any(node.denied_items() for node in manifest.nodes):
         lacks.append("to read everything, run it as root or add --sudo")
-    with read_cluster_data([str(folder / "cluster")], zone, lambda _: None) as (data, problems):
+    with read_cluster_data([str(folder / BUNDLE_FOLDER)], zone, lambda _: None) as (data, problems):
         data.sources = [node.name for node in manifest.nodes]
         yield data, [*lacks, *problems], manifest
 

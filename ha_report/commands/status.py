@@ -31,6 +31,8 @@ from reports.terminal.brief_view import state_and_headline
 @click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
 @click.option("-f", "--from", "--since", "begin", metavar="TIME", callback=options.note_months,
               help='Read the logs of all nodes since TIME, even if nothing is wrong now: 2pm, 30min, yesterday, "1 hour ago".')  # fmt: skip
+@click.option("--save", "archive", metavar="FILE", type=click.Path(path_type=Path, readable=False),
+              help="Keep what was read as a bundle with masked secrets, in a new file such as outage.tar.gz.")  # fmt: skip
 @options.length
 @options.incident
 @options.report_form
@@ -41,6 +43,7 @@ from reports.terminal.brief_view import state_and_headline
 @with_knowledge
 def status(
     begin: str | None,
+    archive: Path | None,
     brief: bool,
     everything: bool,
     choice: str | None,
@@ -53,27 +56,36 @@ def status(
     """Say what is wrong with this cluster now, why, and what to do.
 
     Run it on a node. It reads the CIB and, if that shows a problem, the logs of that time from the nodes
-    concerned. It changes nothing, and leaves no files.
+    concerned. It changes nothing, and leaves no files unless you add --save.
 
     \b
     ha-report status
     ha-report status --from 2pm
+    ha-report status --save outage.tar.gz
     ha-report status --from-node node01 -u root
     """  # noqa: D301 - click needs a literal backspace
     view = ViewOptions(form, language, brief=brief, everything=everything, check=check, pager=pager)
     view.validate(has_choice=choice is not None)
     options.window_of(begin, None, None)
-    with login.with_password() as ready, temporary_folder() as folder:
-        answer, problems = _examine(folder, ready, begin, view, choice)
+    if archive:
+        from ha_report.commands import status_saving  # noqa: PLC0415 - a healthy node needs none of the collector
+
+        status_saving.check_destination(archive)
+    with login.with_password() as ready, temporary_folder() as folder, live_state(folder, ready) as live:
+        answer, problems = _examine(folder, ready, live, begin, view, choice)
+        if archive:
+            failures = status_saving.save(folder, live, archive)
+            problems = [*problems, *failures]
+            if not failures:
+                answer = _with_note(answer, Phrase("Saved as {file}.", file=str(archive)), view)
     print_and_exit(answer, view, problems)
 
 
 def _examine(
-    folder: Path, login: Login, begin: str | None, view: ViewOptions, choice: str | None
+    folder: Path, login: Login, live: LiveState | None, begin: str | None, view: ViewOptions, choice: str | None
 ) -> tuple[Printout, list[str]]:
     """Return the answer and what it lacks.  The text format gets the state at once, as the logs can take a minute."""
     with ExitStack() as open_files:
-        live = open_files.enter_context(live_state(folder, login))
         if live is None:
             return _from_logs(folder, login, Scope(begin), None, view, choice)
         if begin is None and choice is None:

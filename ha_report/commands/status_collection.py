@@ -16,7 +16,9 @@ from ha_report.commands.load_ahead import load_diagnosis
 from ha_report.commands.login_options import Login
 from ha_report.commands.status_scope import Scope
 from ha_report.errors import NotANode, UserError
-from ha_report.files.bundle_format import UNREACHABLE, Manifest
+from ha_report.files.bundle_format import UNREACHABLE, Manifest, NotExamined
+
+MASKING_WARNINGS = "masking-warnings.txt"  # beside the bundle; they matter only if it is kept
 
 # Other views of the CIB and of the interfaces, and what is collected for developers.
 _NOT_NEEDED = {
@@ -25,6 +27,7 @@ _NOT_NEEDED = {
     *("cores.txt", "crm.conf", "syslog.conf"),
 }
 _ITEMS = frozenset({*collected_items.ITEMS.keys() - _NOT_NEEDED, "logs", "pengine/"})
+ALL_ITEMS = frozenset({*collected_items.ITEMS, "logs", *(f"{folder.name}/" for folder in collected_items.FOLDERS)})
 
 
 def collect(dest: Path, scope: Scope, cib: bytes | None, login: Login) -> Manifest:
@@ -36,12 +39,14 @@ def collect(dest: Path, scope: Scope, cib: bytes | None, login: Login) -> Manife
     manifest = job.manifest
     access = replace(access, addresses=manifest.asked.get("addresses", {}), lost_nodes=scope.lost)
     wanted = replace(job.scope, unconcerned=scope.unconcerned)
-    run = CollectionRun(wanted, access, Redactor(), lambda _: None, here=job.local_node)
+    redactor = Redactor()
+    run = CollectionRun(wanted, access, redactor, lambda _: None, here=job.local_node)
     manifest.nodes = run.run(job.items_by_node, dest, meanwhile=load_diagnosis)
     if all(node.state == UNREACHABLE for node in manifest.nodes):
         raise UserError("\n".join(f"{node.name}: {node.problem}" for node in manifest.nodes))
     if job.window_ends_now and run.status_received_at:
         manifest.end = run.status_received_at.astimezone(manifest.end.tzinfo)
+    dest.with_name(MASKING_WARNINGS).write_text("\n".join([*redactor.warnings, *run.check.warnings()]), "utf-8")
     manifest.save(dest)
     return manifest
 
@@ -59,4 +64,9 @@ def _job(options: CollectOptions, access: Access, scope: Scope, cib: bytes | Non
         ) from error
     asked = aliases_among([host], job.items_by_node).get(host, host)
     nodes = [node for node in job.items_by_node if scope.nodes is None or node in {*scope.nodes, asked}]
+    job.manifest.not_examined = NotExamined(
+        nodes=[node for node in job.items_by_node if node not in nodes],
+        items=sorted(ALL_ITEMS - _ITEMS),
+        resources=sorted(scope.unconcerned),
+    )
     return replace(job, items_by_node=dict.fromkeys(nodes, _ITEMS), local_node=None if options.from_node else asked)

@@ -108,6 +108,15 @@ class NodeRecord:
 
 
 @dataclass
+class NotExamined:
+    """What `status` did not ask for, so that its absence from the bundle proves nothing."""
+
+    nodes: list[str] = field(default_factory=list)
+    items: list[str] = field(default_factory=list)  # "logs" stands for all logs
+    resources: list[str] = field(default_factory=list)  # whose agents, units and files the other items leave out
+
+
+@dataclass
 class Manifest:
     """The content of manifest.json."""
 
@@ -118,6 +127,7 @@ class Manifest:
     created: datetime
     asked: dict[str, Any] = field(default_factory=dict)  # options that a later --retry must repeat
     nodes: list[NodeRecord] = field(default_factory=list)
+    not_examined: NotExamined | None = None  # only `status` records it
 
     def save(self, folder: Path) -> None:
         """Write manifest.json into `folder`."""
@@ -133,6 +143,7 @@ class Manifest:
             "window": {"from": self.begin.isoformat(), "to": self.end.isoformat()},
             "asked": self.asked,
             "nodes": [asdict(node) for node in self.nodes],
+            **({"not_examined": asdict(self.not_examined)} if self.not_examined else {}),
         }
 
     def missing(self) -> list[str]:
@@ -280,7 +291,12 @@ def _manifest(content: dict[str, Any]) -> Manifest:
         created=datetime.fromisoformat(content["created"]),
         asked=_checked_options(content["asked"]),
         nodes=[_node_record(node) for node in content["nodes"]],
+        not_examined=_not_examined(content["not_examined"]) if "not_examined" in content else None,
     )
+
+
+def _not_examined(row: dict[str, Any]) -> NotExamined:
+    return NotExamined(**{kind: list(map(str, names)) for kind, names in _known_fields(NotExamined, row).items()})
 
 
 def _node_record(row: dict[str, Any]) -> NodeRecord:

@@ -1,0 +1,87 @@
+"""`status --save`: keeps what `status` has gathered as the archive of an ordinary bundle."""
+
+import os
+from contextlib import closing
+from io import BytesIO
+from pathlib import Path
+
+from collectors.archives.pack import pack_new
+from collectors.collect import CollectionRun
+from collectors.description import description
+from collectors.node import ssh
+from collectors.node.program import CollectionScope
+from collectors.redaction.hold_until_masked import BlockStore
+from collectors.redaction.mask_file import Redactor
+from ha_report import __version__
+from ha_report.commands.collect import parse_options
+from ha_report.commands.collect_job import repeated_options
+from ha_report.commands.incomplete_input import print_problems
+from ha_report.commands.live_cluster import BUNDLE_FOLDER
+from ha_report.commands.status_collection import ALL_ITEMS, MASKING_WARNINGS
+from ha_report.commands.status_queries import LiveState
+from ha_report.common.times import SECOND, instant
+from ha_report.errors import DestinationExists, UserError
+from ha_report.files import bundle_format
+from ha_report.files.bundle_format import Manifest, NodeRecord, NotExamined
+from ha_report.files.destination import refuse_links, write_private
+
+_CIB = "cib.xml"
+
+
+def check_destination(archive: Path) -> None:
+    """Raise UserError unless `archive` can be a new file."""
+    if not os.access(f"{archive.parent}/", os.W_OK | os.X_OK):
+        raise UserError(f"{archive.parent} is not a directory that you can write to.\nGive --save another place.")
+    if os.path.lexists(archive):
+        refuse_links(archive)
+        raise DestinationExists(f"{archive} already exists.\nGive --save the name of a new file.")
+
+
+def save(folder: Path, live: LiveState | None, archive: Path) -> list[str]:
+    """Archive the bundle that was collected into `folder`, or else the CIB alone; return what went wrong."""
+    bundle = folder / BUNDLE_FOLDER
+    try:
+        if live and not bundle_format.is_bundle(bundle):
+            bundle = folder / "cib-only"
+            _write_bundle_of_cib(live, bundle)
+        else:
+            print_problems((folder / MASKING_WARNINGS).read_text("utf-8").splitlines())
+        write_private(bundle / bundle_format.DESCRIPTION, description(bundle_format.load(bundle)))
+        pack_new(bundle, archive)
+    except OSError as error:
+        return [f"{archive} could not be written: {error.strerror or error}"]
+    return []
+
+
+def _write_bundle_of_cib(live: LiveState, bundle: Path) -> None:
+    time = instant(live.time_us).astimezone()
+    Manifest(
+        version=__version__,
+        cluster=live.data.cluster.name,
+        begin=time,
+        end=time,
+        created=time,
+        asked=repeated_options(parse_options(["--quick", "--service-config=none"])),
+        nodes=[_write_masked_cib(live, bundle)],
+        not_examined=NotExamined(
+            nodes=[node.name for node in live.data.nodes if node.name != live.node],
+            items=sorted(ALL_ITEMS - {_CIB}),
+        ),
+    ).save(bundle)
+
+
+def _write_masked_cib(live: LiveState, bundle: Path) -> NodeRecord:
+    """Pass the CIB through the collector, so that it is masked and checked like any other."""
+    node, redactor = ssh.check_name(live.node), Redactor()
+    here = None if live.login.from_node else node
+    run = CollectionRun(CollectionScope(0, 0, 0), live.login.access, redactor, lambda _: None, here=here)
+    with closing(BlockStore(bundle)) as store:
+        receiver = run.new_receiver(node, bundle / node, store)
+        receiver.record.state = bundle_format.COMPLETE
+        receiver.hold(_CIB, BytesIO(live.cib).read, live.time_us / SECOND)
+        receiver.status[_CIB] = ("0", None, "")
+        receiver.write_files({_CIB})
+        run.check_files(bundle, redactor)
+        run.update_record(receiver, {_CIB}, written=True)
+    print_problems([*redactor.warnings, *run.check.warnings()])
+    return receiver.record
