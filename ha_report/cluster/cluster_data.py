@@ -39,6 +39,7 @@ if TYPE_CHECKING:
     )
     from ha_report.cluster.model.metrics import Metric
     from ha_report.cluster.model.node_system import SystemFacts
+    from ha_report.files.bundle_format import Manifest
 
 # Returns the number of log lines before each of the sorted times; empty if the log can no longer be read.
 LineCounter = Callable[[Sequence[int]], list[int]]
@@ -123,6 +124,7 @@ class Readings:
     # The path of each input, by its name in the report.
     paths: dict[str, Path] = field(default_factory=dict)
     manifest_folders: dict[str, Path] = field(default_factory=dict)  # where each input named manifest.json lies
+    manifests: dict[str, Manifest] = field(default_factory=dict)  # by what the names of a bundle's inputs begin with
     line_offsets: dict[str, LineOffsets] = field(default_factory=dict)  # known offsets of lines in the inputs
     counters: dict[str, LineCounter] = field(default_factory=dict)  # line counters of the uncompressed logs
     cibs: dict[str, CibReader] = field(default_factory=dict)  # a reader for each file that contains a CIB
@@ -181,6 +183,7 @@ class ClusterData:
     secret_sources: list[SecretSource] = field(default_factory=list)
     # Maps line numbers to those of the original files, which outputs show.
     line_maps: dict[str, LineMap] = field(default_factory=dict)
+    manifests: dict[str, Manifest] = field(default_factory=dict)  # by what the names of a bundle's inputs begin with
     asked: Window = ALL_TIMES  # by --from and --to
     # If a window hides some events and failed operations: the same data with all of them.
     whole: ClusterData | None = None

@@ -87,6 +87,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         cibs=readings.cibs,
         secret_sources=readings.secret_sources,
         line_maps=readings.line_maps,
+        manifests=readings.manifests,
         asked=window,
     )
     _add_last_state(data, agents)

@@ -110,6 +110,7 @@ def read_cluster_data(
             readings.notes += _unopened_notes(source)
             problems += source.problems
         manifests = list(_manifests(readings))
+        readings.manifests = {file.removesuffix(bundle_format.MANIFEST): manifest for file, manifest, _ in manifests}
         drop_events_before_window(readings, [manifest.begin for _, manifest, _ in manifests])
         readings.caveats += _uncollected_caveats(manifests, readings)
         problems += _record_absent_files(manifests, readings)
