@@ -6,21 +6,22 @@ from typing import NamedTuple
 
 from ha_report.answer.healthy_headline import is_healthy, signs_of_trouble
 from ha_report.answer.remaining_risks import resources_without_replica
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import PERIODIC_REPORT, QUICK_RECOVERY, RECENT_PAST
 from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.of_failures import failures_by_fact
+from ha_report.facts.specifics import HoldCause
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.absences import Onset
-from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
+from ha_report.incidents.present_state import present_state
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
 from ha_report.incidents.their_findings import findings_by_number, incidents_about
 from ha_report.results.finding import Depth, Finding, Topic
@@ -70,7 +71,32 @@ def choose_subject(
     if chosen := question.incident:
         subject = Subject(chosen, findings_by_number(data, findings).get(chosen.number, ()))
         return Choice(subject, considered=findings if chosen.lasts else ())
-    candidates = _Candidates(data, findings, state, question.asked_us)
+    if question.asked_us is None and _is_unsettled(data, state):
+        present = _most_urgent(data, findings, state, data.window_us[1])
+        if present.subject.findings:
+            return _most_urgent(data, findings, state, None, present.subject)
+    return _most_urgent(data, findings, state, question.asked_us)
+
+
+def _is_unsettled(data: ClusterData, state: ServiceState) -> bool:
+    """Say whether the last status shows trouble or maintenance, so that the present matters more than any past incident."""
+    if not state.has_status or (data.whole or data).asked != ALL_TIMES:
+        return False
+    present = present_state(data)
+    is_unmanaged = any(fact.hold_cause is HoldCause.UNMANAGED for fact in present.facts(FactKind.HELD))
+    return bool(
+        state.has_trouble or is_unmanaged or present.facts(FactKind.MAINTENANCE) or resources_without_replica(data)
+    )
+
+
+def _most_urgent(
+    data: ClusterData,
+    findings: Sequence[Finding],
+    state: ServiceState,
+    asked_us: int | None,
+    first: Subject | None = None,
+) -> Choice:
+    candidates = _Candidates(data, findings, state, asked_us)
     urgent = [*candidates.lasting(), *candidates.harming_a_running_service()]
     subjects = chain(
         urgent,
@@ -79,12 +105,12 @@ def choose_subject(
         candidates.other_past_troubles(),
         candidates.notices(),
     )
-    subject = next(subjects, Subject())
+    subject = first or next(subjects, Subject())
     if subject.incident and not subject.findings:
         subject = next(candidates.possible_causes_of(subject.incident), subject)
     others = {id(each): each for each in (*urgent, *candidates.errors_outside_incidents(), *candidates.stopped_nodes())}
-    besides = [each for each in others.values() if each is not subject]
-    return Choice(subject, besides, candidates.findings, is_about_present=question.asked_us is not None)
+    besides = [each for each in others.values() if each != subject]
+    return Choice(subject, besides, candidates.findings, is_about_present=asked_us is not None)
 
 
 def likely_subjects(data: ClusterData, question: Question) -> list[Incident]:
@@ -220,7 +246,7 @@ def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Findi
     unresolved = (each for each in findings if each.claim.over_us is None)
     if any(_harms_service(each) or _endangers_data(each) for each in unresolved):
         return True
-    failures = (_failures_by_fact(data).get(fact.id) for fact in incident.troubles)
+    failures = (failures_by_fact(data).get(fact.id) for fact in incident.troubles)
     return any(failure and not is_cleaned_up(data, failure) for failure in failures)
 
 
@@ -229,11 +255,6 @@ def _is_current(finding: Finding, asked_us: int) -> bool:
     if finding.claim.depth is Depth.QUOTATION and finding.time:
         return asked_us - microseconds(finding.time) <= PERIODIC_REPORT
     return (finding.claim.over_us or asked_us) >= asked_us
-
-
-@per_cluster
-def _failures_by_fact(data: ClusterData) -> dict[str, Failure]:
-    return {fact.id: failure for failure, fact in failed_facts(data).items()}
 
 
 def _last_trouble_us(incident: Incident) -> tuple[int, int]:

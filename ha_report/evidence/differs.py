@@ -37,6 +37,7 @@ from ha_report.evidence.clues import ranked
 from ha_report.evidence.done import since_last_start
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.used_things import UsedThings
+from ha_report.evidence.validity.node_facts import is_as_it_was, is_fresh
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run, last_good_start
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.run_intervals import run_intervals_of
@@ -58,16 +59,15 @@ class _Comparison:
     used: UsedThings
     since_us: int  # the last good start
     until_us: int  # the last failed run
-    lasts: bool
+    trouble: Trouble
     done: set[Source]  # the lines of the changes that are shown with their authors
-    resource: str
 
     def path_clues(self, path: str) -> list[Clue]:
         """Return how a path differs from the other node's, or else that it has changed."""
         own = _status(self.data, self.node, path)
         if own is None and (text := config_files(self.data, self.node).get(path)):
             own = PathStatus(path, exists=True, source=text.source, kind="file")
-        if own is None or not self._is_as_it_was(own):
+        if own is None or not is_as_it_was(self.data, self.trouble, own, self.until_us):
             return []
         other = _status(self.data, self.peer, path) if self.peer else None
         sentence = self._status_sentence(own, other) if other else None
@@ -85,7 +85,7 @@ class _Comparison:
         """Say whether the resource has started on the other node, where the path had the same owner and mode."""
         if other is None or other.changed_us is None or owner_and_mode_of(own) != owner_and_mode_of(other):
             return False
-        runs = run_intervals_of(self.data, self.resource)
+        runs = run_intervals_of(self.data, self.trouble.resource)
         return any(run.node == self.peer and run.first.is_exact and run.begin_us > other.changed_us for run in runs)
 
     def _content_clues(self, own: PathStatus, other: PathStatus | None) -> list[Clue]:
@@ -154,11 +154,6 @@ class _Comparison:
                 )  # fmt: skip
                 proof = tuple(map(self.data.quotes.evidence, filter(None, (own.source, other.source))))
                 yield Clue(sentence, proof, is_minor=not is_used)
-
-    def _is_as_it_was(self, own: PathStatus) -> bool:
-        if own.changed_us is None or (own.kind == "directory" and own.changed_us == own.modified_us):
-            return self.lasts
-        return own.changed_us <= self.until_us
 
     def _changed_us(self, own: PathStatus) -> int | None:
         """Return when a path changed since the last good start, unless the service's own writing explains that."""
@@ -276,9 +271,8 @@ def differences_for(
         used=used,
         since_us=since_last_start(data, trouble, period),
         until_us=microseconds(last_run) if last_run else period.end_us,
-        lasts=bool(trouble.lasts),
+        trouble=trouble,
         done={Source(line.file, line.line) for clue in done for line in clue.proof},
-        resource=trouble.resource,
     )
     found = [(path, clue) for path in sorted(used.with_folders) for clue in comparison.path_clues(path)]
     found.sort(key=lambda pair: (not comparison.is_said(pair[0]), pair[1].time is None))
@@ -287,7 +281,7 @@ def differences_for(
         clue._replace(is_minor=True) if _is_lived_with(clue, worked_us) and not comparison.is_blamed(path) else clue
         for path, clue in found
     ]
-    if trouble.lasts:
+    if trouble.lasts is not None and is_fresh(data, trouble):
         clues = [*comparison.mount_clues(), *clues, *comparison.setting_clues()]
     return ranked(clues, int)
 

@@ -3,8 +3,8 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
 from ha_report.evidence.clues import clue_of
-from ha_report.evidence.said import before_recovery
 from ha_report.evidence.troubles.model import Trouble
+from ha_report.evidence.validity.attempts import follows_report
 from ha_report.evidence.voice import voice_of
 from ha_report.logs.reader.node_messages import node_messages
 from ha_report.results.trouble_evidence import EmptySearch
@@ -23,5 +23,6 @@ def empty_search_for(data: ClusterData, trouble: Trouble) -> EmptySearch | None:
     if not logs:
         return None
     voice = voice_of(data, trouble)
-    own = list(filter(voice.wrote, node_messages(data, trouble.node, period, voice.may_have_written)))
-    return EmptySearch(logs, tuple(map(clue_of, before_recovery(trouble, own)[-_LAST_LINES:])))
+    own = filter(voice.wrote, node_messages(data, trouble.node, period, voice.may_have_written))
+    earlier = [message for message in own if not follows_report(trouble, message.source)]
+    return EmptySearch(logs, tuple(map(clue_of, earlier[-_LAST_LINES:])))

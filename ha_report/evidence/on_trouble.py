@@ -25,7 +25,7 @@ from ha_report.evidence.differs import differences_for, differing_lines_by_path
 from ha_report.evidence.done import concerning, done_before, is_activity, since_last_start
 from ha_report.evidence.peers import with_peer_clues
 from ha_report.evidence.recent_changes import RecentChanges, recent_changes_before
-from ha_report.evidence.said import said_in, since_known_well, undated_log_ends
+from ha_report.evidence.said import said_in, undated_log_ends
 from ha_report.evidence.stated_waits import stated_wait_in
 from ha_report.evidence.statements import joined_statements
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
@@ -33,6 +33,7 @@ from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.unusual import messages_before, unusual_among
 from ha_report.evidence.used_things import UsedThings, used_things
+from ha_report.evidence.validity.attempts import since_known_well
 from ha_report.evidence.voice import voice_of
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.operations.cron_and_timer_jobs import jobs_before

@@ -10,6 +10,8 @@ from ha_report.cluster.time_tolerances import LASTING_STATE, ONE_BURST, ONE_COLL
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.times import SECOND
 from ha_report.evidence.routine import reports_trouble
+from ha_report.evidence.validity.attempts import launched_us
+from ha_report.evidence.validity.errors import valid_at
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_runs import runs_of
@@ -30,12 +32,12 @@ def repeated_error(data: ClusterData, run: RunInterval, is_fault: Callable[[LogM
     started_us = _start_of(data, run)
     log_begins: dict[str | None, int] = {}
     by_shape = defaultdict(list)
-    for message in service_messages(
-        data, run.node, TimeRange(max(0, started_us - LASTING_STATE), end_us), voice.has_log
-    ):
-        if voice.wrote(message):
-            log_begins.setdefault(message.origin, max(message.time_us, started_us))
-            by_shape[message.shape].append(message)
+    period = TimeRange(max(0, started_us - LASTING_STATE), end_us)
+    logged = list(filter(voice.wrote, service_messages(data, run.node, period, voice.has_log)))
+    for message in logged:
+        log_begins.setdefault(message.origin, max(message.time_us, started_us))
+    for message in valid_at(data, run.resource, logged):
+        by_shape[message.shape].append(message)
     end_us = collected_us(data) or end_us
     lasting = [repeats for repeats in by_shape.values() if _lasts(repeats, end_us)]
     for repeats in lasting:
@@ -58,7 +60,7 @@ def collected_us(data: ClusterData) -> int | None:
 def _start_of(data: ClusterData, run: RunInterval) -> int:
     """Return when a run began; 0 if the files only find the service running, as its start precedes them."""
     runs = [each.fact for each in runs_of(data, FactKind.RAN).get(run.resource, ()) if each.fact.node == run.node]
-    return 0 if len(runs) == 1 and not runs[0].was_started else run.begin_us
+    return 0 if len(runs) == 1 and not runs[0].was_started else launched_us(data, run)
 
 
 def _long_pause(repeats: Sequence[LogMessage]) -> int:

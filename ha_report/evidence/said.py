@@ -6,15 +6,18 @@ from datetime import timedelta
 from pathlib import PurePosixPath
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import between, failed_by_resource, results_of
-from ha_report.cluster.model.core import Evidence, OcfRc, Source, base_name
+from ha_report.cluster.event_lookups import failed_by_resource
+from ha_report.cluster.model.core import Evidence, Source, base_name
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import RELAYED_LOG_LAG, SERVICE_STARTUP, TROUBLE_ONSET, USUAL_TIMEOUT
+from ha_report.cluster.time_tolerances import RELAYED_LOG_LAG, SERVICE_STARTUP, USUAL_TIMEOUT
 from ha_report.common.message_clarity import without_harmless_errors
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.evidence.routine import baseline
 from ha_report.evidence.troubles.model import Trouble
+from ha_report.evidence.validity.attempts import of_attempt, since_known_well
+from ha_report.evidence.validity.errors import survived_shapes, valid_for
+from ha_report.evidence.validity.node_facts import is_fresh, may_show_fault
 from ha_report.evidence.voice import Voice, service_name, voice_of
 from ha_report.history.operations.agent_log import begin_of_run
 from ha_report.history.operations.failed_and_healthy_periods import between_failures, good_periods
@@ -22,7 +25,7 @@ from ha_report.history.operations.model import Failure
 from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
-from ha_report.logs.reader.message import LogMessage, text_and_level
+from ha_report.logs.reader.message import LogMessage, Shape, text_and_level
 from ha_report.logs.reader.node_messages import MAX_MESSAGES, command_outputs, node_messages, service_messages
 from ha_report.logs.reader.sessions import is_login
 
@@ -40,11 +43,7 @@ def said_in(data: ClusterData, trouble: Trouble) -> tuple[LogMessage, ...]:
     if trouble.period is None or not (trouble.resource or trouble.speakers):
         return ()
     voice, period = voice_of(data, trouble), since_known_well(data, trouble, trouble.period)
-    logged = list(filter(voice.wrote, node_messages(data, trouble.node, period, voice.may_have_written)))
-    if trouble.operation == "monitor":
-        logged = before_recovery(trouble, logged)
-    elif trouble.operation == "start":
-        logged = _after_previous_stop(logged)
+    logged = _valid_messages(data, trouble, period)
     if any(message.origin == voice.unit for message in logged if message.origin):  # its status tells which are its own
         logged = [message for message in logged if not voice.shares_tag(message)]
     new = [message for message in logged if not _is_bookkeeping(message) and not is_usual(data, trouble, message)]
@@ -52,15 +51,19 @@ def said_in(data: ClusterData, trouble: Trouble) -> tuple[LogMessage, ...]:
     return tuple(first_of_each_shape(sorted(new, key=lambda message: message.time_us)))
 
 
-def since_known_well(data: ClusterData, trouble: Trouble, period: TimeRange) -> TimeRange:
-    """Extend the period of a first monitor back to the start.  Other operations can hold it up for longer than its interval."""
-    if trouble.operation != "monitor" or not trouble.resource:
-        return period
-    results = between(results_of(data, trouble.resource), period.begin_us - TROUBLE_ONSET, period.end_us)
-    good = [event for event in results if event.node == trouble.node and event.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED)]
-    if good and good[-1].operation == "start" and (started_us := good[-1].time_us):
-        return period._replace(begin_us=min(period.begin_us, started_us - SECOND))
-    return period
+@per_cluster
+def _valid_messages(data: ClusterData, trouble: Trouble, period: TimeRange) -> list[LogMessage]:
+    voice = voice_of(data, trouble)
+    logged = list(filter(voice.wrote, node_messages(data, trouble.node, period, voice.may_have_written)))
+    return valid_for(data, trouble, of_attempt(data, trouble, logged))
+
+
+def survived_in(data: ClusterData, trouble: Trouble) -> set[Shape]:
+    """Return the messages of the passage that remain clues, but cannot be why the service ended."""
+    if trouble.period is None or trouble.operation != "monitor":
+        return set()
+    period = since_known_well(data, trouble, trouble.period)
+    return survived_shapes(data, trouble, _valid_messages(data, trouble, period))
 
 
 def first_of_each_shape(messages: Iterable[LogMessage]) -> list[LogMessage]:
@@ -75,22 +78,6 @@ def _is_bookkeeping(message: LogMessage) -> bool:
     if message.program == "systemd" and _UNIT_BOOKKEEPING.match(message.text):
         return True
     return is_login(message) or not any(map(str.isalpha, without_harmless_errors(message.text)))
-
-
-def _after_previous_stop(messages: list[LogMessage]) -> list[LogMessage]:
-    """Drop the end of the previous run, which a restart logs right before the start."""
-    was_stopped = False
-    for index, message in enumerate(messages):
-        if message.program == "systemd" and message.text.startswith(("Starting ", "Started ")):
-            return messages[index:] if was_stopped else messages
-        was_stopped |= message.program == "systemd" and message.text.startswith("Stopped ")
-    return messages
-
-
-def before_recovery(trouble: Trouble, messages: list[LogMessage]) -> list[LogMessage]:
-    """Drop what follows the result in the same log and the same second."""
-    ends = dict(sorted(trouble.failure.first.sources)) if trouble.failure else {}
-    return [message for message in messages if message.source.line <= ends.get(*message.source)]
 
 
 def is_usual(data: ClusterData, trouble: Trouble, message: LogMessage) -> bool:
@@ -146,7 +133,7 @@ def undated_log_ends(data: ClusterData, trouble: Trouble) -> list[LogMessage]:
 
     They are placed at the end of the trouble.  What the same log ends with on a node without a failure is left out.
     """
-    if not trouble.lasts or trouble.failure is None or trouble.period is None:
+    if trouble.failure is None or trouble.period is None or not may_show_fault(data, trouble):
         return []
     ends = list(_undated_ends(data, voice_of(data, trouble), trouble.period.end_us))
     failed = {run.node for run in failed_by_resource(data).get(base_name(trouble.failure.first.resource), ())}
@@ -180,13 +167,13 @@ def _undated_ends(data: ClusterData, voice: Voice, placed_us: int) -> Iterator[L
 
 
 def in_own_logs(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[LogMessage]:
-    """Return all messages of a period in a service's own logs.  Some services write UTC there without saying so."""
+    """Return the valid messages of a period in a service's own logs.  Some services write UTC there without saying so."""
     voice = voice_of(data, trouble)
     for shift_us in dict.fromkeys((0, int((data.zone.utcoffset(None) or timedelta(0)).total_seconds()) * SECOND)):
         shifted = TimeRange(period.begin_us - shift_us, period.end_us - shift_us)
         messages = service_messages(data, node, shifted, voice.has_log)
         if own := [message for message in messages if voice.has_log(message.origin or message.source.file)]:
-            return [message._replace(time_us=message.time_us + shift_us) for message in own]
+            return valid_for(data, trouble, [message._replace(time_us=message.time_us + shift_us) for message in own])
     return []
 
 
@@ -201,6 +188,8 @@ def collected_lines(data: ClusterData, trouble: Trouble) -> Iterator[tuple[Evide
         tag = re.compile(rf"\s{re.escape(service)}[\w.-]*(?:\[\d+\])?: ")
         for message in service_messages(data, trouble.node, period, lambda _path: False):
             yield from ((line, message) for line in message.quoted_lines if tag.search(line.text))
+    if not is_fresh(data, trouble):
+        return
     for command, lines in command_outputs(data, trouble.node):
         if service in command and not command.startswith("systemctl "):
             yield from ((line, None) for line in lines)

@@ -5,9 +5,7 @@ from collections.abc import Iterable
 from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
-from ha_report.cluster.event_lookups import between, results_of
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
 from ha_report.common.safe_regex import lazy_compile
@@ -17,6 +15,8 @@ from ha_report.evidence.routine import baseline, reports_trouble
 from ha_report.evidence.said import is_usual
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.used_things import UsedThings, concerns_network
+from ha_report.evidence.validity.attempts import follows_report
+from ha_report.evidence.validity.errors import is_of_earlier_run, valid_for
 from ha_report.evidence.voice import voice_of, writer_of
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.logs.reader.log_text import LineFilter, few_repeats
@@ -30,7 +30,6 @@ _MAX_OF_PROGRAM, _MAX_REPEATS = 200, 4
 # Like the kernel, a hypervisor's agent speaks of the whole machine, such as of a freeze for a snapshot.
 _GUEST_AGENT = lazy_compile(r"qemu-ga|vmtoolsd|vmsvc|hv_\w+_daemon|waagent")
 _ACCOUNT_CREATORS = ("useradd", "groupadd", "adduser", "addgroup")  # a new account brings no machine down
-_READY = lazy_compile(r"(?i)\bready (?:to accept|for) connections")
 _TAG = lazy_compile(r" ([A-Za-z(][^\s\[:]{0,60})(?:\[\d+\])?: ")
 
 
@@ -80,12 +79,10 @@ def unusual_among(
     data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]
 ) -> list[LogMessage]:
     """Return the unusual messages, the last of each shape."""
-    latest = {message.shape: message for message in messages if message.text and not is_login(message)}
-    voice = voice_of(data, trouble)
-    ready = (message for message in latest.values() if _READY.search(message.text) and voice.wrote(message))
-    ready_us = max((message.time_us for message in ready), default=0)
-    # What the service logged before it was last ready belongs to an earlier run or role.
-    latest = {shape: each for shape, each in latest.items() if each.time_us >= ready_us or not voice.wrote(each)}
+    earlier = [each for each in messages if not follows_report(trouble, each.source, *each.twins)]
+    own = list(filter(voice_of(data, trouble).wrote, earlier))
+    expired = set(own).difference(valid_for(data, trouble, own))
+    latest = {each.shape: each for each in earlier if each.text and not is_login(each) and each not in expired}
     unusual = (
         message
         for message in latest.values()
@@ -102,7 +99,7 @@ def _may_matter(data: ClusterData, trouble: Trouble, period: TimeRange, used: Us
         if is_within and voice.shares_tag(message):
             return not is_usual(data, trouble, message)
         is_first_sign = not is_within and trouble.operation == "monitor" and is_error
-        return is_first_sign and not _is_of_earlier_run(data, trouble, message, period)
+        return is_first_sign and not is_of_earlier_run(data, trouble, message, period.end_us)
     if _finds_it_gone(trouble, period, message):
         return False
     if resource := _resource_behind(data, message):
@@ -114,15 +111,6 @@ def _may_matter(data: ClusterData, trouble: Trouble, period: TimeRange, used: Us
     if is_error or used.is_named_in(message.text):
         return True
     return is_within and not _is_beside_the_point(trouble, message)
-
-
-def _is_of_earlier_run(data: ClusterData, trouble: Trouble, message: LogMessage, period: TimeRange) -> bool:
-    """Say whether the service has been started or promoted since one of its messages."""
-    results = between(results_of(data, trouble.resource), message.time_us, period.end_us)
-    return any(
-        result.node == trouble.node and result.operation in ("start", "promote") and result.rc == OcfRc.OK
-        for result in results
-    )
 
 
 def _finds_it_gone(trouble: Trouble, period: TimeRange, message: LogMessage) -> bool:

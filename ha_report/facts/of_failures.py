@@ -380,3 +380,9 @@ def _start_observations(data: ClusterData, resource: str, node: str) -> Iterator
         yield from (
             switch_in_status(period.begin_us, period.source, is_on=False) for period in starts if period.begin_us
         )
+
+
+@per_cluster
+def failures_by_fact(data: ClusterData) -> dict[str, Failure]:
+    """Return the failed operations by the ids of their facts."""
+    return {fact.id: failure for failure, fact in failed_facts(data).items()}

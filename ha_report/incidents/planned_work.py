@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.constraint_graph import name_and_parent_names
-from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.config.constraint_graph import name_and_parent_names, outermost_resource
+from ha_report.cluster.config.lookups import known_nodes, resource_of
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_of
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.changes import CONFIGURATION_KINDS, RULE
@@ -138,12 +138,21 @@ def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | N
     held = [fact for fact in facts_during(data, moment, FactKind.HELD) if fact.hold_cause is not HoldCause.NO_QUORUM]
     if request:  # the service had been running without what was disabled earlier
         held = [fact for fact in held if not fact.is_intended or order_of(fact) >= request.span[0] - SETTLED]
+    held = [fact for fact in held if not _is_side_effect(data, outage, fact)]
     if any(fact.resource and family_of(data, fact.resource) == family for fact in held):
         return True
     if any(fact.node is None for fact in facts_during(data, moment, FactKind.MAINTENANCE)):
         return True
     absent = {fact.node for fact in facts_during(data, outage.facts[0].span, FactKind.ABSENT)}
     return absent.issuperset(known_nodes(data))
+
+
+def _is_side_effect(data: ClusterData, outage: ServiceOutage, hold: Fact) -> bool:
+    """Say whether a service stopped only because a constraint ties it to something else that somebody disabled."""
+    if not (hold.is_intended and hold.resource and resource_of(data, hold.resource)):
+        return False
+    stopped = {outermost_resource(data, str(fact.resource)) for fact in outage.facts}
+    return outage.service in stopped and outermost_resource(data, hold.resource) != outage.service
 
 
 @per_cluster

@@ -21,6 +21,7 @@ from ha_report.history.unobserved_runs import is_observed
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.leftover_parts import is_stop_of_leftover
 from ha_report.incidents.model import Incident, ServiceOutage, is_deletion, total_length
+from ha_report.incidents.side_resources import is_beside_service
 from ha_report.incidents.trouble_pieces import much_later_loss, onset_us
 from ha_report.incidents.unproven_recoveries import with_unproven_recoveries
 from ha_report.placement.intended_stops import stopped_as_configured
@@ -32,7 +33,7 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
     by_service: dict[tuple[str, bool, bool], list[Fact]] = {}
     for fact in facts_of(data, *OUTAGES):
         service = fact.resource and service_of(data, fact.resource)
-        if service and _interrupts_service(data, fact):
+        if service and _interrupts_service(data, fact) and not is_beside_service(data, service, fact):
             by_service.setdefault((service.name, fact.is_intended, is_deletion(fact)), []).append(fact)
     outages: list[ServiceOutage] = []
     for (name, *_), facts in by_service.items():

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
-from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.of_failures import failures_by_fact
 from ha_report.facts.specifics import FailureMode, Operation
 from ha_report.history.nodes.ended_units import exit_since_last_monitor
 from ha_report.history.operations.failure_wording import reported_reason
@@ -25,7 +25,7 @@ def common_reason(data: ClusterData, facts: Sequence[Fact]) -> str | None:
         FailureMode.TIMED_OUT,
     ):
         return None
-    reasons = {_reason(data, _failures_by_id(data)[fact.id]) if fact.resource else fact.reason for fact in facts}
+    reasons = {_reason(data, failures_by_fact(data)[fact.id]) if fact.resource else fact.reason for fact in facts}
     return reasons.pop() if len(reasons) == 1 else None
 
 
@@ -46,8 +46,3 @@ def _reason(data: ClusterData, failure: Failure) -> str | None:
         texts = [agent_message(event).rstrip(".") for event in lines_of_agent(data, failure)]
         return next((text for text in reversed(texts) if text and not _USAGE.match(text)), None)
     return reason
-
-
-@per_cluster
-def _failures_by_id(data: ClusterData) -> dict[str, Failure]:
-    return {fact.id: failure for failure, fact in failed_facts(data).items()}

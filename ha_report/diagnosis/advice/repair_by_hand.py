@@ -26,6 +26,8 @@ from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases, storage
 from ha_report.diagnosis.advice.nodes import node_command, watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
+from ha_report.evidence.validity.errors import caught_up_us
+from ha_report.history.failure_onset import failure_times_us
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Effect, Place, Verb
@@ -321,10 +323,12 @@ def _postgresql_settings(data: ClusterData, resource: str) -> dict[str, str]:
 
 
 def steps_for_data(data: ClusterData, failure: Failure) -> Iterator[Step]:
-    """Yield what to do with the data of a PostgreSQL server that was the primary when it failed."""
+    """Yield what to do with the data of a PostgreSQL server that failed as the primary, and has not followed since."""
     if failure.agent_type not in _POSTGRESQL or not _was_promoted(data, failure):
         return
     resource, node = failure.resource, failure.node
+    if node and failure.time_us and caught_up_us(data, resource, node, max(failure_times_us(failure))):
+        return
     present = present_state(data)
     is_replaced = node in present.location(resource).stopped and present.promoted_nodes(resource)
     if failure.agent_type == "pgsql" and node and is_replaced:  # its lock file would fail the next start

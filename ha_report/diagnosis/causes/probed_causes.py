@@ -36,14 +36,12 @@ from ha_report.diagnosis.probes.software import software_faults
 from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.evidence.validity.node_facts import is_from_repair
 from ha_report.history.changes.earlier_settings import parameters_at
-from ha_report.history.failure_onset import onset_of
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.operations.address_failures import is_address
 from ha_report.history.operations.folded_failures import failures_of_resource
-from ha_report.history.remaining_effects import end_of_failures
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.history.time_bounds import is_later
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error, Message
@@ -58,8 +56,7 @@ def probed_causes(data: ClusterData, trouble: Trouble, said: tuple[ProgramMessag
     """Return causes for the faults on the trouble's node, best first.
 
     The first has a fix for all affected nodes.
-    The data dates from the collection, so it says nothing about a trouble that is over. For a stop, and for troubles
-    other than failed operations, only faults that a message proves count.
+    For a stop, and for troubles other than failed operations, only faults that a message proves count.
     """
     if trouble.node is None:
         return ()
@@ -73,11 +70,7 @@ def probed_causes(data: ClusterData, trouble: Trouble, said: tuple[ProgramMessag
     inquiry = Inquiry(
         data, trouble, trouble.node, peers, messages=tuple(map(classify_message, messages)), context=context
     )
-    faults = best_faults(
-        fault
-        for fault in _find_faults(inquiry)
-        if not (_is_from_repair(inquiry, fault) or _may_be_newer(inquiry, fault))
-    )
+    faults = best_faults(fault for fault in _find_faults(inquiry) if not _is_from_repair(inquiry, fault))
     if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
         faults = [fault for fault in faults if fault.confidence == CERTAIN]
     faults = [fault for fault in faults if fault.confidence != POSSIBLE or _can_prevent_start(inquiry, fault)]
@@ -117,14 +110,13 @@ def _cause_of(node: str, said: Sequence[ProgramMessage], fault: Fault, others: M
 
 
 def _find_faults(inquiry: Inquiry) -> list[Fault]:
-    if inquiry.trouble.lasts is False or not inquiry.data.facts:
+    if not (inquiry.has_valid_facts and inquiry.data.facts):
         return best_faults(logged_faults(inquiry))
     from ha_report.diagnosis.probes.path_faults import path_faults
     from ha_report.diagnosis.probes.ports import connection_faults, port_faults
     from ha_report.diagnosis.probes.processes import lock_faults
 
     finders = (
-        logged_faults,
         misspelt_parameter_faults,
         software_faults,
         space_faults,
@@ -137,7 +129,8 @@ def _find_faults(inquiry: Inquiry) -> list[Fault]:
         unmet_need_faults,
         setting_faults,
     )  # the deepest cause first
-    return best_faults(chain.from_iterable(find(inquiry) for find in finders))
+    gathered = (fault for find in finders for fault in find(inquiry) if fault and inquiry.held_then(fault))
+    return best_faults(chain(logged_faults(inquiry), gathered))
 
 
 @per_cluster
@@ -192,23 +185,12 @@ def _other_nodes_parts(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Pa
 
 def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
     """Say whether a difference that no message proves is in a file that was changed after the first failure."""
-    status, failed_us = status_of(inquiry.data, inquiry.node, fault.culprit), inquiry.trouble.time_us
-    if fault.confidence == CERTAIN or fault.kind not in ("no-access", "other-content") or not (status and failed_us):
+    status = status_of(inquiry.data, inquiry.node, fault.culprit)
+    if fault.confidence == CERTAIN or fault.kind not in ("no-access", "other-content") or status is None:
         return False
     if fault.kind == "other-content" and fault.confidence == LIKELY:
         return False  # the service names this file as one that it cannot parse
-    return is_later(status.changed_us, onset_of(inquiry.data, inquiry.resource, failed_us))
-
-
-def _may_be_newer(inquiry: Inquiry, fault: Fault) -> bool:
-    """Say whether a fault that no message proves may have arisen after a failure that has been dealt with."""
-    data, failure = inquiry.data, inquiry.trouble.failure
-    if fault.confidence == CERTAIN or not inquiry.trouble.lasts or failure is None or failure.time_us is None:
-        return False
-    if end_of_failures(data, [failure]) is None or fault in logged_faults(inquiry):
-        return False
-    status = status_of(data, inquiry.node, fault.culprit)
-    return status is None or status.changed_us is None or status.changed_us > failure.time_us
+    return is_from_repair(inquiry.data, inquiry.trouble, status)
 
 
 def logged_faults(inquiry: Inquiry) -> Iterator[Fault]:

@@ -16,6 +16,7 @@ from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.service_state import service_state
 from ha_report.incidents.story.outdated import is_older_than_logs
+from ha_report.knowledge.base import symptoms
 from ha_report.results.finding import Aspect, Depth, Finding, Topic
 
 
@@ -49,7 +50,8 @@ def with_recovery_time(data: ClusterData, finding: Finding) -> Finding:
 def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
     """Drop the steps for a fault that is gone, because the operation that failed has since worked on the same node."""
     facts = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
-    if not facts or any(fact.failure_mode in (None, FailureMode.TIMED_OUT) for fact in facts):
+    modes = {fact.failure_mode for fact in facts}
+    if not facts or None in modes or (FailureMode.TIMED_OUT in modes and _may_be_slow_again(finding)):
         return finding
     if finding.claim.over_us and all(fact.operation in (Operation.START, Operation.PROBE) for fact in facts):
         return finding._replace(steps=(), checks=())
@@ -59,6 +61,13 @@ def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
             parts=tuple(part for part in finding.parts if part.aspect not in (Aspect.CAUSE, Aspect.OPEN)),
         )
     return finding
+
+
+def _may_be_slow_again(finding: Finding) -> bool:
+    """Say whether a timeout can recur after a good run.  It cannot if the agent waited for a service that had given up."""
+    if not (finding.claim.over_us and finding.symptom and finding.basis.names_cause):
+        return True
+    return any(row.id == finding.symptom and row.waits for row in symptoms())
 
 
 def _is_repaired_probe(data: ClusterData, finding: Finding) -> bool:

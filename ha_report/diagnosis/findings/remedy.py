@@ -21,6 +21,7 @@ from ha_report.diagnosis.cause import Cause, CauseKind, Decision, MessageOrigin,
 from ha_report.diagnosis.causes.shared_fixes import for_nodes, merged_steps
 from ha_report.diagnosis.symptom_match import classify_message, subjects_of
 from ha_report.evidence.troubles.model import Trouble
+from ha_report.evidence.validity.node_facts import has_changed_since, is_fresh
 from ha_report.history.operations.agent_traces import trace_of
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.actions import Action, Verb
@@ -65,7 +66,7 @@ def remedy_for(
         first_steps = tuple(step for step in first_steps if step.kind is not StepKind.SEARCH)
     reason = cause.quotation or decision.reason
     if not first_steps and reason and steps == (*frame.before, *frame.after):
-        first_steps = _correction_steps(trouble, reason, peers)
+        first_steps = _correction_steps(data, trouble, reason, peers)
     # What protects the data stays first.
     precautions = tuple(takewhile(lambda step: step in frame.before or step.kind is StepKind.CAUTION, steps))
     return *precautions, *first_steps, *(step for step in steps if step not in precautions)
@@ -188,12 +189,14 @@ def _program_advice_steps(decision: Decision) -> Steps:
     return ()
 
 
-def _correction_steps(trouble: Trouble, reason: ProgramMessage, peers: Sequence[Decision]) -> Steps:
+def _correction_steps(data: ClusterData, trouble: Trouble, reason: ProgramMessage, peers: Sequence[Decision]) -> Steps:
     """Return the step that corrects what a message reports.  Without it, a start would only fail again."""
     node = listed(peer.trouble.node for peer in peers if peer.trouble.node) or trouble.node or Phrase("the node")
     subjects = subjects_of(classify_message(reason.words))
-    names_file = any(path.startswith("/") and not (is_log_path(path) or is_program_path(path)) for path in subjects)
-    if not names_file and (trouble.operation != "start" or trouble.lasts is False):
+    files = [path for path in subjects if path.startswith("/") and not (is_log_path(path) or is_program_path(path))]
+    if not is_fresh(data, trouble):
+        files = [path for path in files if has_changed_since(data, trouble, path) is False]
+    if not files and (trouble.operation != "start" or trouble.lasts is False):
         return ()
     sentence = Phrase(
         'On {node}, correct the error that came with the failure of {resource|the service}: "{words}".',

@@ -7,6 +7,8 @@ from ha_report.cluster.model.changes import Change
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.evidence.activities import changes_on_node
+from ha_report.evidence.on_trouble import evidence_on_failure
+from ha_report.evidence.validity.changes import can_repair
 from ha_report.history.operations.model import Failure
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.results.step import Step
@@ -35,13 +37,15 @@ def untested_repair_step(
 
 
 def _changes_before_restart(data: ClusterData, failure: Failure, restarted: Collection[str]) -> list[Change]:
-    """Return what was changed between a failure and the resource's next run, on the node of that run."""
+    """Return the repairs between a failure and the resource's next run, on the node of that run."""
     if failure.time_us is None:
         return []
     for run in run_intervals_of(data, failure.resource):
         if run.node and run.node in restarted and run.begin_us > failure.time_us:
             changes = changes_on_node(data, run.node)
-            return [change for change in changes if failure.time_us < change.time_us <= run.begin_us]
+            between = (change for change in changes if failure.time_us < change.time_us <= run.begin_us)
+            said = [message.text for message in evidence_on_failure(data, failure).said]
+            return [change for change in between if can_repair(data, change, failure, said)]
     return []
 
 

@@ -18,7 +18,7 @@ from ha_report.diagnosis.messages.service_endings import EndedBy, service_end, w
 from ha_report.diagnosis.symptom_match import error_class_symptom
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.routine import baseline
-from ha_report.evidence.said import is_usual
+from ha_report.evidence.said import is_usual, survived_in
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.operations.failed_and_healthy_periods import baseline_period
 from ha_report.knowledge.base import is_harmless
@@ -58,7 +58,8 @@ _GENERIC_EXIT = lazy_compile(
 @per_cluster
 def leads_of(data: ClusterData, trouble: Trouble) -> tuple[ProgramMessage, ...]:
     """Return the distinct serious, specific and new lines of a trouble, best first."""
-    lines = messages_of(data, trouble)
+    survived = survived_in(data, trouble)
+    lines = tuple(line for line in messages_of(data, trouble) if not (line.logged and line.logged.shape in survived))
     if was_ended_from_outside(data, trouble):
         lines = tuple(line for line in lines if line.origin is MessageOrigin.KERNEL)
     if trouble.operation == "monitor" and trouble.rc == OcfRc.NOT_RUNNING and not service_end(data, trouble):

@@ -28,6 +28,7 @@ from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.said import collected_lines, in_own_logs
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.troubles.timestamps import stamps_of
+from ha_report.evidence.validity.attempts import is_of_recovery
 from ha_report.history.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.history.operations.failed_and_healthy_periods import texts_of_good_starts
 from ha_report.history.operations.folded_failures import failures, failures_at, is_noise, is_result_logged
@@ -70,7 +71,9 @@ def messages_of(data: ClusterData, trouble: Trouble) -> tuple[ProgramMessage, ..
     agent_messages = []
     if trouble.agent:
         agent_messages = [*_reasons_before_vague_error(data, trouble), *_agent_messages(trouble.reports)]
-    logged = _without_recovery_lines(trouble, _logged_messages(data, trouble))
+    logged = [
+        line for line in _logged_messages(data, trouble) if not (line.source and is_of_recovery(trouble, line.source))
+    ]
     by_source: dict[Source | None, ProgramMessage] = {}
     for line in (
         *agent_messages,
@@ -375,13 +378,3 @@ def _origin(data: ClusterData, names: frozenset[str], program: str, text: str) -
 def _failed_service_names(data: ClusterData) -> frozenset[str]:
     agents = {failure.resource: failure.agent for failure in failures(data)}
     return frozenset(name for resource, agent in agents.items() for name in service_names(data, resource, agent))
-
-
-def _without_recovery_lines(trouble: Trouble, lines: list[ProgramMessage]) -> list[ProgramMessage]:
-    """Drop the lines after a failed monitor's result in the same log: they belong to the recovery."""
-    if trouble.failure is None or trouble.operation != "monitor":
-        return lines
-    ends = dict(sorted(trouble.failure.first.sources))
-    return [
-        line for line in lines if not line.source or line.source.line <= ends.get(line.source.file, line.source.line)
-    ]

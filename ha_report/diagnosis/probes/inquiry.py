@@ -18,6 +18,7 @@ from ha_report.cluster.time_tolerances import RECENT_PAST
 from ha_report.common.times import SECOND
 from ha_report.evidence.on_trouble import LazyEvidence, evidence_on
 from ha_report.evidence.troubles.model import Trouble
+from ha_report.evidence.validity.node_facts import can_confirm, may_show_fault
 from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.operations.failed_and_healthy_periods import last_good_start
 from ha_report.history.run_intervals import run_intervals_of
@@ -145,6 +146,17 @@ class Inquiry(NamedTuple):
     def last_good_start_us(self) -> int:
         """When the resource last started successfully on this node; `START_OF_TIME` if it never did."""
         return last_good_start(self.data, self.resource, self.node, self.trouble.time_us) or START_OF_TIME
+
+    @property
+    def has_valid_facts(self) -> bool:
+        """Whether what was gathered on the node bears on the trouble."""
+        return bool(self.node) and may_show_fault(self.data, self.trouble)
+
+    def held_then(self, fault: Fault) -> bool:
+        """Say whether a fault that the node's facts show was there at the trouble.  On other nodes, the present counts."""
+        if self.node != self.trouble.node:
+            return True
+        return can_confirm(self.data, self.trouble, fault.culprit, is_stated=fault.confidence == CERTAIN)
 
     def is_unchanged(self, status: PathStatus) -> bool:
         """Say whether a path is unchanged since the resource's last successful start."""

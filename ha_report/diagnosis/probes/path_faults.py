@@ -35,6 +35,7 @@ _MAX_NAMED = 3  # more paths in one message are a search path
 _EXECUTION_WORDS = lazy_compile(r"(?i)exec|spawn|\b(?:ba|da)?sh: |line \d+: |: \d+: ")
 _WRITING_WORDS = lazy_compile(r"(?i)\b(?:writ|creat|mkdir|read-?only)")
 _REFUSAL_WORDS = lazy_compile(r"(?i)(?<![/.-])\b(?:denied|forbidden|unauthori[sz]ed|not (?:allowed|permitted))\b")
+_PRESENCE_WORDS = lazy_compile(r"(?i)\b(?:exists,? but|already exists|file exists)\b")
 _OWNER_EXECUTE = 0o100
 # The errors that each kind of fault causes.
 ERRORS_OF_PATH_FAULTS = {
@@ -121,6 +122,8 @@ def _leaves_reason_open(message: Message, fault: Fault) -> bool:
     if message.errors:
         return False
     if fault.kind != "no-access" and _REFUSAL_WORDS.search(message.words):
+        return False
+    if fault.kind == "no-path" and _PRESENCE_WORDS.search(message.words):
         return False
     if fault.kind == "no-access" and not fault.is_new:
         return False  # the access that a service needs is only assumed, and it may always have lacked it

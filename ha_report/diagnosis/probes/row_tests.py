@@ -186,7 +186,7 @@ def _verify_sbd_has_disk(inquiry: Inquiry) -> TestResult:
 
 def _from_probe(inquiry: Inquiry, probe: ProbeResult, name: str) -> TestResult:
     """Return a probe's answer as the test of whether an object is missing."""
-    if not _is_node_data_relevant(inquiry):
+    if not inquiry.has_valid_facts:
         return _UNKNOWN
     if probe.fault:
         return TestResult(holds=True, sources=_sources_of(probe.fault))
@@ -245,7 +245,7 @@ def unit_missing(inquiry: Inquiry) -> TestResult:
 def port_taken(inquiry: Inquiry) -> TestResult:
     """Test whether something listens on the port that is the subject."""
     port = inquiry.subject
-    probe = probe_port(inquiry, int(port)) if port.isdecimal() and _is_node_data_relevant(inquiry) else NOT_KNOWN
+    probe = probe_port(inquiry, int(port)) if port.isdecimal() and inquiry.has_valid_facts else NOT_KNOWN
     if probe.state is not ProbeState.SOUND:
         return _from_probe(inquiry, probe, port)
     fact = Phrase(
@@ -262,7 +262,7 @@ def program_missing(inquiry: Inquiry) -> TestResult:
     name = inquiry.subject
     if name.startswith("/"):
         return path_missing(inquiry)
-    statuses = statuses_of(inquiry.data, inquiry.node).values() if _is_node_data_relevant(inquiry) else ()
+    statuses = statuses_of(inquiry.data, inquiry.node).values() if inquiry.has_valid_facts else ()
     program = next(
         (
             status
@@ -273,7 +273,7 @@ def program_missing(inquiry: Inquiry) -> TestResult:
     )
     if program:
         return _exists_now_result(inquiry, program.path, program.source)
-    package = packages_of(inquiry.data, inquiry.node).get(name) if _is_node_data_relevant(inquiry) else None
+    package = packages_of(inquiry.data, inquiry.node).get(name) if inquiry.has_valid_facts else None
     return _exists_now_result(inquiry, name, package.source) if package else _UNKNOWN
 
 
@@ -281,7 +281,7 @@ def no_space(inquiry: Inquiry) -> TestResult:
     """Test whether a file system is full: the kernel gives the same error for too many semaphores or watches."""
     fullest = max(disks_of(inquiry), key=lambda disk: disk.used_percent, default=None)
     is_quota = any("quota" in message.words for message in inquiry.messages)
-    if not _is_node_data_relevant(inquiry) or is_quota or _lacks_cluster_mount(inquiry):
+    if not inquiry.has_valid_facts or is_quota or _lacks_cluster_mount(inquiry):
         return _UNKNOWN
     if fullest is None or fullest.used_percent >= NEARLY_FULL_PERCENT:
         return _UNKNOWN
@@ -306,7 +306,7 @@ def no_memory(inquiry: Inquiry) -> TestResult:
         return TestResult(holds=True)
     files = (entry.path for entry in inquiry.data.inputs if entry.node == inquiry.node)
     file = next((path for path in files if posixpath.basename(path) == "sysstats.txt"), None)
-    if not _is_node_data_relevant(inquiry) or inquiry.context or file is None:
+    if not inquiry.has_valid_facts or inquiry.context or file is None:
         return _UNKNOWN
     lines = inquiry.data.quotes.line_range(file, 1, _MAX_LINES)
     sizes = {match[1]: (int(match[2]), line.line) for line in lines if (match := _MEMORY.match(line.text))}
@@ -320,7 +320,7 @@ def no_memory(inquiry: Inquiry) -> TestResult:
 
 def no_huge_pages(inquiry: Inquiry) -> TestResult:
     """Test whether the service is set to use huge pages, of which the node has none."""
-    reserved = sysctl_of(inquiry.data, inquiry.node, "vm.nr_hugepages") if _is_node_data_relevant(inquiry) else None
+    reserved = sysctl_of(inquiry.data, inquiry.node, "vm.nr_hugepages") if inquiry.has_valid_facts else None
     if reserved is None or reserved.value != "0":
         return TestResult(holds=False)
     fact = Phrase("{node} has no huge pages reserved (vm.nr_hugepages is 0).", node=inquiry.node)
@@ -330,11 +330,6 @@ def no_huge_pages(inquiry: Inquiry) -> TestResult:
     if is_named:
         return TestResult(None, fact, (reserved.source,))
     return TestResult(holds=False)
-
-
-def _is_node_data_relevant(inquiry: Inquiry) -> bool:
-    """Say whether the node's data is relevant. It says nothing about a trouble that is over."""
-    return bool(inquiry.node) and inquiry.trouble.lasts is not False
 
 
 def _exists_now_result(inquiry: Inquiry, name: str, source: Source) -> TestResult:
@@ -347,7 +342,7 @@ def _exists_now_result(inquiry: Inquiry, name: str, source: Source) -> TestResul
 def parameter_unset(inquiry: Inquiry) -> TestResult:
     """Test whether the resource lacks the parameter that is the subject."""
     name, resource = inquiry.subject, inquiry.configured
-    if not name or not _is_node_data_relevant(inquiry) or resource is None or not resource.parameters.get(name):
+    if not name or not inquiry.has_valid_facts or resource is None or not resource.parameters.get(name):
         return _UNKNOWN
     fact = Phrase("The configuration does set {name}: it may have been added since.", name=name)
     return TestResult(False, fact, (resource.parameter_sources.get(name, resource.source),), is_sure=False)

@@ -18,10 +18,10 @@ from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.probes.file_repairs import commands_to_replace_value, is_cured_by_copy, step_to_replace_file
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.symptom_match import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
+from ha_report.evidence.validity.node_facts import may_be_rewritten
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
 from ha_report.history.operations.folded_failures import failures, failures_of_resource
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Part
@@ -269,8 +269,7 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
     file = config_files(inquiry.data, inquiry.node).get(path)
     line = next((line for line in file.lines if line.number == number), None) if file else None
     status = status_of(inquiry.data, inquiry.node, path)
-    may_be_edited = status and (inquiry.failed_us is None or is_later(status.modified_us, inquiry.failed_us))
-    if line is None or may_be_edited:
+    if line is None or (status and may_be_rewritten(inquiry.trouble, status)):
         instruction = Phrase(
             "Correct line {line} of {path} on {node}. To see that line:", line=number, path=path, node=inquiry.node
         )

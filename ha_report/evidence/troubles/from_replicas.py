@@ -8,9 +8,9 @@ from ha_report.cluster.event_lookups import events_about
 from ha_report.cluster.service_names import service_names
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import REPLICA_RETRIES, SETTLED
-from ha_report.copies.model import CopyState, ReplicationGap
-from ha_report.copies.states import copy_history
+from ha_report.copies.model import ReplicationGap
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.evidence.validity.errors import caught_up_us
 
 
 @per_cluster
@@ -24,9 +24,8 @@ def trouble_of_replica(data: ClusterData, resource: str, node: str, time_us: int
     """Return the trouble of a replica that did not follow at a time."""
     agent, period = agent_of(data, resource), None
     if time_us:  # what it logged before it last caught up is over
-        states = copy_history(data, resource).get(node, ())
-        synced = (copy.since_us or 0 for copy in states if copy.state is CopyState.IN_SYNC and copy.time_us < time_us)
-        period = TimeRange(max([time_us - SETTLED, *synced]), time_us + REPLICA_RETRIES)
+        synced_us = caught_up_us(data, resource, node, time_us - SETTLED, time_us - 1)
+        period = TimeRange(synced_us or time_us - SETTLED, time_us + REPLICA_RETRIES)
     return Trouble(
         kind=TroubleKind.REPLICATION,
         resource=resource,

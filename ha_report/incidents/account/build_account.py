@@ -43,7 +43,7 @@ def account_of(
         return IncidentAccount(tuple(map(ExplainedLink, links)))
     fault, *troubles = trouble_links(data, incident, findings)
     triggers = sorted(_with_new_facts(trigger_links(data, incident, fault.finding), []), key=position_of)
-    repairs = list(_with_new_facts(repair_links(data, incident, course), triggers))
+    repairs = list(_with_new_facts(repair_links(data, incident, course, findings), triggers))
     consequences = [
         link
         for link in consequences_of(data, incident).links

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
-from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, CONSTRAINT, FILE, NODE_KINDS, TICKET
+from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, CONSTRAINT, FILE
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import ROUNDING, SETTLED, SLOW_COMMAND
 from ha_report.common.phrases import listed
@@ -30,7 +30,7 @@ from ha_report.incidents.account.commands import (
     reconnecting_command,
 )
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of
-from ha_report.incidents.client_services import family_of
+from ha_report.incidents.account.repairing_changes import repairing_changes
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.incidents.nowhere_to_run import change_at
@@ -132,7 +132,9 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
     return link_of(LinkRole.TRIGGER, request.begin, describe_start([change], None), [request])
 
 
-def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) -> Iterator[AccountLink]:
+def repair_links(
+    data: ClusterData, incident: Incident, course: RecoveryCourse, findings: Sequence[Finding]
+) -> Iterator[AccountLink]:
     """Yield what ended the outage, the changes that prepared it, and the clean-ups."""
     ending = fact_with_id(data, course.ended_by.facts[0]) if course.ended_by else None
     main = incident.main_outage
@@ -140,8 +142,7 @@ def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) 
         yield from _ending_links(data, ending)
     recovered_us = main.end.latest_us if main and main.end else None
     if course.obstacles and recovered_us:
-        for fact in _changes_before(data, incident, recovered_us)[-_MAX_CHANGES:]:
-            tie = Tie.TIME if fact.change_kind in NODE_KINDS else Tie.OBJECT
+        for fact, tie in repairing_changes(data, incident, findings, recovered_us)[-_MAX_CHANGES:]:
             yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=tie)
     for fact in _fencing_repairs(data, incident)[-_MAX_CHANGES:]:
         yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=Tie.OBJECT)
@@ -191,28 +192,6 @@ def _fencing_repairs(data: ClusterData, incident: Incident) -> list[Fact]:
     fenced_us = next((fact.time_us for fact in fencings if order_of(fact) > failed.time_us), None)
     changes = facts_during(data, (failed.time_us, fenced_us), FactKind.CHANGED) if fenced_us else []
     return [fact for fact in changes if fact.resource in fence_devices(data)]
-
-
-def _changes_before(data: ClusterData, incident: Incident, end_us: int) -> list[Fact]:
-    """Return what was changed in the troubled resources or on their nodes, from the last trouble to the recovery."""
-    troubles = [fact for fact in incident.troubles if order_of(fact) < end_us]
-    if not troubles:
-        return []
-    nodes = {fact.node for fact in troubles}
-    families = {family_of(data, fact.resource) for fact in troubles if fact.resource}
-    changes = facts_during(data, (order_of(troubles[-1]), end_us), FactKind.CHANGED)
-
-    def is_repair(change: Fact) -> bool:
-        # `crm resource ...` is left out, since the changes that it made have links of their own.
-        if change.change_kind == COMMAND and is_cluster_command(data, change):
-            return False
-        if change.change_kind in NODE_KINDS:
-            is_beside_the_point = bool(families) and _is_stray_file(data, change)
-            return change.node in nodes and not is_beside_the_point
-        is_to_service = change.resource is not None and family_of(data, change.resource) in families
-        return change.change_kind in (*CONFIGURATION_KINDS, TICKET) and is_to_service
-
-    return list(filter(is_repair, changes))
 
 
 def _is_stray_file(data: ClusterData, fact: Fact) -> bool:

@@ -11,6 +11,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import StopCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.commands import clearing_command
@@ -40,13 +41,26 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
     transfers = {fact.follows: fact for fact in incident.facts if fact.kind in TRANSFERS}
     for service, outages in grouped(incident.outages, lambda outage: outage.service).items():
         ended = [outage for outage in outages if outage.end]
-        for outage in ended[:1] + ended[1:][-1:]:  # the failures in between are counted in their own link
+        recovery = _recovery_among(outages)
+        shown = (each for each in ended if each is ended[0] or each is recovery or each is ended[-1])
+        for outage in shown:  # the failures in between are counted in their own link
             if link := _arrival_link(data, outage, transfers):
-                is_outcome = service == main_service and outage is outages[-1]
+                is_outcome = service == main_service and outage is recovery
                 yield link if is_outcome else link._replace(brief=None)
     yield from _return_links(data, incident)
     yield from _boot_links(incident)
     yield from _expired_ban_links(data, incident)
+
+
+def _recovery_among(outages: Sequence[ServiceOutage]) -> ServiceOutage:
+    """Return the first outage of a service after which it stayed up, except for orderly moves such as the way back."""
+    return next((outage for outage in reversed(outages) if not _is_orderly_move(outage)), outages[0])
+
+
+def _is_orderly_move(outage: ServiceOutage) -> bool:
+    causes = {fact.stop_cause for fact in outage.facts}
+    is_orderly = causes <= {StopCause.PLACEMENT, StopCause.DEPENDENCY, StopCause.REQUEST, None}
+    return outage.end is not None and is_orderly and not any(fact.follows for fact in outage.facts)
 
 
 def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:

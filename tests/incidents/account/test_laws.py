@@ -1,20 +1,22 @@
 """The laws of accounts but the last (docs/reference/incidents.md), on every stored case.  They need no labels."""
 
 import math
+import re
 from collections import Counter
 from itertools import pairwise
 
 import pytest
 
 from ha_report.cluster.config.lookups import primitives_in
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING
-from ha_report.common.times import microseconds
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_SHUTDOWN, ROUNDING
+from ha_report.common.times import instant, microseconds
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import total_length
+from ha_report.incidents.their_findings import incidents_about
 from ha_report.wording.times import for_how_long
 from reports.incident_list.entry_texts import downtime_text
 from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases
@@ -136,7 +138,21 @@ def present(case):
         yield f"{answer.headline.sentence!r} leads, although {obstacles[0].title!r}"
 
 
-LAWS = (order, story, view, figure, unseen, present)
+def citation(case):
+    """A title with a time cites a line of its own incident or, if it has none, of about that time."""
+    findings = (each for finding in case.findings for each in (finding, *finding.claim.links.repeats))
+    dated = [each for each in findings if each.claim.facts and re.search(r"\d\d:\d\d:\d\d", each.title)]
+    times = {(event.file, event.line): event.time_us for event in case.data.event_rows} if dated else {}
+    for finding in dated:
+        fact = fact_with_id(case.data, finding.claim.facts[0])
+        cited_us = next(filter(None, (times.get((line.file, line.line)) for line in finding.evidence)), None)
+        spans = [each.span for each in incidents_about(case.data, finding) if fact in each.facts]
+        spans.append((least(fact.begin) - LONGEST_SHUTDOWN, most(fact.begin) + LONGEST_SHUTDOWN))
+        if cited_us and not any(begin_us <= cited_us <= end_us for begin_us, end_us in spans):
+            yield f"{finding.title!r} cites a line of {instant(cited_us)}"
+
+
+LAWS = (order, story, view, figure, unseen, present, citation)
 
 
 @each_case(dict.fromkeys([*OWN, *FOLDERS]))

@@ -77,7 +77,7 @@ def failed_dependency_fault(service: UnitInquiry) -> Fault | None:
         )
         fix = (Step(sentence),)
         root_faults = best_faults(path_faults(service.inquiry._replace(messages=(classify_message(text),), context=())))
-        if root_faults and root_faults[0].confidence == CERTAIN and service.inquiry.trouble.lasts is not False:
+        if root_faults and root_faults[0].confidence == CERTAIN and service.inquiry.held_then(root_faults[0]):
             parts, fix = [*parts, *root_faults[0].parts], root_faults[0].fix or fix
     if setting and service.differs_on_peer(setting.name):
         fix = service.or_undo(fix, Phrase("Do this only if the service does not need {unit}.", **words), setting)

@@ -8,12 +8,13 @@ from ha_report.cluster.time_order import TimeRange
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, Fault, Inquiry
 from ha_report.diagnosis.probes.units import outside_influences, prerequisites, results
+from ha_report.diagnosis.probes.units.masking import masking_fault
 from ha_report.diagnosis.probes.units.sandbox import sandbox_faults
 from ha_report.diagnosis.probes.units.unit_inquiry import EXEC_SETTINGS, UnitInquiry, journal_of
-from ha_report.history.time_bounds import is_later
+from ha_report.evidence.validity.node_facts import has_changed_since, is_fresh
 from ha_report.knowledge.confidence import LIKELY
 
-# These look at the node as it is now, so they say nothing of a trouble that is over.
+# These look at the node as it was gathered.
 _NODE_STATE_CHECKS = (
     prerequisites.environment_file_fault,
     prerequisites.failed_step_fault,
@@ -38,10 +39,13 @@ def unit_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report what systemd's messages and the unit's settings show to be wrong, the deepest cause first."""
     service, trouble = _unit_inquiry(inquiry), inquiry.trouble
     faults: list[Fault | None] = []
-    if trouble.lasts is not False and trouble.operation != "stop":
+    if inquiry.has_valid_facts and trouble.operation != "stop":
         faults += [find(service) for find in _NODE_STATE_CHECKS]
         if not service.search_log(r"^Start(?:ing|ed) "):
             faults.append(prerequisites.load_fault(service))
+        faults = [fault for fault in faults if fault and inquiry.held_then(fault)]
+    if not faults:
+        faults.append(masking_fault(service))
     faults += [*(find(service) for find in _JOURNAL_CHECKS), *sandbox_faults(service)]
     if not any(faults):
         faults.append(results.signal_fault(service))
@@ -74,9 +78,8 @@ def _unit_inquiry(inquiry: Inquiry) -> UnitInquiry:
     unit, name = inquiry.unit, inquiry.unit.name
     service = UnitInquiry(inquiry, unit)
     lines = (line for line in unit.lines if line.path is None or not line.path.endswith(PACEMAKER_DROP_IN))
-    if trouble.lasts is False and inquiry.failed_us is not None:  # what has been written since did not cause it
-        until_us = inquiry.failed_us + SECOND
-        lines = (line for line in lines if not is_later(service.written_us(line.path), until_us))
+    if not is_fresh(data, trouble):
+        lines = (line for line in lines if not (line.path and has_changed_since(data, trouble, line.path)))
     service = service._replace(unit=unit._replace(lines=tuple(lines)))
     if trouble.period is None or trouble.node is None:
         return service

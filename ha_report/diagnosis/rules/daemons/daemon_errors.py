@@ -14,6 +14,7 @@ from ha_report.cluster.time_tolerances import ONE_BURST, ONE_COLLECTION
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND, utc
 from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice import start_cluster
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.findings.fact_sentences import end_parts
@@ -35,6 +36,7 @@ from ha_report.diagnosis.symptom_match import FoundSymptom
 from ha_report.evidence.adjacent import dumped_watchdog_timeout
 from ha_report.evidence.troubles.from_failures import trouble_of_reports
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.evidence.validity.errors import retraction_of
 from ha_report.facts.of_nodes import absent_facts
 from ha_report.history.last_state import is_node_up
 from ha_report.history.later_recovery import end_of_set_up, is_during_set_up
@@ -49,7 +51,7 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
 from ha_report.results.finding import Aspect, Basis, Claim, ClaimScope, Finding, Part, StateAtEnd, Topic
-from ha_report.results.step import Step
+from ha_report.results.step import Purpose, Step
 
 _MAX_QUOTED = 4  # lines of each problem
 _FEWEST_REPORTS = 3  # of a problem that counts as repeated
@@ -71,7 +73,27 @@ def daemon_error(data: ClusterData) -> Iterator[Finding]:
             frame = FindingFrame(lambda clause: Phrase("During setup: {title}", title=clause))
             yield _finding(data, problem, frame)._replace(severity="notice", steps=(), checks=())
         else:
-            yield _finding_by_membership(data, problem)
+            yield _without_spent_repair(data, problem, _finding_by_membership(data, problem))
+
+
+def _without_spent_repair(data: ClusterData, problem: DaemonProblem, finding: Finding) -> Finding:
+    """If the daemon has since logged that a fault is gone, keep only the prevention, and restart what it left down."""
+    line = retraction_of(data, problem.events[-1]) if finding.steps else None
+    if line is None:
+        return finding
+    steps = [step for step in finding.steps if step.purpose is Purpose.PREVENT]
+    if problem.node and _has_exited_since(data, problem):
+        sentence = Phrase("Start the cluster on {nodes}:", nodes=problem.node)
+        steps.insert(0, Step.run(sentence, start_cluster(data).on(problem.node)))
+    ending = Part(Aspect.CAUSE, Phrase("A later line shows that this had ended."), (line,))
+    return finding._replace(steps=tuple(steps), parts=(*finding.parts, ending))
+
+
+def _has_exited_since(data: ClusterData, problem: DaemonProblem) -> bool:
+    """Say whether a daemon of the same node failed after a problem, and the node has not rejoined."""
+    exits = (each for each in daemon_problems(data) if (each.node, each.symptom.down) == (problem.node, DAEMON_DOWN))
+    later = (each for each in exits if (each.last_us or 0) >= (problem.last_us or 0))
+    return any(not (each.restarted or membership_after(data, each.node, each.last_us)) for each in later)
 
 
 def _finding_by_membership(data: ClusterData, problem: DaemonProblem) -> Finding:

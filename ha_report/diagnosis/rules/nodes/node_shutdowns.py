@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.configured_tolerances import longest_shutdown_us
 from ha_report.cluster.event_lookups import logged_during, quotes
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
@@ -37,6 +38,8 @@ def node_shutdown(data: ClusterData) -> Iterator[Finding]:
     for departure, episode in episodes(data).items():
         if episode.onset is Onset.UNKNOWN and episode.node in remote_nodes(data):
             continue  # only its connection was stopped
+        if _is_within_earlier_absence(data, episode):
+            continue
         # Pacemaker also logs a shutdown when it exits after being notified of its own fencing.
         if (
             departure.kind == "shutdown"
@@ -44,6 +47,14 @@ def node_shutdown(data: ClusterData) -> Iterator[Finding]:
             and unclean.keys().isdisjoint(departure.proof)
         ):
             yield _shutdown_finding(data, episode)
+
+
+def _is_within_earlier_absence(data: ClusterData, episode: Episode) -> bool:
+    """Say whether a node had left long before, and was not seen to return.  These lines are no proof of that time."""
+    left_us = episode.fact.time_us
+    if left_us is None or episode.onset is Onset.UNKNOWN:
+        return False
+    return episode.departure.time_us - left_us > longest_shutdown_us(data)
 
 
 def _corosync_stopped_first_finding(data: ClusterData, stop: Event, losses: list[Event]) -> Finding:

@@ -1,0 +1,62 @@
+"""Chooses, among the changes before a recovery, those that touch what had failed."""
+
+from collections.abc import Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.changes import BOOT, CONFIGURATION_KINDS, KERNEL, NODE_KINDS, TICKET, Change
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.evidence.used_things import concerns_network
+from ha_report.evidence.validity.changes import can_repair, touches
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.facts.of_failures import failures_by_fact
+from ha_report.incidents.account.commands import is_cluster_command
+from ha_report.incidents.account.model import Tie
+from ha_report.incidents.client_services import family_of
+from ha_report.incidents.model import Incident
+from ha_report.results.finding import Finding
+
+_CLUSTER_SOFTWARE = lazy_compile(r"corosync|pacemaker|heartbeat|\bsbd\b|fence|drbd|booth")
+
+
+def repairing_changes(
+    data: ClusterData, incident: Incident, findings: Sequence[Finding], recovered_us: int
+) -> list[tuple[Fact, Tie]]:
+    """Return the repairs since the last trouble.  A change to another of the service's files is tied only by its time."""
+    troubles = [fact for fact in incident.troubles if order_of(fact) < recovered_us]
+    if not troubles:
+        return []
+    culprits = set(filter(None, (finding.claim.reasoning.faulty_object for finding in findings)))
+    said = [line.text for finding in findings for line in finding.evidence]
+    latest = {(fact.resource, fact.node): fact for fact in troubles}.values()
+    repairs = []
+    for fact in facts_during(data, (order_of(troubles[-1]), recovered_us), FactKind.CHANGED):
+        change = change_of(data, fact)
+        near = [trouble for trouble in latest if _is_near(data, fact, trouble)]
+        if near and any(touches(change, culprit) for culprit in culprits):
+            repairs.append((fact, Tie.OBJECT))
+        elif any(_touches_subject(data, change, trouble, said) for trouble in near):
+            repairs.append((fact, Tie.TIME if change.kind in NODE_KINDS else Tie.OBJECT))
+    return repairs
+
+
+def _is_near(data: ClusterData, change: Fact, trouble: Fact) -> bool:
+    """Say whether a change is to the node of a trouble, or to the configuration of its service."""
+    if change.change_kind in NODE_KINDS:
+        # What `crm resource ...` changed has links of its own.
+        return change.node == trouble.node and not is_cluster_command(data, change)
+    if change.change_kind not in (*CONFIGURATION_KINDS, TICKET) or not (change.resource and trouble.resource):
+        return False
+    return family_of(data, change.resource) == family_of(data, trouble.resource)
+
+
+def _touches_subject(data: ClusterData, change: Change, trouble: Fact, said: Sequence[str]) -> bool:
+    if change.kind in (BOOT, KERNEL):
+        return True
+    if failure := failures_by_fact(data).get(trouble.id):
+        return can_repair(data, change, failure, said)
+    if change.kind not in NODE_KINDS:
+        return trouble.resource in change.resources
+    words = f"{change.subject} {change.command_text}"
+    return concerns_network(words) or _CLUSTER_SOFTWARE.search(words) is not None

@@ -1,0 +1,32 @@
+"""Recognises the stops of a colocated resource that add nothing to the downtime of the service that it belongs to."""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import outermost_resource
+from ha_report.cluster.model.changes import ADDED
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.incidents.client_services import ClientService
+from ha_report.incidents.recorded_reasons import decision_to_strand
+
+
+def is_beside_service(data: ClusterData, service: ClientService, stop: Fact) -> bool:
+    """Say whether a past stop is of a resource that only then joined the service, or whose disabling stranded it."""
+    top = outermost_resource(data, str(stop.resource))
+    if top == service.name or stop.lasts or stop.follows:
+        return False
+    if stop.is_intended:
+        return _has_stranded(data, service, stop)
+    recent = facts_during(data, (order_of(stop) - SETTLED, order_of(stop)), FactKind.CHANGED)
+    added = (change for fact in recent if (change := change_of(data, fact)).effect == ADDED)
+    return any(change.name == "colocation" and {top, service.name} <= set(change.resources) for change in added)
+
+
+def _has_stranded(data: ClusterData, service: ClientService, stop: Fact) -> bool:
+    """Say whether the main part went down with it.  That outage then has the downtime, which must not count twice."""
+    outages = facts_during(data, stop.span, FactKind.DOWN)
+    main = (fact for fact in outages if outermost_resource(data, str(fact.resource)) == service.name)
+    together = (fact for fact in main if abs(order_of(fact) - order_of(stop)) <= QUICK_RECOVERY)
+    long = (fact for fact in together if (fact.length.earliest_us or 0) >= QUICK_RECOVERY)
+    return any(not fact.is_intended and decision_to_strand(data, fact) for fact in long)
