@@ -10,7 +10,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.last_lines import empty_search_for
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
-from ha_report.incidents.decided_troubles import trouble_of_finding
+from ha_report.incidents.decided_troubles import as_decided, trouble_of_finding
 from ha_report.logs.lines.message_form import LogLevel, clause_of, level_of, without_varying_numbers
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.results.finding import Aspect, Basis, Finding, Part, Topic
@@ -32,8 +32,8 @@ def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Findin
         if finding.observed:
             continue
         trouble = shown_trouble(data, finding)
-        if trouble and (evidence := evidence_on(data, trouble).clues):
-            observed = _with_places(finding, evidence)
+        if trouble and (evidence := evidence_on(*as_decided(data, finding, trouble)).clues):
+            observed = _with_places(finding, data.series.citing_kept_files(evidence))
             if _has_found_nothing(finding, evidence):
                 observed = observed._replace(empty_search=empty_search_for(data, trouble))
             completed[index] = finding._replace(observed=observed)

@@ -26,6 +26,7 @@ from ha_report.cluster.model.core import (
     Source,
 )
 from ha_report.cluster.quotes import LineOffsets, Quotes
+from ha_report.cluster.series import Series
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -125,6 +126,7 @@ class Readings:
     paths: dict[str, Path] = field(default_factory=dict)
     manifest_folders: dict[str, Path] = field(default_factory=dict)  # where each input named manifest.json lies
     manifests: dict[str, Manifest] = field(default_factory=dict)  # by what the names of a bundle's inputs begin with
+    series: Series = field(default_factory=Series)
     line_offsets: dict[str, LineOffsets] = field(default_factory=dict)  # known offsets of lines in the inputs
     counters: dict[str, LineCounter] = field(default_factory=dict)  # line counters of the uncompressed logs
     cibs: dict[str, CibReader] = field(default_factory=dict)  # a reader for each file that contains a CIB
@@ -184,6 +186,7 @@ class ClusterData:
     # Maps line numbers to those of the original files, which outputs show.
     line_maps: dict[str, LineMap] = field(default_factory=dict)
     manifests: dict[str, Manifest] = field(default_factory=dict)  # by what the names of a bundle's inputs begin with
+    series: Series = field(default_factory=Series)
     asked: Window = ALL_TIMES  # by --from and --to
     # If a window hides some events and failed operations: the same data with all of them.
     whole: ClusterData | None = None
@@ -216,6 +219,11 @@ class ClusterData:
         """The first time in the files.  A file that is given beside a bundle does not extend the bundle's period."""
         times = (file.first_time_us for file in self.inputs if file.path in self.collected and file.first_time_us)
         return min(times, default=self.window_us[0])
+
+    @property
+    def facts_of_all_times(self) -> list[FileFacts]:
+        """The facts with those that a later bundle has outdated, which an output may still quote."""
+        return [*self.series.outdated_facts, *self.facts]
 
     @cached_property
     def recorder_files(self) -> list[InputFile]:

@@ -7,7 +7,7 @@ from array import array
 from bisect import bisect_right
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 T = TypeVar("T")
 
@@ -48,6 +48,17 @@ def in_original_lines(value: T, maps: LineMaps) -> T:
     """
     renumbered: T = _Renumberer(maps).renumbered(value) if maps else value
     return renumbered
+
+
+def with_moved_lines(value: T, moves: Mapping[str, tuple[str, int]]) -> T:
+    """Return rows and tuples of rows, with the lines of some files cited from other files, so many lines further down."""
+    if not isinstance(value, tuple):
+        return value
+    row: Any = tuple.__new__(type(value), (with_moved_lines(member, moves) for member in value))
+    if isinstance(getattr(row, "line", None), int) and getattr(row, "file", None) in moves:
+        file, offset = moves[row.file]
+        row = row._replace(file=file, line=row.line + offset)
+    return cast("T", row)
 
 
 class _Renumberer:

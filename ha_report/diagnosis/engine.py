@@ -10,7 +10,7 @@ from dataclasses import replace
 from operator import itemgetter
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window, per_cluster
 from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.finished_steps import with_cures
@@ -63,6 +63,7 @@ def diagnosis_of(
     claims = _ClaimGraph(focused)
     claims.run_rules()
     claims.drop_redundant()
+    claims.take_earlier_causes()
     claims.share_cures()
     claims.explain_the_rest()
     claims.limit_to_window(whole)
@@ -70,6 +71,15 @@ def diagnosis_of(
     claims.link_causes()
     decided_troubles(whole).update(decided_troubles(focused))
     return claims.ranked_and_worded()
+
+
+@per_cluster
+def _claims_on_troubles(data: ClusterData) -> list[Finding]:
+    """Return what an earlier bundle shows by itself."""
+    claims = _ClaimGraph(data)
+    claims.run_rules()
+    claims.drop_redundant()
+    return claims.kept
 
 
 class _ClaimGraph:
@@ -81,6 +91,11 @@ class _ClaimGraph:
         self._all: list[Finding] = []
         self._kept: dict[int, Finding] = {}
         self._edges: list[Edge] = []
+
+    @property
+    def kept(self) -> list[Finding]:
+        """The claims that no stage has dropped."""
+        return list(self._kept.values())
 
     def run_rules(self) -> None:
         """Have the rules find the troubles and states, and decide the cause of each."""
@@ -102,6 +117,15 @@ class _ClaimGraph:
             finding.claim.topic is Topic.MISSING_DATA for finding in others.values()
         ):
             self._kept = others
+
+    def take_earlier_causes(self) -> None:
+        """Given several bundles, let each trouble have the cause that the bundle of its time shows."""
+        if not self._data.series.earlier:
+            return
+        from ha_report.diagnosis.claims.earlier_causes import with_earlier_cause  # noqa: PLC0415 - rarely needed
+
+        for number, finding in self._kept.items():
+            self._kept[number] = self._all[number] = with_earlier_cause(self._data, finding, _claims_on_troubles)
 
     def share_cures(self) -> None:
         """Give each claim that waits for a failure the cure of the claim that explains it."""

@@ -16,3 +16,12 @@ def trouble_of_finding(data: ClusterData, finding: Finding) -> Trouble | None:
     """Return the very trouble on which a finding was decided; None if it needed no decision."""
     trouble_id = finding.claim.reasoning.trouble_id
     return decided_troubles(data)[trouble_id] if trouble_id else None
+
+
+def as_decided(data: ClusterData, finding: Finding, trouble: Trouble) -> tuple[ClusterData, Trouble]:
+    """Return the data on which a finding's cause was decided, and its trouble there.  That may be an earlier bundle."""
+    earlier = finding.claim.reasoning.earlier
+    if earlier is None or earlier.trouble_id is None:
+        return data, trouble
+    then = data.series.earlier[earlier.bundle].data
+    return then, decided_troubles(then)[earlier.trouble_id]

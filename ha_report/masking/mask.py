@@ -214,7 +214,7 @@ def _settings_in(data: ClusterData) -> Iterator[tuple[str, str]]:
         for resource in configuration.resources:
             tables += [resource.parameters, resource.meta, *(operation.more for operation in resource.operations)]
             tables += [{name: value} for name, values in resource.by_rule.items() for value in values]
-    for file in data.facts:
+    for file in data.facts_of_all_times:
         if isinstance(file.facts, SystemFacts):
             for agent in file.facts.agents:
                 tables.append({row.name: row.default for row in agent.parameters or () if row.default})

@@ -37,7 +37,7 @@ def learn_names(pseudonyms: Pseudonyms, data: ClusterData, settings: Iterable[tu
         text = encoded("\n".join(line.text for line in lines))
         pseudonyms.learn(entry.path, text)
         pseudonyms.learn_anywhere(text)
-    for file in data.facts:
+    for file in data.facts_of_all_times:
         if isinstance(file.facts, NetworkFacts):
             networks = [f"{address.address}/{address.prefix}" for address in file.facts.addresses]
             pseudonyms.addresses.learn(encoded(" ".join(networks)))
@@ -79,7 +79,7 @@ def _hosts(data: ClusterData) -> Iterator[str | None]:
     for snapshot in data.snapshots:
         yield from (node.name for node in (*snapshot.nodes, *snapshot.leftovers))
         yield from (resource.node for resource in snapshot.resources)
-    for file in data.facts:
+    for file in data.facts_of_all_times:
         if isinstance(file.facts, StackFacts):
             for member in (*file.facts.nodes, *file.facts.lost_nodes):
                 yield from (member.name, *member.addresses)

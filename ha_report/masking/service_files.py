@@ -24,7 +24,7 @@ MAX_PROCESSES = 20_000  # lines searched above a quoted process for the header o
 
 def learn_configurations(redactor: Redactor, data: ClusterData) -> None:
     """Remember the lines of services' files and of units that have values which are not known to be harmless."""
-    facts = [file.facts for file in data.facts if isinstance(file.facts, SystemFacts)]
+    facts = [file.facts for file in data.facts_of_all_times if isinstance(file.facts, SystemFacts)]
     redactor.settings.nodes.update(node.partition(".")[0].lower() for node in known_nodes(data))
     redactor.settings.others.update(account.name.lower() for system in facts for account in system.accounts)
     redactor.settings.others.update(row.id.lower() for config in configurations(data) for row in config.resources)
@@ -70,7 +70,9 @@ def _learn_continued(redactor: Redactor, data: ClusterData, row: UnitSetting) ->
 
 def learn_quoted_processes(redactor: Redactor, data: ClusterData, quoted: Iterable[Evidence]) -> None:
     """Scan each process list from which a line is quoted, since a row cannot be recognised without its header."""
-    process_files = {file.file for file in data.facts if isinstance(file.facts, MachineFacts) and file.facts.processes}
+    process_files = {
+        file.file for file in data.facts_of_all_times if isinstance(file.facts, MachineFacts) and file.facts.processes
+    }
     for path, last in {line.file: line.line for line in sorted(quoted) if line.file in process_files}.items():
         lines = data.quotes.line_range(path, max(1, last - MAX_PROCESSES), last)
         text = encoded("\n".join(line.text for line in lines))

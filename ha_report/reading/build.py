@@ -88,6 +88,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         secret_sources=readings.secret_sources,
         line_maps=readings.line_maps,
         manifests=readings.manifests,
+        series=readings.series,
         asked=window,
     )
     _add_last_state(data, agents)

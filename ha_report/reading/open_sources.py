@@ -45,6 +45,7 @@ class OpenedSource:
     display_name: str
     root: Path
     inside: str = ""  # the source that contains this archive
+    name: str = ""  # of that source, or else of itself, in the names of files
     refused: list[InputFile] = field(default_factory=list)  # members of an archive that were not unpacked
     problems: list[str] = field(default_factory=list)
     unopened: Counter[str] = field(default_factory=Counter)  # counts of unrelated files, by top-level entry

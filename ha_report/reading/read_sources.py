@@ -29,6 +29,7 @@ from ha_report.reading.open_sources import (
     refusal_messages,
     source_display_name,
 )
+from ha_report.reading.source_names import distinct_names
 from parsers.logs.collector_noise import drop_crm_report_events, drop_events_before_window
 from parsers.logs.parallel import OnRead, ignore_progress
 from parsers.logs.window import MIN_SIZE
@@ -87,9 +88,10 @@ def read_cluster_data(
     problems: list[str] = []
     with _scratch(sources) as folder:
         opener = SourceOpener(folder or Path(os.devnull), progress, limits or UnpackLimits(), whole=on_open is not None)
-        opened = list(opener.sources(sources, problems))
+        opened = list(opener.sources([*dict.fromkeys(sources)], problems))
         if folder:
             opened += opener.nested(opened)
+        _name_sources(opened)
         is_only_folder = sum(not source.inside for source in opened) == 1 and opened[0].root.is_dir()
         named_roots = [(source.root, _name_prefix(source, is_only_folder)) for source in opened]
         if on_open:
@@ -127,7 +129,7 @@ def read_cluster_data(
             for name in sorted(readings.foreign & {source.display_name for source in opened})
         ]
         if any(_was_read(entry) or (entry.skipped or "").startswith(_NEEDS_MANUAL_STEP) for entry in readings.inputs):
-            readings = select_cluster(readings, window, cluster)
+            readings = _merged_bundles(select_cluster(readings, window, cluster), opened, cluster)
             yield build([source_display_name(source) for source in sources], readings, window), problems + unrecognised
             return
         data = build([source_display_name(source) for source in sources], readings, window)
@@ -177,17 +179,33 @@ def source_base_name(source: str) -> str:
     return path.name if path.name not in ("", "..") else path.resolve().name
 
 
+def _name_sources(opened: Sequence[OpenedSource]) -> None:
+    names = distinct_names({source.inside or source.display_name for source in opened}, source_base_name)
+    for source in opened:
+        source.name = names[source.inside or source.display_name]
+
+
+def _merged_bundles(readings: Readings, opened: Sequence[OpenedSource], cluster: str | None) -> Readings:
+    """Return the readings as one history, if they may be of several bundles."""
+    prefixes = [f"{source.name}/" for source in opened if source.root.is_dir() and not source.inside]
+    if len(prefixes) <= 1 and len(readings.manifests) <= 1:
+        return readings
+    from ha_report.reading.series.one_history import as_one_history  # noqa: PLC0415 - most runs read one bundle
+
+    return as_one_history(readings, prefixes, cluster)
+
+
 def _name_prefix(source: OpenedSource, is_only_folder: bool) -> str:
     """Return the prefix that distinguishes a source's file names from those of other sources."""
     if source.inside:
         if is_only_folder:
             return source.display_name
-        return str(Path(source_base_name(source.inside), source.display_name))
+        return str(Path(source.name, source.display_name))
     if is_only_folder:
         return ""
     if not source.root.is_dir():
         return source.display_name
-    return source_base_name(source.display_name)
+    return source.name
 
 
 def _refused_members(source: OpenedSource, is_only_folder: bool) -> list[InputFile]:

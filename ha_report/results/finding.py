@@ -81,6 +81,13 @@ class ClaimScope(NamedTuple):
     is_mere_preference: bool = False  # its constraints exclude no node, so they keep nothing down
 
 
+class EarlierDecision(NamedTuple):
+    """Where a cause was decided, if not on the latest bundle."""
+
+    bundle: int  # its position among the earlier bundles
+    trouble_id: TroubleId | None  # there
+
+
 class Reasoning(NamedTuple):
     """How the cause of a claim was decided.  It is empty for a risk, a known bug or a gap in the data."""
 
@@ -90,6 +97,7 @@ class Reasoning(NamedTuple):
     faulty_object: str | None = None  # the path, port or other thing that the files show to be the cause
     quoted_messages: tuple[str, ...] = ()  # those that the cause contains, and that the explanation need not repeat
     triggers: tuple[str, ...] = ()  # ids of the changes that the files connect with the fault
+    earlier: EarlierDecision | None = None
 
 
 class StateAtEnd(NamedTuple):

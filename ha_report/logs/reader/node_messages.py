@@ -60,6 +60,8 @@ def command_outputs(data: ClusterData, node: str | None) -> list[tuple[str, list
     for log in log_reader(data).logs.values():
         if not log.name.endswith(SERVICE_LOGS_FILE) or not log.covers(Window(), [node] if node else []):
             continue
+        if log.name in data.series.outdated:
+            continue
         file = log.open().file
         for numbers, _ in log.open().sections:
             if (heading := file.line(numbers.start)).startswith("$ "):

@@ -1,0 +1,43 @@
+"""What the cluster data keeps of earlier bundles, if several of one cluster were read."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import TYPE_CHECKING, TypeVar
+
+from ha_report.cluster.line_map import with_moved_lines
+
+if TYPE_CHECKING:
+    from ha_report.cluster.cluster_data import ClusterData, FileFacts
+
+T = TypeVar("T")
+Copies = dict[str, tuple[str, int]]  # by file: the file that has all its lines, and how many more precede them there
+
+
+@dataclass(eq=False, repr=False)
+class EarlierBundle:
+    """A bundle that shows the nodes as they were before the end of the files."""
+
+    time_us: int
+    build: Callable[[], ClusterData]
+
+    @cached_property
+    def data(self) -> ClusterData:
+        """The bundle, read by itself."""
+        return self.build()
+
+
+@dataclass(repr=False)
+class Series:
+    """The bundles before the latest; empty if there is only one."""
+
+    earlier: list[EarlierBundle] = field(default_factory=list)  # in order of time
+    outdated: set[str] = field(default_factory=set)  # their files, which say nothing about the present
+    outdated_facts: list[FileFacts] = field(default_factory=list)
+    copies: Copies = field(default_factory=dict)
+
+    def citing_kept_files(self, value: T) -> T:
+        """Return a result on an earlier bundle, with the lines of skipped copies cited from the files that were kept."""
+        return with_moved_lines(value, self.copies) if self.copies else value

@@ -1,0 +1,88 @@
+"""Gives a claim the cause that an earlier bundle shows: that bundle saw the nodes before they were repaired."""
+
+from collections.abc import Callable, Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.series import EarlierBundle
+from ha_report.cluster.time_tolerances import ONE_MOMENT
+from ha_report.common.phrases import format_date_time
+from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import Fact
+from ha_report.knowledge.confidence import rank_of
+from ha_report.results.finding import Aspect, Basis, EarlierDecision, Finding, Part, Topic
+
+ClaimsOf = Callable[[ClusterData], Sequence[Finding]]
+_CONSEQUENCES = (Aspect.IMPACT, Aspect.MEANING)  # the whole history knows them better
+
+
+def with_earlier_cause(data: ClusterData, finding: Finding, claims_of: ClaimsOf) -> Finding:
+    """Return the claim with the best cause that any bundle gives its trouble.  Its facts and steps stay."""
+    if not (finding.claim.facts and finding.claim.reasoning.trouble_id) or finding.claim.topic is Topic.HELD_BACK:
+        return finding
+    fact = fact_with_id(data, finding.claim.facts[0])
+    offers = (
+        (position, earlier)
+        for position, bundle in _witnesses(data, fact, finding.claim.over_us)
+        for earlier in claims_of(bundle.data)
+        if earlier.claim.topic is finding.claim.topic and _explains(bundle.data, earlier, fact)
+    )
+    best = min(offers, key=lambda offer: _strength(offer[1]), default=None)
+    if best is None or not _is_better(best[1], finding):
+        return finding
+    return _with_cause_of(data, finding, *best)
+
+
+def _witnesses(data: ClusterData, fact: Fact, over_us: int | None) -> Iterator[tuple[int, EarlierBundle]]:
+    """Yield the bundles that were collected during a trouble, and the first after it."""
+    for position, bundle in enumerate(data.series.earlier):
+        if bundle.time_us + ONE_MOMENT >= fact.span[0]:
+            yield position, bundle
+            if over_us is not None and bundle.time_us > over_us:
+                return
+
+
+def _explains(then: ClusterData, finding: Finding, fact: Fact) -> bool:
+    """Say whether a claim on an earlier bundle is about a fact of the whole history."""
+    if not (finding.claim.facts and finding.claim.reasoning.trouble_id):
+        return False
+    own = fact_with_id(then, finding.claim.facts[0])
+    if (own.kind, own.resource, own.node, own.operation) != (fact.kind, fact.resource, fact.node, fact.operation):
+        return False
+    return own.time_us is not None and fact.time_us is not None and abs(own.time_us - fact.time_us) <= ONE_MOMENT
+
+
+def _strength(finding: Finding) -> tuple[int, int]:
+    """Return a sort key that puts the best proved cause first."""
+    return list(Basis).index(finding.basis), rank_of(finding.confidence)
+
+
+def _is_better(earlier: Finding, finding: Finding) -> bool:
+    """Say whether an earlier cause is better proved; or as well, for a failure that is over, and so nearer to it."""
+    if _strength(earlier) != _strength(finding):
+        return _strength(earlier) < _strength(finding)
+    return bool(finding.claim.failures) and finding.claim.over_us is not None
+
+
+def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: Finding) -> Finding:
+    reasoning = earlier.claim.reasoning._replace(
+        trouble_id=finding.claim.reasoning.trouble_id,
+        earlier=EarlierDecision(position, earlier.claim.reasoning.trouble_id),
+    )
+    parts = [part._replace(facts=()) for part in earlier.parts if part.aspect not in _CONSEQUENCES]
+    if earlier.basis is Basis.CONFIRMED:
+        time = format_date_time(data.series.earlier[position].time_us)
+        parts.append(Part(Aspect.CAUSE, Phrase("This is from the bundle of {time}.", time=time)))
+    cited = data.series.citing_kept_files
+    return finding._replace(
+        rule=earlier.rule,
+        title=earlier.title,
+        confidence=earlier.confidence,
+        cause=earlier.cause,
+        open_question=earlier.open_question,
+        symptom=earlier.symptom,
+        references=earlier.references,
+        evidence=cited(earlier.evidence),
+        parts=(*map(cited, parts), *(part for part in finding.parts if part.aspect in _CONSEQUENCES)),
+        claim=finding.claim._replace(depth=earlier.claim.depth, reasoning=reasoning),
+    )

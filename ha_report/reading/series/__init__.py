@@ -1,0 +1,1 @@
+"""Makes one history of several bundles of a cluster."""

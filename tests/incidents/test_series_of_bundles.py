@@ -1,0 +1,127 @@
+"""Given all bundles of a series, each incident keeps the cause that its own bundle gave, and none is invented."""
+
+from functools import cache
+from typing import NamedTuple
+
+import pytest
+
+from ha_report.common.times import SECOND
+from ha_report.diagnosis.engine import findings_of
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.course import course_of
+from ha_report.incidents.their_findings import findings_by_number
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.results.finding import Basis
+from tests.support.paths import SHARED
+
+pytestmark = [pytest.mark.field, pytest.mark.cases]
+
+SLACK = 5 * SECOND
+# The numbers of the bundles, in the order in which they were collected.  standbys/12 and busy/20 are of other clusters.
+PARTS = ["third-night 02 05", "night 04 06"]
+WHOLE = [
+    "night 01 02 03 04 05 06 07 08 09 10 11 12 13 14 15",
+    "second-night 00 03 04 07 08 10 12",
+    "third-night 02 05 06 07 11 13 15 16",
+    "standbys 01 02 03 04 06 08",
+    "busy 01 02 04 09 08 05",
+]
+
+
+class Cause(NamedTuple):
+    rule: str
+    resource: str | None
+    symptom: str | None
+    faulty_object: str | None
+    basis: Basis
+
+
+class Told(NamedTuple):
+    """An incident as some files tell it."""
+
+    begin_us: int
+    end_us: int
+    subjects: frozenset
+    causes: dict  # their titles; the first is that of the fault
+
+    def meets(self, other):
+        overlaps = self.begin_us - SLACK <= other.end_us and other.begin_us <= self.end_us + SLACK
+        return overlaps and bool(self.subjects & other.subjects)
+
+
+class View(NamedTuple):
+    end_us: int
+    incidents: list[Told]
+    state: tuple
+    false_citations: list
+
+
+def cause_of(finding):
+    return Cause(finding.rule, finding.resource, finding.symptom, finding.claim.reasoning.faulty_object, finding.basis)
+
+
+def told(data, incident, findings):
+    account = account_of(data, incident, findings, course_of(data, incident))
+    explaining = [account.fault.finding, *(finding for _, finding in account.explained_links)]
+    return Told(
+        begin_us=incident.span[0],
+        end_us=min(incident.span[1], data.window_us[1]),
+        subjects=frozenset(fact.resource or fact.node for fact in incident.facts),
+        causes={cause_of(finding): str(finding.title) for finding in explaining if finding},
+    )
+
+
+@cache
+def view_of(series, *numbers):
+    sources = [str(next((SHARED / "field" / series).glob(f"{number}-*/in/*.tar.xz"))) for number in numbers]
+    with read_cluster_data(sources, None, lambda _: None, jobs=1) as (data, _):
+        findings = findings_of(data)
+        by_number = findings_by_number(data, findings)
+        read = {entry.path for entry in data.inputs if not entry.skipped}
+        lines = [line for finding in findings for line in finding.evidence]
+        return View(
+            end_us=data.window_us[1],
+            incidents=[told(data, each, by_number.get(each.number, [])) for each in incidents_of(data)],
+            state=({row[:2] for row in data.nodes}, {(row.id, row.role, row.node) for row in data.resources}),
+            false_citations=[line for line in lines if line.file not in read or data.quotes.evidence(line) != line],
+        )
+
+
+def own_incidents(views):
+    """Yield each incident as the first bundle after its beginning tells it."""
+    since_us = 0
+    for view in views:
+        yield from (each for each in view.incidents if each.begin_us > since_us)
+        since_us = view.end_us
+
+
+def keeps(later, own):
+    """Say whether a cause is the same, or one with better proof for the same resource."""
+    order = list(Basis).index
+    return later == own or (later.resource == own.resource and order(later.basis) < order(own.basis))
+
+
+def differences(views, whole):
+    for own in own_incidents(views):
+        twins = [each for each in whole.incidents if each.meets(own)]
+        causes = {cause: title for each in twins for cause, title in each.causes.items()}
+        if not twins:
+            yield f"lost: {own}"
+        for cause, title in own.causes.items():
+            if twins and cause.basis is not Basis.NONE and not any(keeps(each, cause) for each in causes):
+                yield f"{cause} {title}\n    became {causes}"
+    for incident in whole.incidents:
+        if not any(incident.meets(each) for view in views for each in view.incidents):
+            yield f"invented: {incident}"
+    if whole.state != views[-1].state:
+        yield f"the state is not that of the last bundle: {whole.state}"
+    yield from (f"cites a line that is not there: {line}" for line in whole.false_citations[:3])
+
+
+@pytest.mark.parametrize("name", [*PARTS, *(pytest.param(name, marks=pytest.mark.sweeps) for name in WHOLE)])
+def test_each_incident_keeps_the_cause_that_its_own_bundle_gave(name):
+    series, *numbers = name.split()
+    views = [view_of(series, number) for number in numbers]
+    found = list(differences(views, view_of(series, *reversed(numbers))))
+    assert not found, "\n".join(found)
