@@ -7,6 +7,8 @@ import pytest
 
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.engine import findings_of
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import course_of
@@ -53,6 +55,7 @@ class Told(NamedTuple):
 class View(NamedTuple):
     end_us: int
     incidents: list[Told]
+    failures: list[Told]  # a status also lists those between two bundles, which neither makes an incident of
     state: tuple
     false_citations: list
 
@@ -80,9 +83,11 @@ def view_of(series, *numbers):
         by_number = findings_by_number(data, findings)
         read = {entry.path for entry in data.inputs if not entry.skipped}
         lines = [line for finding in findings for line in finding.evidence]
+        failed = facts_of(data, FactKind.FAILED)
         return View(
             end_us=data.window_us[1],
             incidents=[told(data, each, by_number.get(each.number, [])) for each in incidents_of(data)],
+            failures=[Told(*fact.span, frozenset([fact.resource]), {}) for fact in failed if not fact.lasts],
             state=({row[:2] for row in data.nodes}, {(row.id, row.role, row.node) for row in data.resources}),
             false_citations=[line for line in lines if line.file not in read or data.quotes.evidence(line) != line],
         )
@@ -112,7 +117,7 @@ def differences(views, whole):
             if twins and cause.basis is not Basis.NONE and not any(keeps(each, cause) for each in causes):
                 yield f"{cause} {title}\n    became {causes}"
     for incident in whole.incidents:
-        if not any(incident.meets(each) for view in views for each in view.incidents):
+        if not any(incident.meets(each) for view in views for each in (*view.incidents, *view.failures)):
             yield f"invented: {incident}"
     if whole.state != views[-1].state:
         yield f"the state is not that of the last bundle: {whole.state}"

@@ -56,7 +56,8 @@ def node_changes(data: ClusterData) -> Iterator[Change]:
     for node in nodes:
         facts = system_of(data, node)
         deliberate = (change for change in commands[node] if (change.user, change.command_text) not in polls)
-        files = (change for change in _file_changes(facts) if not _is_of_bound_directory(data, node, change))
+        listed = (*_earlier_file_changes(data, node), *_file_changes(facts))
+        files = (change for change in listed if not _is_of_bound_directory(data, node, change))
         changes = (*_package_changes(facts), *files, *deliberate)
         # Several logs can have one entry, with and without fractions of a second.
         distinct = {change._replace(time_us=change.time_us // SECOND, sources=()): change for change in changes}
@@ -68,6 +69,13 @@ def _package_changes(facts: SystemFacts) -> Iterator[Change]:
     for time_us, action, package, before, after, source, user in facts.package_changes:
         if time_us is not None:
             yield Change(time_us, PACKAGE, action, package, before=before, after=after, user=user, sources=(source,))
+
+
+def _earlier_file_changes(data: ClusterData, node: str) -> Iterator[Change]:
+    """Yield the changes that earlier bundles show, the oldest bundle's last.  A repair overwrites a file's times."""
+    for file in sorted(data.series.outdated_facts, key=lambda file: file.time_us or 0, reverse=True):
+        if file.node == node and isinstance(file.facts, SystemFacts):
+            yield from _file_changes(file.facts)
 
 
 def _file_changes(facts: SystemFacts) -> Iterator[Change]:
