@@ -44,6 +44,8 @@ SYSTEM_READERS = {
     # These have no reader, and make no events, whatever their lines say.
     "system-vendor-traces": "",
     "system-recorder": "",
+    "system-databases": "",
+    "system-pending": "",
     **dict.fromkeys(("system-bonds", SAR, "system-culprits", "system-jobs", "system-last-starts"), ""),
 }
 # Formats with samples of measures; see ha_report/cluster/model/metrics.py.

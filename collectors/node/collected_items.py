@@ -23,6 +23,7 @@ from typing import NamedTuple
 
 from collectors.node.item import NOTHING, Item
 from collectors.node.machine_items import LOADS_UNITS, MACHINE
+from ha_report.files.bundle_format import DATABASES_FILE, PENDING_FILE
 from ha_report.files.vendor_traces import TRACES_FILE
 
 # corosync logs an error when a non-root user queries it (exec/ipc_glue.c), so only root does.
@@ -143,6 +144,18 @@ NETWORK = (
     Item("firewall.txt", "firewall", NOTHING),
     _copy_item("hosts", "/etc/hosts"),
     _copy_item("resolv.conf", "/etc/resolv.conf"),
+)
+
+# What Pacemaker cannot see.  Each takes a second sample if the first shows something, so they begin their phase.
+SERVICES = (
+    Item(
+        DATABASES_FILE,
+        "databases",
+        "one read-only query to each database, which may log the connection",
+        20,
+        needs="grep",
+    ),
+    Item(PENDING_FILE, "pending_waits | titled pending", LOADS_UNITS, 20, needs="grep"),
 )
 
 SYSTEM = (
@@ -268,7 +281,7 @@ PHASES = {
     "journal": JOURNAL,  # its newest entries
     "logs": (),  # the newest lines of each
     "cluster": CLUSTER,
-    "node": (*SYSTEM, *MACHINE, *NETWORK, *CONFIGURATION),
+    "node": (*SERVICES, *SYSTEM, *MACHINE, *NETWORK, *CONFIGURATION),
     "needs": NEEDS,
     "files": FILES,
     "folders": (),

@@ -40,6 +40,9 @@ SCRIPTS = (
     "sap_settings.sh",
     "last_starts.sh",
     "culprits.sh",
+    "pending.sh",
+    "databases.sh",
+    "database_kinds.sh",
     "needs.sh",
     "needs_of_processes.sh",
     "needs_in_text.sh",
@@ -70,6 +73,7 @@ class CollectionScope:
     cap_bytes: int = CAP_BYTES  # of one log
     service_config: str = "failed"  # a key of machine_items.SERVICE_CONFIG
     vendor_traces: bool = True
+    ask_databases: bool = False
     item_timeout_s: int = ITEM_TIMEOUT_S  # all limits grow with it
     login_s: int = 0  # maximum delay between `asked_s` and the program's start
     is_open: bool = False  # the window ends when each node has recorded the cluster status
@@ -218,11 +222,12 @@ def _trace_places_function() -> str:
 
 def _shell_variables(window: CollectionScope, key: str) -> str:
     with_traces = "yes" if window.vendor_traces else ""
+    with_databases = "yes" if window.ask_databases else ""
     lines = (
         f"from={window.begin_s} to={window.end_s} asked={window.asked_s} cap={window.cap_bytes}",
         f"item_timeout={window.item_timeout_s} login_s={window.login_s}",
         f"service_config={shlex.quote(window.service_config)} unit_settings={','.join(UNIT_SETTINGS)}",
-        f"with_traces={with_traces}",
+        f"with_traces={with_traces} with_databases={with_databases}",
         f"nodes={shlex.quote(' '.join(window.nodes))}",
         f"unconcerned={shlex.quote(' '.join(sorted(window.unconcerned)))}",
         f"ha_logs={shlex.quote(chr(10).join(window.ha_logs))}",

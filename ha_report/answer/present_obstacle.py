@@ -21,6 +21,8 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     if incident is None or not incident.lasts:
         return None
     fault = finding_on_fault(data, choice.subject)
+    if pending := next((each for each in own if each.claim.at_end.is_pending), None):
+        return None if pending is fault else pending
     # A status shows the resource as failed or blocked now.
     is_present_state = fault and fault.resource and fault.claim.depth is Depth.STATE
     if is_present_state:

@@ -54,7 +54,9 @@ def _still_running_lines(
 ) -> Iterator[StateLine]:
     """Yield the services that are fully running; plain clones are left out, as they mostly support the others."""
     # Pacemaker's "Started" proves little if DRBD blocks the I/O below it, or if no monitors run.
-    is_status_unreliable = state.drbd_blocked or any(outage.trouble == "not monitored" for outage in state.outages)
+    is_status_unreliable = (
+        state.drbd_blocked or state.ailing or any(outage.trouble == "not monitored" for outage in state.outages)
+    )
     if is_status_unreliable or not state.has_trouble:
         return
     were_down = headline_incident.downtimes if headline_incident else {}

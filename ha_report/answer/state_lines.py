@@ -5,6 +5,7 @@ from operator import attrgetter
 
 from ha_report.answer.outage_names import named_outages
 from ha_report.answer.past_outages import recovered_lines
+from ha_report.answer.service_checks import ailing_lines, all_clear_basis, unasked_lines
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_order import known_times
@@ -17,6 +18,7 @@ from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import Operation, StopCause
 from ha_report.history.final_status import Members, NodeOutage, last_status
+from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.recent_failures import InDoubt
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds
@@ -66,6 +68,7 @@ def state_lines_of(
     """
     lines = [
         *outage_lines(data, state.outages),
+        *ailing_lines(data, state),
         *node_lines(data, state.members.down),
         *degraded_lines(data, state),
         *overall_lines(data, state, is_sure=is_sure),
@@ -221,10 +224,16 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
         if state.hidden:
             yield StateLine("doubtful", Phrase("Also not running"), _hidden_text(state))
         return
+    yield from _lines_without_trouble(data, state, is_sure=is_sure)
+
+
+def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
     if is_state_unknown(state):
         yield StateLine("doubtful", UNKNOWN_STATE, _unread_resources_text(data))
     elif state.hidden:
         yield StateLine("doubtful", LABELS["down"], _hidden_text(state))
+    elif pending := [request.base_resource for request, _ in operations_under_way(data) if request.operation == "stop"]:
+        yield StateLine("doubtful", Phrase("Being stopped"), list_text(list(dict.fromkeys(pending))))
     elif state.in_doubt:
         yield _doubt_line(data, state.in_doubt)
     elif state.fence_devices_down:
@@ -233,7 +242,14 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
     elif state.failing_daemons:
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
     else:
-        yield StateLine("good", nothing_down_text(state, is_sure=is_sure), None, _running_fact_ids(data))
+        yield StateLine(
+            "good",
+            nothing_down_text(state, is_sure=is_sure),
+            None,
+            _running_fact_ids(data),
+            basis=all_clear_basis(data),
+        )
+        yield from unasked_lines(data)
 
 
 def _hidden_text(state: ServiceState) -> str:

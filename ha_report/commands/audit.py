@@ -29,7 +29,14 @@ from reports.audit import json_and_monitoring, sentences, terminal
 from reports.text.language import language_of
 
 # An audit looks at many more paths than a report, and nobody waits for it during an outage.
-_COLLECT_ARGUMENTS = ("--service-config", "readable", "--no-vendor-traces", "--item-timeout", "100")
+_COLLECT_ARGUMENTS = (
+    "--service-config",
+    "readable",
+    "--no-vendor-traces",
+    "--no-ask-databases",
+    "--item-timeout",
+    "100",
+)
 _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a service that runs"
 
 

@@ -53,6 +53,7 @@ class CollectJob:
                 "service_config", "none"
             ),  # missing in the manifests of older bundles
             vendor_traces=self.manifest.asked.get("vendor_traces", False),
+            ask_databases=self.options.ask_databases and self.manifest.asked.get("ask_databases", False),
             nodes=tuple(self.items_by_node),
             wait_s=self.wait_s,
             cap_bytes=self.manifest.asked["log_limit"] << 20,
@@ -105,6 +106,7 @@ def repeated_options(options: CollectOptions) -> dict[str, Any]:
         "ha_logs": list(options.ha_logs), "extra_logs": list(options.extra_logs), "quick": options.quick,
         "log_limit": options.log_limit, "secrets": list(options.secrets), "sanitize": options.sanitize,
         "service_config": options.service_config, "vendor_traces": options.vendor_traces,
+        "ask_databases": options.ask_databases,
     }  # fmt: skip
 
 

@@ -50,6 +50,7 @@ class CollectOptions(NamedTuple):
     node_limit: int
     service_config: str
     vendor_traces: bool
+    ask_databases: bool
     quick: bool
     wait: int | None
     secrets: tuple[str, ...]
@@ -125,6 +126,8 @@ _contents = in_group(
                  " databases, those of all resources, protected files too, or none. Keys are never collected."),
     click.option("--vendor-traces/--no-vendor-traces", default=True,
                  help="Collect the traces of SAP, HANA, Oracle and Db2 for resources that failed (the default). They can hold business data."),
+    click.option("--ask-databases/--no-ask-databases", default=True,
+                 help="Ask PostgreSQL, Redis and Galera for their status with a read-only query (the default)."),
     click.option("-Q", "--quick", is_flag=True, help="Skip slow items: package verification, backtraces, blackbox."),
     click.option("--list-items", is_flag=True, is_eager=True, expose_value=False, callback=list_items,
                  help="Print what is collected from a node, and exit."),

@@ -14,9 +14,10 @@ from ha_report.commands.live_cluster import collected_logs, logs_scope, problems
 from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.show import Printout, ViewOptions, answer_on, print_and_exit
 from ha_report.commands.status_concerns import unconcerned_resources
+from ha_report.commands.status_databases import has_suspect_answer, with_database_answers
 from ha_report.commands.status_first_line import has_changed, state_line, state_parts
 from ha_report.commands.status_queries import LiveState, live_state, state_of_quorate_peer
-from ha_report.commands.status_scope import Scope, may_overwrite_copy
+from ha_report.commands.status_scope import Scope, may_overwrite_copy, needs_look_at_nodes
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
@@ -33,6 +34,8 @@ from reports.terminal.brief_view import state_and_headline
               help='Read the logs of all nodes since TIME, even if nothing is wrong now: 2pm, 30min, yesterday, "1 hour ago".')  # fmt: skip
 @click.option("--save", "archive", metavar="FILE", type=click.Path(path_type=Path, readable=False),
               help="Keep what was read as a bundle with masked secrets, in a new file such as outage.tar.gz.")  # fmt: skip
+@click.option("--ask-databases/--no-ask-databases", default=True,
+              help="Ask PostgreSQL, Redis and Galera for their status with a read-only query (the default). Only the text format does.")  # fmt: skip
 @options.length
 @options.incident
 @options.report_form
@@ -44,6 +47,7 @@ from reports.terminal.brief_view import state_and_headline
 def status(
     begin: str | None,
     archive: Path | None,
+    ask_databases: bool,
     brief: bool,
     everything: bool,
     choice: str | None,
@@ -72,7 +76,8 @@ def status(
 
         status_saving.check_destination(archive)
     with login.with_password() as ready, temporary_folder() as folder, live_state(folder, ready) as live:
-        answer, problems = _examine(folder, ready, live, begin, view, choice)
+        asked = Scope(begin, ask_databases=ask_databases and form == "text")
+        answer, problems = _examine(folder, ready, live, asked, view, choice)
         if archive:
             failures = status_saving.save(folder, live, archive)
             problems = [*problems, *failures]
@@ -82,14 +87,16 @@ def status(
 
 
 def _examine(
-    folder: Path, login: Login, live: LiveState | None, begin: str | None, view: ViewOptions, choice: str | None
+    folder: Path, login: Login, live: LiveState | None, asked: Scope, view: ViewOptions, choice: str | None
 ) -> tuple[Printout, list[str]]:
     """Return the answer and what it lacks.  The text format gets the state at once, as the logs can take a minute."""
     with ExitStack() as open_files:
         if live is None:
-            return _from_logs(folder, login, Scope(begin), None, view, choice)
-        if begin is None and choice is None:
+            return _from_logs(folder, login, asked, None, view, choice)
+        if asked.begin is None and choice is None:
             view = view._replace(asked_us=live.time_us)
+        if view.asked_us and asked.ask_databases and not _needs_logs(live):
+            live = open_files.enter_context(with_database_answers(folder, live))
         if view.asked_us and (healthy := _healthy_answer(live, view)):
             note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
             return _with_note(healthy, note, view), live.problems
@@ -98,7 +105,7 @@ def _examine(
             live = quorate
             _print_state(live, view)
         view = view._replace(told=state_parts(live))
-        answer, problems = _explanation(folder, login, live, begin, view, choice)
+        answer, problems = _explanation(folder, login, live, asked, view, choice)
         if view.form == "text":
             answer = _with_later_state(folder, live, answer._replace(text=f"\n{answer.text}"), view)
         return answer, problems
@@ -111,10 +118,11 @@ def _print_state(live: LiveState, view: ViewOptions) -> None:
 
 
 def _explanation(
-    folder: Path, login: Login, live: LiveState, begin: str | None, view: ViewOptions, choice: str | None
+    folder: Path, login: Login, live: LiveState, asked: Scope, view: ViewOptions, choice: str | None
 ) -> tuple[Printout, list[str]]:
     """Return the answer from the logs.  If none can be had, it rests on the CIB."""
-    scope = logs_scope(folder, login, live, None if begin is None else Scope(begin))
+    scope = logs_scope(folder, login, live, None if asked.begin is None else asked)
+    scope = scope._replace(ask_databases=asked.ask_databases)
     if view.asked_us and not view.everything and not live.is_own_view:
         scope = scope._replace(unconcerned=unconcerned_resources(live.data))
     try:
@@ -134,10 +142,14 @@ def _with_later_state(folder: Path, first: LiveState, answer: Printout, view: Vi
     return answer
 
 
+def _needs_logs(live: LiveState) -> bool:
+    return bool(live.data.failed_operations) or live.is_own_view or needs_look_at_nodes(live.data)
+
+
 def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:
     """Return the answer if the CIB shows nothing wrong: by default, only the state and the headline."""
     data = live.data
-    if data.failed_operations or live.is_own_view:
+    if _needs_logs(live) or has_suspect_answer(data):
         return None
     findings = findings_of(data)
     if view.form not in ("nagios", "prometheus") and may_overwrite_copy(data, findings):

@@ -33,7 +33,8 @@ ALL_ITEMS = frozenset({*collected_items.ITEMS, "logs", *(f"{folder.name}/" for f
 def collect(dest: Path, scope: Scope, cib: bytes | None, login: Login) -> Manifest:
     """Collect into `dest`.  Raises UserError if no node sends anything."""
     window = [f"{name}={time}" for name, time in (("--from", scope.begin), ("--to", scope.end)) if time]
-    options = parse_options([*window, *login.arguments(), "--quick", "--quiet", str(dest)])
+    asking = "--ask-databases" if scope.ask_databases else "--no-ask-databases"
+    options = parse_options([*window, asking, *login.arguments(), "--quick", "--quiet", str(dest)])
     access = login.access
     job = _job(options, access, scope, cib)
     manifest = job.manifest

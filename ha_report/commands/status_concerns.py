@@ -8,13 +8,14 @@ from ha_report.cluster.config.constraint_graph import constraints
 from ha_report.cluster.config.lookups import configured_resources, parents_of
 from ha_report.cluster.model.core import base_name
 from ha_report.commands.status_scope import has_absent_node
+from ha_report.history.nodes.database_samples import database_instances
 from ha_report.incidents.present_state import present_state
 
 
 def unconcerned_resources(data: ClusterData) -> frozenset[str]:
     """Return the healthy primitives that no group or constraint ties to one in trouble.
 
-    Clones, which hold the copies of replicated data, and fence devices are never among them.
+    Clones, which hold the copies of replicated data, databases and fence devices are never among them.
     """
     troubled = _troubled_resources(data)
     if not troubled or has_absent_node(data):  # any service may have brought a node down
@@ -24,7 +25,7 @@ def unconcerned_resources(data: ClusterData) -> frozenset[str]:
     if any(name not in resources or resources[name].kind == "template" for tie in ties for name in tie):
         return frozenset()  # a tag or a template may stand for any resource
     ties += [(resource.id, *resource.children) for resource in resources.values()]
-    concerned = _connected(troubled, ties)
+    concerned = _connected(troubled, ties) | {name for name, _ in database_instances(data)}
     return frozenset(
         name
         for name, resource in resources.items()
@@ -37,6 +38,7 @@ def _troubled_resources(data: ClusterData) -> set[str]:
     names = [
         *present_state(data).impaired,
         *(failure.resource for failure in data.failed_operations),
+        *(state.id for state in data.resources if state.managed is False),
         *(count.resource for count in data.fail_counts),
         *(state.id for state in data.resources if state.role not in ("Started", "Stopped", "Promoted", "Unpromoted")),
     ]

@@ -3,9 +3,11 @@
 from collections.abc import Iterator
 
 from ha_report.answer.outage_names import named_outages
+from ha_report.answer.service_checks import ailing_lines
 from ha_report.answer.state_lines import IN_DOUBT, LABELS, UNKNOWN_STATE, nodes_text, nothing_down_text
 from ha_report.commands.status_queries import LiveState
 from ha_report.common.translation import Phrase
+from ha_report.evidence.unnoticed.all_faults import ailing_instances
 from ha_report.history.recent_failures import services_in_doubt
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.service_state import undated_service_state
@@ -32,9 +34,10 @@ def state_line(live: LiveState) -> str:
 
 def state_parts(live: LiveState) -> tuple[StateLine, ...]:
     """Return the statements that the line consists of."""
-    return tuple(
-        _parts(live, undated_service_state(live.data)._replace(in_doubt=services_in_doubt(live.data, live.time_us)))
+    state = undated_service_state(live.data)._replace(
+        in_doubt=services_in_doubt(live.data, live.time_us), ailing=ailing_instances(live.data)
     )
+    return *ailing_lines(live.data, state), *_parts(live, state)
 
 
 def has_changed(first: LiveState, later: LiveState) -> bool:
@@ -59,7 +62,7 @@ def _parts(live: LiveState, state: ServiceState) -> Iterator[StateLine]:
         (Phrase("Degraded"), [clone.name for clone in state.degraded]),
         (IN_DOUBT, [service.name for service in state.in_doubt]),
     ]
-    if not any(names for _, names in services):
+    if not (state.ailing or any(names for _, names in services)):
         yield StateLine("good", nothing_down_text(state, is_sure=False), None)
     for label, names in (*services, *_nodes_in_trouble(live, state)):
         if names:

@@ -5,9 +5,12 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.model.core import base_name
 from ha_report.common.times import SECOND, microseconds
 from ha_report.copies.replicated import replicated_resources
+from ha_report.history.nodes.database_samples import database_instances
+from ha_report.history.pending_operations import OPERATIONS_BY_ROLE
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_state import service_state
 from ha_report.results.finding import Finding
@@ -24,11 +27,18 @@ class Scope(NamedTuple):
     nodes: frozenset[str] | None = None
     lost: frozenset[str] = frozenset()  # nodes that get only a short time to answer
     unconcerned: frozenset[str] = frozenset()  # resources whose agents, units and files are not examined
+    ask_databases: bool = False
 
 
 def has_absent_node(data: ClusterData) -> bool:
     """Say whether any node is not a member in good standing."""
     return not all(node.is_active for node in data.nodes)
+
+
+def needs_look_at_nodes(data: ClusterData) -> bool:
+    """Say whether a CIB cannot vouch for a service, as it is not managed or an operation of it is pending."""
+    unsure = (row for row in data.resources if (row.runs and row.managed is False) or row.role in OPERATIONS_BY_ROLE)
+    return any(is_user_service(data, base_name(row.id)) for row in unsure)
 
 
 def lost_nodes(data: ClusterData) -> frozenset[str]:
@@ -55,10 +65,12 @@ def scope_of(data: ClusterData, fenced_us: Mapping[str, int]) -> Scope:
     now_s = int(time.time())
     times_s = [min(time_us // SECOND, now_s) if time_us else now_s for time_us in times_us] or [now_s]
     end_s = max(times_s) + _MARGIN_S
-    needs_all_nodes = has_absent_node(data) or state.outages or len(data.nodes) <= _FEW_NODES
+    needs_all_nodes = (
+        has_absent_node(data) or needs_look_at_nodes(data) or state.outages or len(data.nodes) <= _FEW_NODES
+    )
     return Scope(
         begin=f"@{max(min(times_s) - _MARGIN_S, 0)}",
-        end=f"@{end_s}" if end_s < now_s else None,
+        end=f"@{end_s}" if end_s < now_s and not needs_look_at_nodes(data) else None,
         nodes=None if needs_all_nodes else _nodes_concerned(data),
         lost=lost_nodes(data),
     )
@@ -75,4 +87,5 @@ def _nodes_concerned(data: ClusterData) -> frozenset[str] | None:
     failed = {base_name(failure.resource) for failure in data.failed_operations}
     nodes = {failure.node for failure in data.failed_operations} | {data.cluster.dc}
     nodes |= {resource.node for resource in data.resources if base_name(resource.id) in failed}
+    nodes |= {node for _, node in database_instances(data)}
     return frozenset(filter(None, nodes)) if failed else None

@@ -205,7 +205,7 @@ def gather(keep: int, then: Path | None, *, vendor_traces: bool) -> None:
 def _collect_bundle(dest: Path, *, vendor_traces: bool) -> str:
     """Collect a bundle, and return a message with its location or the error."""
     # An hour, and at most 50 MB of each log, cost a node little, and show what came before.
-    arguments = ["-S", "-f", "1H", "-d", "-q", "--log-limit", "50", str(dest)]
+    arguments = ["-S", "-f", "1H", "-d", "-q", "--log-limit", "50", "--no-ask-databases", str(dest)]
     if not vendor_traces:
         arguments.append("--no-vendor-traces")
     try:

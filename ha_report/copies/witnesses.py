@@ -15,8 +15,9 @@ from ha_report.copies.attributes import attribute_history
 from ha_report.copies.directories import erasure_of
 from ha_report.copies.drbd_health import diskless_nodes, is_device_of, reported_disks
 from ha_report.copies.hana_replication import hana_readings
-from ha_report.copies.model import CopyState, Reading
+from ha_report.copies.model import BROKEN, CopyState, Reading
 from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.server_answers import answered_readings
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.history.final_resources import final_resources
@@ -50,6 +51,7 @@ def readings_of(data: ClusterData, resource: str) -> Iterator[Reading]:
         yield from _while_repeated(data, _agent_readings(data, resource, table.messages))
     if table.service_messages:
         yield from _while_repeated(data, _service_readings(data, resource, table))
+    yield from _server_readings(data, resource, table)
     yield from _erasure_readings(data, resource)
 
 
@@ -87,6 +89,16 @@ def _position_readings(data: ClusterData, resource: str, table: AgentTable) -> I
 def position_of(text: str) -> int | None:
     """Return the position that the value of an attribute gives, if any."""
     return int(text) if _POSITION.fullmatch(text) else None
+
+
+def _server_readings(data: ClusterData, resource: str, table: AgentTable) -> Iterator[Reading]:
+    """Yield what the servers answered.  That is newer than their logs, but clears no copy that the agent refuses."""
+    for reading in answered_readings(data, resource):
+        value = data.attributes.get(reading.node, {}).get(table.attribute.format(resource))
+        if value is None or state_of_value(table, value) not in BROKEN:
+            yield reading
+            if reading.state is CopyState.IN_SYNC:
+                yield Reading(END_OF_TIME, reading.node, LOG, CopyState.UNKNOWN)
 
 
 def _erasure_readings(data: ClusterData, resource: str) -> Iterator[Reading]:

@@ -21,8 +21,8 @@ _PAUSE = lazy_compile(
 )
 _LENGTH = lazy_compile(r"(?i)\b(?:paused|suspended) (?:for )?\d")  # of a pause that is over
 _RESUMPTION = lazy_compile(
-    r"(?i)\b(?:resum(?:e|ed|ing)|un(?:paus|block)(?:ed|ing)|alarms? .{0,80}cleared|(?:leaving|left|exiting) read-?only"
-    r"|(?<!longer )accepting writes|writes? (?:are )?(?:re-?)?enabled|ready (?:for|to accept) connections|shutting down)\b"
+    r"(?i)\b(?:resum(?:e|ed|ing)|(?<!if recovery is )un(?:paus|block)(?:ed|ing)|alarms? .{0,80}cleared|(?:leaving|left|exiting) read-?only"
+    r"|(?<!longer )accepting writes|writes? (?:are )?(?:re-?)?enabled|ready (?:for|to accept) (?:read.only )?connections|shutting down)\b"
 )
 
 

@@ -20,6 +20,7 @@ from ha_report.cluster.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ON
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.specifics import Run
+from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.mode_switches import cluster_maintenance
 from ha_report.history.model import (
@@ -37,7 +38,7 @@ from ha_report.history.nodes.ended_units import kill_of_unit
 from ha_report.history.operations.monitor_durations import monitor_delay_us
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import recorded_operation_times
-from ha_report.history.time_bounds import Bounds, first_of, is_same_or_later, last_of, within
+from ha_report.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
 from ha_report.history.unanswered_stops import unanswered_stop_us
 from ha_report.history.unobserved_runs import unobserved_times
 
@@ -122,12 +123,14 @@ def _bounded_runs(
         before = periods[indexes[0] - 1] if indexes[0] else None
         begin = _begin_bounds(data, kind, before, first)
         end = end_bounds(data, periods[last], following, has_role)
-        if end and _lacks_demotion(kind, following[0]):
+        is_unwatched = after is not None and after.source in unwatched_lines(data)
+        if end and _lacks_demotion(kind, following[0]) and not is_unwatched:
             end = within(_last_monitored_us(data, periods[last], periods[last].confirmed_us), end.latest_us)
         kill = _kill_before_stop(data, periods[last], following[0]) if following else None
         if kill and end:
             end = within(kill.time_us, end.latest_us)
-        end = _widen_for_maintenance(data, begin, end)
+        if not is_unwatched:
+            end = _widen_for_maintenance(data, begin, end)
         if end:
             end = within(last_of(end.earliest_us, begin.earliest_us), end.latest_us)
         fact = Fact(
@@ -150,6 +153,8 @@ def _bounded_runs(
 
 
 def _begin_bounds(data: ClusterData, kind: FactKind, before: ResourcePeriod | None, first: ResourcePeriod) -> Bounds:
+    if first.is_exact and first.source in unwatched_lines(data):
+        return at(first.begin_us)
     if first.is_exact and first.operation in _STARTING_OPERATIONS[kind]:
         return _recorded_time(data, first) or within(
             _requested_us(data, first, before) or first.begin_us, first.begin_us

@@ -17,6 +17,8 @@ from ha_report.common.translation import Phrase
 from ha_report.errors import UserError
 from ha_report.files.destination import write_private
 
+DATABASES_FILE = "databases.txt"
+PENDING_FILE = "pending.txt"
 SCHEMA = "ha-report-bundle/1"
 MANIFEST = "manifest.json"
 DESCRIPTION = "description.txt"

@@ -108,6 +108,8 @@ def _updated_rows(
     last = history_of(data).last(name)
     kept = [row for row in old_rows if row.runs and _is_unchanged_since(last.get(row.node or ANY_NODE), since_us)]
     kept = [row for row in kept if (name, row.node) not in unnoticed_failed_starts(data)]
+    dead = {stop.node for stop in history_of(data).unwatched_stops if stop.resource == name and stop.start is None}
+    kept = [row for row in kept if row.node not in dead]
     added = [
         old_rows[0]._replace(
             id=name,
@@ -173,7 +175,10 @@ def members_of(data: ClusterData) -> Members:
         logged = configured_count = 0
     else:
         names = cluster_nodes(data)
-        logged, configured_count = _logged_member_count(data), len(corosync_node_list(data))
+        logged, configured_count = (
+            _logged_member_count(data),
+            len(corosync_node_list(data)) or _awaited_node_count(data),
+        )
     up = [name for name in names if is_node_up(data, name)]
     down = [_node_outage(data, name) for name in names if name not in up and current_away_periods(data, name)]
     online = max(len(up), logged)
@@ -187,6 +192,14 @@ def members_of(data: ClusterData) -> Members:
         sides=_split_sides(data),
         is_total_known=has_list or (has_member_count and not _has_lost_unnamed_node(data)),
     )
+
+
+def _awaited_node_count(data: ClusterData) -> int:
+    """Return for how many nodes corosync last waited, at one vote each; 0 if a quorum device may have a vote."""
+    waits = events_of(data, "quorum-waiting")
+    if not waits or any("qdevice" in (event.program or "") for event in data.event_rows):
+        return 0
+    return int(waits[-1].reason_text[:4])
 
 
 def _has_lost_unnamed_node(data: ClusterData) -> bool:

@@ -6,6 +6,7 @@ Sources: `print_simple_status()` and "Active Resources" of tools/crm_mon*.c; `pe
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import configured_resources
 from ha_report.cluster.model.core import ResourceState, Source, base_name
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.reader.positions import first_lines
@@ -33,23 +34,28 @@ def hidden_resources(data: ClusterData) -> HiddenResources | None:
 
 
 def add_failed_and_inactive(data: ClusterData) -> None:
-    """Add to the last status, as stopped, the resources that it leaves out but names among its failed actions."""
+    """Add to the last status, as stopped, the resources that it leaves out but that have failed or are configured."""
     if (hidden := _count_hidden(data)) is None:
         return
-    status = next(snapshot for snapshot in reversed(data.snapshots) if snapshot.resources)
+    status = next(snapshot for snapshot in reversed(data.snapshots) if snapshot.resources and snapshot.shows_state)
     failed = (
         operation
         for operation in data.failed_operations
         if any(source.file == status.file for source in operation.sources)
     )
     names = {base_name(operation.resource) for operation in failed} - {base_name(row.id) for row in status.resources}
+    configured = {each.id for each in configured_resources(data) if each.kind == "primitive"}
+    unlisted = configured - {base_name(row.id) for row in status.resources}
+    is_all = len(unlisted) == hidden.missing
+    if is_all:
+        names = unlisted
     # A row without an agent is a clone, whose member may be the one that failed.
-    if len(names) <= hidden.missing - hidden.disabled and all(row.agent for row in status.resources):
+    if (is_all or len(names) <= hidden.missing - hidden.disabled) and all(row.agent for row in status.resources):
         status.resources = [*status.resources, *(ResourceState(name, role="Stopped") for name in sorted(names))]
 
 
 def _count_hidden(data: ClusterData) -> HiddenResources | None:
-    statuses = [snapshot for snapshot in data.snapshots if snapshot.resources]
+    statuses = [snapshot for snapshot in data.snapshots if snapshot.resources and snapshot.shows_state]
     if {snapshot.format for snapshot in statuses} != {"crm_mon-text"}:
         return None
     lines = first_lines(data, statuses[-1].file, _MAX_STATUS_LINES)

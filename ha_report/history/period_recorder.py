@@ -1,12 +1,13 @@
 """Begins, confirms and ends the periods of resources as the evidence arrives in order of time."""
 
 from collections import defaultdict
-from collections.abc import Container
+from collections.abc import Container, Iterable
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import LONGEST_COLLECTION, NEW_MEMBERSHIP, ONE_COLLECTION, ROUNDING, STATUS_AGE
 from ha_report.history.earlier_runs import LostResource, is_failed_monitor
 from ha_report.history.log_times import LogTimes
@@ -25,6 +26,7 @@ from ha_report.history.model import (
     State,
     has_exact_begin,
 )
+from ha_report.history.nodes.unmonitored_services import UnwatchedStop
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.statuses import (
     ClusterStatus,
@@ -61,13 +63,16 @@ StateEvidence = Observation | LostResource | NodePeriod | Removal | ClusterStatu
 class PeriodRecorder:
     """Begins, confirms and ends periods."""
 
-    def __init__(self, data: ClusterData, times: LogTimes, causes: StopCauses) -> None:
+    def __init__(
+        self, data: ClusterData, times: LogTimes, causes: StopCauses, unwatched: Iterable[UnwatchedStop]
+    ) -> None:
         self.periods: dict[str, dict[str, list[ResourcePeriod]]] = {}
         self._data = data
         self._times, self._causes, self._clones = times, causes, multi_node_resources(data)
         self._status_files = {snapshot.file for snapshot in data.snapshots}
         self._active: dict[str, dict[str, None]] = defaultdict(dict)  # node -> resources that may run there
         self._failed_starts = unnoticed_failed_starts(data)
+        self._unwatched = grouped(unwatched, lambda stop: (stop.resource, stop.node))
         self._removed: set[str] = set()
         self._membership: dict[str, Membership] = {}
 
@@ -245,6 +250,9 @@ class PeriodRecorder:
 
     def _observe(self, observation: Observation) -> None:
         name, node = observation.resource, observation.node
+        unwatched = self._unwatched.get((name, node), ())
+        if observation.state in RUNNING_STATES and any(stop.refutes(observation) for stop in unwatched):
+            return
         failed_start = self._failed_starts.get((name, node))
         if failed_start and observation.state in RUNNING_STATES and failed_start.covers(observation.time_us):
             observation = observation._replace(state=State.STOPPED, role=None, cause=PeriodCause.FAILURE)

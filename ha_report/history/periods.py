@@ -20,6 +20,7 @@ from ha_report.history.nodes.dc_and_modes import node_mode_spans
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.node_periods import node_periods
 from ha_report.history.nodes.signs_of_life import last_sign_of_life, silent_since
+from ha_report.history.nodes.unmonitored_services import UnwatchedStop, find_unwatched_stops
 from ha_report.history.overdue_starts import overdue_starts
 from ha_report.history.period_recorder import PeriodRecorder, Removal, StateEvidence
 from ha_report.history.results import result_observations
@@ -37,6 +38,7 @@ class History(NamedTuple):
     disabled_spans: Mapping[str, Sequence[Span]]  # when each resource was disabled or removed
     results: Sequence[Observation]  # of operations, in order of time
     times: LogTimes
+    unwatched_stops: Sequence[UnwatchedStop] = ()
 
     def last(self, resource: str) -> dict[str, ResourcePeriod]:
         """Return the state of a resource on each node at the end of the files."""
@@ -59,12 +61,22 @@ def history_of(data: ClusterData) -> History:
         node_mode_spans(data),
         disabled_or_removed_spans(data, results),
     )
-    recorder = PeriodRecorder(data, times, StopCauses(data, unwanted, node_modes))
+    unwatched = list(find_unwatched_stops(data, results))
+    recorder = PeriodRecorder(data, times, StopCauses(data, unwanted, node_modes), unwatched)
     observations = [*results, *undisturbed_runs(data, results), *overdue_starts(data, results, nodes, times)]
+    observations += [observation for stop in unwatched for observation in stop.observations()]
     for _, _, evidence in sorted(_timed_evidence(data, observations, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
-    return History(recorder.periods, nodes, modes=node_modes, disabled_spans=unwanted, results=timed, times=times)
+    return History(
+        recorder.periods,
+        nodes,
+        modes=node_modes,
+        disabled_spans=unwanted,
+        results=timed,
+        times=times,
+        unwatched_stops=unwatched,
+    )
 
 
 def _results_only_in_cib(data: ClusterData, results: Sequence[Observation], times: LogTimes) -> list[Observation]:

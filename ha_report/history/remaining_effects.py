@@ -9,9 +9,7 @@ from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     START_OF_TIME,
     between,
-    distinct_events,
     events_about,
-    events_of,
     has_time,
     results_of,
     written_by,
@@ -35,6 +33,7 @@ from ha_report.history.nodes.sbd_slots import sbd_refuses_to_start, uncleared_sl
 from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.repeats import recovery_after
+from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start
 from ha_report.history.statuses import statuses
@@ -242,14 +241,4 @@ def _is_seen_outside(data: ClusterData, boot: Boot) -> bool:
 @per_cluster
 def starts_under_way(data: ClusterData) -> list[tuple[Event, int]]:
     """Return the line that began each start which the last status shows as pending, and how long it had run by then."""
-    status = last_status(data)
-    pending = {(base_name(row.id), row.node) for row in data.resources if row.role == "Starting"}
-    if not pending or status is None or status.time_us is None:
-        return []
-    events = distinct_events(events_of(data, "action-requested", "operation-requested", "operation-result"))
-    last = {(event.base_resource, event.node or event.writer): event for event in events if event.operation == "start"}
-    return [
-        (event, status.time_us - event.time_us)
-        for key, event in last.items()
-        if key in pending and event.kind != "operation-result" and event.time_us
-    ]
+    return [(request, length_us) for request, length_us in operations_under_way(data) if request.operation == "start"]

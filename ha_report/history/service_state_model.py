@@ -38,6 +38,14 @@ class FailingDaemon(NamedTuple):
     node: str
 
 
+class AilingInstance(NamedTuple):
+    """An instance whose monitor passes, although its node shows a fault."""
+
+    resource: str
+    node: str
+    stops_clients: bool  # False: it may still serve them
+
+
 class ServiceState(NamedTuple):
     """The state of the cluster's services at the end of the files."""
 
@@ -64,6 +72,7 @@ class ServiceState(NamedTuple):
     out_of_sync: tuple[str, ...] = ()  # the resources with a running replica that does not follow
     in_doubt: tuple[InDoubt, ...] = ()  # services that run, but whose last failure is at most one check old
     failing_daemons: tuple[FailingDaemon, ...] = ()  # the summary adds them from the findings
+    ailing: tuple[AilingInstance, ...] = ()
 
     @property
     def has_trouble(self) -> bool:
@@ -75,4 +84,5 @@ class ServiceState(NamedTuple):
             or self.degraded
             or self.flapping
             or self.drbd_blocked
+            or self.ailing
         )

@@ -14,6 +14,7 @@ from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.specifics import HoldCause, ModeCause, StopCause
+from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.client_services import family_of, service_of
@@ -68,6 +69,8 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
 
     That is the change that aborted the transition.  Without that record, it is the last request that fits in time.
     """
+    if not unwatched_lines(data).isdisjoint(stop.sources):
+        return _unwatched_period(data, stop)
     if shutdown := _shutdowns_by_outage(data).get(stop.id):
         return _standby_behind(data, stop) or shutdown
     if disabling := _disabling_during_maintenance(data, stop):
@@ -87,6 +90,15 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
         if concerns_service and can_be_reason:
             return request
     return change
+
+
+def _unwatched_period(data: ClusterData, stop: Fact) -> Fact | None:
+    """Return the maintenance in which a service stopped without the cluster."""
+    periods = facts_during(data, (order_of(stop), order_of(stop)), FactKind.MAINTENANCE, FactKind.HELD)
+    modes = (fact for fact in periods if fact.kind is FactKind.MAINTENANCE and fact.node in (None, stop.node))
+    own = {fact for fact in periods if fact.resource == stop.resource}
+    holds = (holds[0] for holds in unmanaged_periods(data) if not own.isdisjoint(holds))
+    return next(modes, None) or next(holds, None)
 
 
 def _disabling_during_maintenance(data: ClusterData, stop: Fact) -> Fact | None:

@@ -7,6 +7,7 @@ from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
 from ha_report.copies.drbd_health import blocked_devices, degraded_devices
 from ha_report.copies.gaps import lasting_gaps
+from ha_report.evidence.unnoticed.all_faults import ailing_instances
 from ha_report.history.degraded_and_flapping import degraded_clones, flapping_services
 from ha_report.history.disabled_periods import DISABLED, REMOVED
 from ha_report.history.final_status import last_status, members_of
@@ -25,6 +26,7 @@ def service_state(data: ClusterData) -> ServiceState:
     """Return the state of all services at the end of the files; fence devices are counted, but are not services."""
     return undated_service_state(data)._replace(
         outages=present_state(data).outages,
+        ailing=ailing_instances(data),
         recoveries=recoveries_of(data),
         out_of_sync=tuple(dict.fromkeys(gap.resource for gap in lasting_gaps(data))),
     )

@@ -107,6 +107,7 @@ class StateAtEnd(NamedTuple):
     is_live_warning: bool = False  # a running service still repeats an error
     still_reported_by: str | None = None  # the daemon that still repeats the error
     blocked_resources: tuple[str, ...] = ()  # those whose chain of reasons leads to this error of a daemon
+    is_pending: bool = False  # the cluster is waiting for the result of this operation
 
 
 class Repair(NamedTuple):

@@ -47,6 +47,7 @@ def status_of(state: ServiceState) -> PluginStatus:
     if (
         state.members.is_split
         or state.drbd_blocked
+        or any(instance.stops_clients for instance in state.ailing)
         or any(outage.trouble in CERTAIN_TROUBLES for outage in state.outages)
     ):
         return PluginStatus.CRITICAL
@@ -80,7 +81,7 @@ def nagios(summary: Summary) -> str:
     """Return what is down, then why, then the counts and the time."""
     summary = summary.in_local_time
     state, status = summary.state, status_of(summary.state)
-    alerts = [part.full_text for part in summary.state_lines if part.kind in _ALERT_KINDS]
+    alerts = [part.short_text for part in summary.state_lines if part.kind in _ALERT_KINDS]
     rest = [part.full_text for part in summary.state_lines if part.kind not in _ALERT_KINDS]
     why = _current_causes(summary.answer) if status in (PluginStatus.WARNING, PluginStatus.CRITICAL) else []
     return plugin_line(status, [*alerts, *why, *rest], _counts(state))

@@ -20,10 +20,16 @@ class StateLine(NamedTuple):
     facts: tuple[str, ...] = ()  # ids of the facts that it states
     names: tuple[str, ...] = ()  # of the services or nodes that it lists
     since: str | None = None  # what `text` adds to them, if that is the same for all
+    basis: str | None = None  # what an all-clear rests on
 
     @property
     def full_text(self) -> str:
-        """The whole line, including its label."""
+        """The whole line, including its label and its basis."""
+        return Phrase.joined([self.short_text, self.basis], ", ") if self.basis else self.short_text
+
+    @property
+    def short_text(self) -> str:
+        """The line without its basis, for a monitoring system."""
         if self.label and self.text:
             return Phrase("{label}: {text}", label=self.label, text=self.text)
         return self.label or self.text or ""

@@ -23,8 +23,8 @@ def without_told_state(summary: S, told: Sequence[StateLine]) -> S:
 def _news_in(line: StateLine, told: Sequence[StateLine], *, is_alone: bool) -> StateLine:
     troubles = [(each.label, set(each.names)) for each in told if each.names]
     is_named = (line.label, set(line.names)) in troubles
-    if (is_named and line.since == "") or any(each.full_text == line.full_text for each in told):
-        return line._replace(label=None, text=None)
+    if (is_named and line.since == "") or any(each.short_text == line.short_text for each in told):
+        return line._replace(label=None, text=None, basis=None)
     if not is_named:
         return line
     is_unambiguous = line.since and is_alone and len(troubles) == 1

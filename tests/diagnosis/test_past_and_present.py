@@ -137,7 +137,7 @@ def test_a_fence_device_that_only_the_failed_actions_name_is_down(report_on):
 def test_a_constraint_left_by_a_move_is_something_to_do(report_on):
     pin = '<rsc_location id="cli-prefer-web" rsc="web" node="red" score="INFINITY"/>'
     report = report_on(cib=cib(constraints=pin))
-    assert report.state_lines[0].full_text == "Nothing is down"
+    assert report.state_lines[0].short_text == "Nothing is down"
     assert report.headline.reminder.resource == "web"
 
 
@@ -151,5 +151,5 @@ def test_a_preference_left_by_a_move_keeps_nothing_down(report_on):
 def test_a_node_in_maintenance_is_not_in_standby_and_nobody_watches_its_resources(report_on):
     mode = '<instance_attributes id="a"><nvpair id="m" name="maintenance" value="on"/></instance_attributes>'
     report = report_on(cib=cib(attributes=mode))
-    assert report.state_lines[0].full_text == "Nothing is reported down"
+    assert report.state_lines[0].short_text == "Nothing is reported down"
     assert any("red in maintenance" in line.full_text for line in report.state_lines)

@@ -50,7 +50,7 @@ def report_on(data):
 
 
 def first_line(data):
-    return [part.full_text for part in report_on(data).state_lines]
+    return [part.short_text for part in report_on(data).state_lines]
 
 
 def gaps(data):

@@ -154,7 +154,7 @@ STATE_CLAUSE = re.compile(
     r"|(?:is|are) (?:stopped|down|not started|not running|running (?:on|there|as)|up but|offline|online|in standby|in maintenance)))"
 )
 # No fact says that a service is dead while the cluster shows it as started, or that one instance of a clone is stopped.
-STATES_WITHOUT_A_FACT = {"short_lived.py": 1, "standby_and_maintenance.py": 1, "missing_resources.py": 1}
+STATES_WITHOUT_A_FACT = {"short_lived.py": 1, "missing_resources.py": 1}
 
 
 def own_states_in(source):

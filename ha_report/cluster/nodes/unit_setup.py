@@ -10,6 +10,7 @@ from typing import NamedTuple, TypeVar
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import TRUE
 from ha_report.cluster.model.node_system import Setting, UnitSetting
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.common.safe_regex import lazy_compile
@@ -29,6 +30,10 @@ _DEFAULT_VALUES = ("no", "0", "infinity")
 _EXEC_PROPERTY = lazy_compile(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
 _FILE_PROPERTY = lazy_compile(r"(.*) \(ignore_errors=(yes|no)\)")
 _OUTPUT_PATH = lazy_compile(r"(?:> ?| (?:-out|-keyout|--output)[ =])(/[\w./@+-]+)")
+_COMMAND_SETTINGS = ("ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost", "ExecStop", "ExecStopPost")
+_PRIVILEGED = lazy_compile(r"[-@:]*(?:\+|!(?!!))")  # the prefixes of systemd.service(5)
+_PREPARES = lazy_compile(r"\b(?:mkdir|touch|chown|chgrp|chmod|setfacl)\b")
+_PATH = lazy_compile(r"/[\w./@+-]+")
 _COMMAND_END = lazy_compile(r"""[;&|"']""")
 _PROGRAMS_WITH_TARGET = ("cp", "install", "ln", "mv", "rsync", "tee")
 _JOB_MESSAGE = lazy_compile(
@@ -72,6 +77,15 @@ class Unit(NamedTuple):
                 if words and words[0].lstrip("+-!").rpartition("/")[2] in _PROGRAMS_WITH_TARGET:
                     paths.append(words[-1])
         return paths
+
+    def is_used_only_as_root(self, path: str) -> bool:
+        """Say whether all commands that name a path ignore User=, and none of them prepares it for the service."""
+        start_only = self.get("PermissionsStartOnly")
+        are_helpers_root = start_only is not None and start_only.value.lower() in TRUE
+        naming = [each for each in self.all(*_COMMAND_SETTINGS) if path in _PATH.findall(each.value)]
+        if not naming or path in self.prepared_paths or any(_PREPARES.search(each.value) for each in naming):
+            return False
+        return all(_PRIVILEGED.match(each.value) or (are_helpers_root and each.name != "ExecStart") for each in naming)
 
     def get_property(self, name: str) -> Setting | None:
         """Return a property of `systemctl show`."""

@@ -183,3 +183,9 @@ def _change_part(data: ClusterData, group: Sequence[Change], time_us: int) -> Pa
     nodes = None if change.kind == KERNEL else listed(sorted(filter(None, last)))
     proof = quotes(data, (source for change in last.values() for source in change.sources))
     return Part(Aspect.CHANGED, Phrase("{change}.", change=describe_change(change, nodes, when)), proof)
+
+
+def command_part(data: ClusterData, command: Change) -> Part:
+    """Return the part that names the command with which somebody stopped a service."""
+    sentence = Phrase("{change} at {time}.", change=command.sentence, time=format_time(command.time_us))
+    return Part(Aspect.CHANGED, sentence, quotes(data, command.sources[:1]), is_trigger=True)

@@ -59,6 +59,9 @@ def probe_access(inquiry: Inquiry, path: str, wanted: str, accounts: tuple[str, 
     known = service_account(inquiry)
     name = known.name if known else "root"
     peer_account, account = accounts or (name, name)
+    unit = unit_name(inquiry.trouble.agent)
+    if unit and unit_on(inquiry.data, inquiry.node, unit).is_used_only_as_root(path):
+        peer_account = account = "root"
     made = {need.path for need in needs_of(inquiry.data, inquiry.node, inquiry.resource).paths("made")}
     answers = []
     for status, letter in _permissions_on_the_way(inquiry, path, wanted):

@@ -1,15 +1,17 @@
-"""Finds the processes that keep a directory or device busy, in the outputs of lsof and fuser."""
+"""Finds the processes that keep a directory or device busy, in the outputs of lsof, fuser and our collector."""
 
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configured_resources, machine_facts
 from ha_report.cluster.model.configuration import OpenFile
+from ha_report.cluster.model.core import Source
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.history.final_resources import final_resources
 from ha_report.history.nodes.node_views import may_be_same_node
+from ha_report.history.nodes.pending_waits import mount_users
 
 _MAX_NAMED_PROCESSES = 3
 # LVM's name for /dev/VOLUME_GROUP/VOLUME; a hyphen in either of them is doubled (build_dm_name() of LVM's libdm).
@@ -34,6 +36,9 @@ def path_users(data: ClusterData, resource: str | None, node: str | None, path: 
                 _is_at_or_below(open_file.path, directory) for directory in paths
             ):
                 by_process.setdefault((open_file.process, open_file.pid), open_file)
+    for user in mount_users(data, resource, node) if resource and node else ():
+        source = Source(user.line.file, user.line.line)
+        by_process.setdefault((user.program, user.pid), OpenFile(user.path, user.program, user.pid, node, source))
     return list(by_process.values())
 
 

@@ -1,66 +1,199 @@
-"""Finds services that died while they were not monitored: shown as started, but not in the node's list of processes.
+"""Finds when services stopped while the cluster did not watch them, by their units, their logs and their processes.
 
-Sources: heartbeat/* of resource-agents for the programs that agents start; ps(1).
+Sources: heartbeat/* of resource-agents for the programs that agents start; postmaster.c of PostgreSQL, mysqld.cc of
+MariaDB and server.c of Redis for their first and last words.
 """
 
 import re
-from collections.abc import Iterator
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
+from itertools import groupby
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import agent_of, agent_type
-from ha_report.cluster.model.core import RUNNING, Evidence, base_name
-from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
+from ha_report.cluster.cluster_data import ClusterData, Window
+from ha_report.cluster.config.lookups import agent_type, configured_resources, is_promotable, resource_of
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_by, time_or_end
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import ResourceState, Source, base_name
+from ha_report.cluster.nodes.unit_setup import unit_name, unit_on, with_unit_name
+from ha_report.cluster.time_tolerances import ONE_COLLECTION, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.model import RUNNING_STATES, Observation, PeriodCause, State
+from ha_report.history.nodes.last_look import is_current, process_lines
+from ha_report.history.statuses import statuses
+from ha_report.history.time_bounds import is_later
+from ha_report.history.unwatched_periods import has_unwatched_periods, unwatched_periods
+from ha_report.logs.reader.merged_logs import log_reader
 
-_APACHE, _MYSQL, _POSTGRESQL = r"httpd|apache2", r"mysqld|mariadbd", r"postgres|postmaster"
+_APACHE, _MYSQL, _POSTGRESQL, _REDIS = (
+    r"httpd|apache2",
+    r"mysqld|mariadbd",
+    r"postgres|postmaster",
+    r"(?:redis|valkey)-server",
+)
 # By the last part of the agent's name, which for a systemd unit is that of the unit.
 _PROGRAMS = {
     "apache": _APACHE, "apache2": _APACHE, "httpd": _APACHE, "nginx": "nginx", "mysql": _MYSQL, "mysqld": _MYSQL, "mariadb": _MYSQL,
     "pgsql": _POSTGRESQL, "pgsqlms": _POSTGRESQL, "postgresql": _POSTGRESQL, "named": "named", "squid": "squid", "haproxy": "haproxy",
+    "redis": _REDIS, "galera": _MYSQL,
 }  # fmt: skip
-_PROCESS_LIST_FILE = "/sysstats.txt"  # of crm report and of ha-report collect
-_PS_HEADER = lazy_compile(r"^\s*(?:USER\s+)?PID\s.*(?:COMMAND|CMD)\s*$")
-_MAX_LINES = 20_000
+_STOP_OR_START = {
+    _POSTGRESQL: lazy_compile(r"received \w+ shutdown request|(?P<start>database system is ready to accept)"),
+    _MYSQL: lazy_compile(r": Normal shutdown|(?P<start>: ready for connections)"),
+    _REDIS: lazy_compile(r"is now ready to exit|(?P<start>Ready to accept connections)"),
+}
 
 
-class DeadService(NamedTuple):
-    """A resource that is shown as started on a node where none of its processes runs."""
+class Sighting(NamedTuple):
+    """A line that shows whether a service ran."""
+
+    time_us: int | None
+    runs: bool
+    source: Source
+    is_exact: bool = True  # False: it became so at some earlier time
+
+
+class UnwatchedStop(NamedTuple):
+    """A time in which a service did not run, while the cluster took it for started."""
 
     resource: str
     node: str
-    evidence: tuple[Evidence, ...]
+    role: str
+    stop: Sighting
+    start: Sighting | None = None  # None: it is still stopped
+
+    def refutes(self, running: Observation) -> bool:
+        """Say whether a status or the scheduler is wrong to show the service as running."""
+        time_us, end_us = running.time_us, self.start.time_us if self.start else None
+        if running.operation:
+            return False
+        if time_us is None:
+            return end_us is None
+        since_us = (self.stop.time_us or START_OF_TIME) - (ROUNDING if self.stop.is_exact else ONE_COLLECTION)
+        return since_us <= time_us < (end_us or END_OF_TIME)
+
+    def observations(self) -> Iterator[Observation]:
+        """Yield what the history has to know."""
+        state = State.PROMOTED if self.role == "Promoted" else State.RUNNING
+        running = Observation(None, self.resource, self.node, state, self.stop.source, role=self.role)
+        stopped = running._replace(time_us=self.stop.time_us, state=State.STOPPED, role=None)
+        if self.stop.is_exact and self.stop.time_us:
+            yield running._replace(time_us=self.stop.time_us - ROUNDING - 1, is_exact=False)
+            yield stopped._replace(operation="stop", cause=PeriodCause.REQUEST)
+        else:
+            yield stopped._replace(is_exact=False)
+        if self.start:
+            yield running._replace(time_us=self.start.time_us, source=self.start.source, operation="start")
 
 
-def dead_services(data: ClusterData) -> Iterator[DeadService]:
-    """Yield the unmanaged resources that are shown as started on a node where their unit or program is not running."""
-    for state in data.resources:
-        if state.managed is not False or state.role not in RUNNING or state.node is None:
-            continue
-        agent = agent_of(data, state.id, state.agent)
-        unit = unit_name(agent)
-        if unit and (active := unit_on(data, state.node, unit).get_property("ActiveState")):
-            if active.value in ("inactive", "failed"):
-                yield DeadService(base_name(state.id), state.node, (data.quotes.evidence(active.source),))
-            continue
-        kind = agent_type(agent)
-        if kind is None or not (program := _PROGRAMS.get(kind)):
-            continue
-        lines = _process_list_lines(data, state.node)
-        if lines and not any(re.search(rf"(?<![\w-])(?:{program})(?![\w-])", line.text) for line in lines):
-            yield DeadService(base_name(state.id), state.node, tuple(lines[:1]))
+def find_unwatched_stops(data: ClusterData, results: Sequence[Observation]) -> Iterator[UnwatchedStop]:
+    """Yield the stops that none of the cluster's `results` has noticed."""
+    status = max(reversed(statuses(data)), key=lambda each: not each.is_cib, default=None)
+    shown = (row for row in (status.snapshot.resources if status else ()) if row.runs and not row.failed)
+    rows = {(base_name(row.id), row.node): row for row in shown if row.node}
+    if not (has_unwatched_periods(data) or any(row.managed is False for row in rows.values())):
+        return
+    by_instance = grouped(sorted(results, key=time_or_end), lambda result: (result.resource, result.node))
+    for resource, node in dict.fromkeys([*rows, *by_instance]):
+        instance = _Instance(data, resource, node, by_instance.get((resource, node), []), rows.get((resource, node)))
+        yield from instance.stops(status.time_us if status else None)
 
 
-def _process_list_lines(data: ClusterData, node: str) -> list[Evidence]:
-    """Return the list of processes of a node, its header first; nothing if no file has it."""
-    for entry in data.inputs:
-        if (
-            entry.is_whole
-            and entry.path.endswith(_PROCESS_LIST_FILE)
-            and (entry.node == node or entry.path.endswith(f"{node}{_PROCESS_LIST_FILE}"))
-        ):
-            lines = data.quotes.line_range(entry.path, 1, _MAX_LINES)
-            header = next((number for number, line in enumerate(lines) if _PS_HEADER.match(line.text)), None)
-            if header is not None:
-                return list(lines[header:])
-    return []
+class _Instance:
+    """A resource on one node, with its results in order of time, and its row if the last status shows it running."""
+
+    def __init__(
+        self, data: ClusterData, resource: str, node: str, results: Sequence[Observation], row: ResourceState | None
+    ) -> None:
+        self._data, self._resource, self._node, self._results, self._row = data, resource, node, results, row
+        described = resource_of(data, resource) or row  # `agent_of` needs the last state, which follows from this
+        self._agent = described.agent if described else None
+        self._unit = unit_name(self._agent)
+        self._program = _PROGRAMS.get(agent_type(self._agent) or "")
+
+    def stops(self, status_us: int | None) -> Iterator[UnwatchedStop]:
+        """Yield the stops that a start has ended, and the one that lasts."""
+        for period in unwatched_periods(self._data, self._resource, self._node):
+            yield from (stop for stop in self._logged_stops(period) if stop.start)
+        if self._row and self._row.managed is False and (lasting := self._lasting_stop(status_us)):
+            yield lasting
+
+    def _lasting_stop(self, status_us: int | None) -> UnwatchedStop | None:
+        role = self._role_at(END_OF_TIME)
+        last_result_us = self._results[-1].time_us if self._results else None
+        if role is None or (status_us and is_later(last_result_us, status_us + ROUNDING)):
+            return None
+        look = self._look(status_us, role)
+        if look and look.runs:
+            return None
+        last = next(reversed([*self._logged_stops(Window(last_result_us, None))]), None)
+        if last and last.start is None:
+            return last if look or self._unit else None  # a server that is started by hand may log elsewhere
+        is_back = last and last.start and status_us and is_later(last.start.time_us, status_us)
+        return UnwatchedStop(self._resource, self._node, role, look) if look and not is_back else None
+
+    def _logged_stops(self, period: Window) -> Iterator[UnwatchedStop]:
+        sightings = self._of_unit(self._unit, period) if self._unit else self._of_server(period)
+        changes = [next(alike) for _, alike in groupby(sightings, lambda sighting: sighting.runs)]
+        for stop, start in zip(changes, [*changes[1:], None], strict=False):
+            role = self._role_at(time_or_end(stop))
+            noticed = self._results[bisect_left(self._results, time_or_end(stop), key=time_or_end) :][:1]
+            is_unnoticed = not noticed or (start and time_or_end(start) < time_or_end(noticed[0]))
+            if role and is_unnoticed and not stop.runs:
+                yield UnwatchedStop(self._resource, self._node, role, stop, start)
+
+    def _role_at(self, time_us: int) -> str | None:
+        """Return the role that the cluster assumed; None if it did not take the resource for running here."""
+        index = bisect_left(self._results, time_us, key=time_or_end)
+        if self._row and index == len(self._results):
+            return self._row.role
+        first_checks = [result for result in self._results[:1] if result.operation == "monitor"]
+        result = self._results[index - 1] if index else next(iter(first_checks), None)
+        if result is None or result.state not in RUNNING_STATES:
+            return None
+        return result.role or ("Unpromoted" if is_promotable(self._data, self._resource) else "Started")
+
+    def _of_unit(self, unit: str, period: Window) -> list[Sighting]:
+        data, node, (begin_us, end_us) = self._data, self._node, period
+        ends = logged_by(data, node, begin_us or START_OF_TIME, end_us or END_OF_TIME, "unit-stopped", "unit-failed")
+        own = (end for end in ends if unit_name(f"systemd:{end.value}") == unit)
+        stops = [Sighting(end.time_us, runs=False, source=Source(end.file, end.line)) for end in own]
+        if not stops:
+            return []
+        messages = log_reader(data).messages(
+            Window(stops[0].time_us, end_us), [node], own_logs=lambda _: False, near_words=("started ", "finished ")
+        )
+        starts = (
+            Sighting(message.time_us, runs=True, source=message.source)
+            for message in messages
+            if message.program == "systemd"
+            if with_unit_name(data, node, message.text).startswith((f"Started {unit}", f"Finished {unit}"))
+        )
+        return sorted([*stops, *starts], key=time_or_end)
+
+    def _of_server(self, period: Window) -> list[Sighting]:
+        """Read a database's own log.  Those of several servers of one kind cannot be told apart."""
+        pattern = _STOP_OR_START.get(self._program or "")
+        if pattern is None:
+            return []
+        programs = {each.id: _PROGRAMS.get(agent_type(each.agent) or "") for each in configured_resources(self._data)}
+        if list(programs.values()).count(self._program) > 1:
+            return []
+        reader = log_reader(self._data)
+        files = {name for name, log in reader.logs.items() if log.is_of_services}
+        return [
+            Sighting(message.time_us, runs=bool(match["start"]), source=message.source)
+            for message in reader.messages(period, [self._node], files=files)
+            if (match := pattern.search(message.text))
+        ]
+
+    def _look(self, time_us: int | None, role: str) -> Sighting | None:
+        """Return whether its unit or program ran when the files were collected; None if they do not tell."""
+        active = unit_on(self._data, self._node, self._unit).get_property("ActiveState") if self._unit else None
+        if active and is_current(self._data, active.source.file):
+            return Sighting(time_us, active.value not in ("inactive", "failed"), active.source, is_exact=False)
+        has_server = self._program and (agent_type(self._agent) != "galera" or role == "Promoted")
+        if not has_server or not (lines := process_lines(self._data, self._node)):
+            return None
+        runs = any(re.search(rf"(?<![\w-])(?:{self._program})(?![\w-])", line.text) for line in lines)
+        return Sighting(time_us, runs, Source(lines[0].file, lines[0].line), is_exact=False)

@@ -152,7 +152,7 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
         return onset[0].kind is not FactKind.FAILED and all(map(is_fencing, explained))
     # After a failed operation, "web is stopped" without a cause only says how the resource fared afterwards.
     is_mere_outcome = onset[0].kind is FactKind.FAILED and finding.resource and finding.claim.lacks_cause
-    if is_mere_outcome:
+    if is_mere_outcome or finding.claim.at_end.is_pending:
         return False
     placing = (fact_id for fact_id in finding.claim.links.placed_by if fact_id not in finding.claim.links.long_standing)
     return not _opening_facts(data, incident.number).isdisjoint(placing)

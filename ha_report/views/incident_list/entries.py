@@ -10,6 +10,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.planned_stops import planned_stop_before
+from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.interventions import was_carrying_out
@@ -77,7 +78,7 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
     main, downtimes, so_far = incident.main_outage, incident.downtimes, None
     downtimes |= dict.fromkeys(services_without_downtime(data, incident), Bounds())
     if incident.is_planned:
-        downtimes |= dict.fromkeys(unmanaged_services(data, incident.facts), Bounds())
+        downtimes = dict.fromkeys(unmanaged_services(data, incident.facts), Bounds()) | downtimes
     if main and main.end is None:
         so_far = incident.downtime_so_far(main.service)
     by_service = map(ServiceDowntime._make, downtimes.items())
@@ -143,4 +144,5 @@ def _response(data: ClusterData, account: IncidentAccount) -> str:
         words.append(Phrase("fenced {nodes}", nodes=listed(fenced)))
     elif unfenced:
         words.append(Phrase("could not fence {nodes}", nodes=listed(unfenced)))
-    return Phrase.joined([*words, *(link.brief for link in account.links if link.brief)], ", ")
+    by_cluster = (link for link in account.links if unwatched_lines(data).isdisjoint(link.statement.sources))
+    return Phrase.joined([*words, *(link.brief for link in by_cluster if link.brief)], ", ")

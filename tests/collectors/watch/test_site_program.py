@@ -83,3 +83,4 @@ def test_an_automatic_collection_can_leave_out_the_traces(options, tmp_path, mon
     (tmp_path / "bundles").mkdir()
     assert CliRunner().invoke(watch.watch, ["gather", *options], input="db start on node02\n").exit_code == 0
     assert [word for word in passed if "vendor-traces" in word] == options
+    assert "--no-ask-databases" in passed

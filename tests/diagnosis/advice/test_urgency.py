@@ -99,7 +99,7 @@ def test_a_healthy_cluster_with_a_node_in_standby_is_reminded_of_it(tmp_path, no
     shown.write_text(shown.read_text().partition("Failed Resource Actions")[0])
     report = report_on(folder)
     assert report.headline.is_healthy
-    assert report.state_lines[0].full_text == "Nothing is down"
+    assert report.state_lines[0].short_text == "Nothing is down"
     for text in (render(report), ticket.render(report), "\n".join(full_view.lines(report, colour=False))):
         assert ("pcs node unstandby node01" in text) == (reminder is not None)
     if reminder:

@@ -61,7 +61,7 @@ def verdict(made, *findings):
     ],
 )  # fmt: skip
 def test_the_answer_counts_only_what_the_status_shows(changes, expected):
-    assert [part.full_text for part in answer(**changes)] == expected
+    assert [part.short_text for part in answer(**changes)] == expected
 
 
 def test_resources_of_a_split_cluster_are_not_counted():

@@ -33,7 +33,7 @@ SPLIT = Members(2, 2, sides=(("node01",), ("node02",)))
 
 def shown(has_failures=False, **changes):
     return [
-        part.full_text
+        part.short_text
         for part in state_lines_of(
             cluster_data([]),
             CALM._replace(**changes),
@@ -139,7 +139,7 @@ def test_the_state_precedes_the_headline_and_the_headline_the_steps():
 @pytest.mark.parametrize(("node", "answer"), [("node02", "Nothing is down"), ("node01", "Nothing is reported down")])
 def test_a_service_that_runs_where_it_has_an_error_may_be_out_of_reach(node, answer):
     report = build_report(nic_none(), [NO_ROUTE._replace(node=node)], version=VERSION)
-    assert report.state_lines[0].full_text == answer
+    assert report.state_lines[0].short_text == answer
 
 
 def test_each_text_can_be_found_by_the_translators():

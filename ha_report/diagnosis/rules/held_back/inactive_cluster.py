@@ -355,6 +355,12 @@ def _steps_to_start_other_nodes(data: ClusterData, missing: Sequence[str]) -> St
             ),
             LINKS.on(Place.EACH_NODE),
         ),
+        Step.caution(
+            Phrase(
+                'Do not end the wait with "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1" unless the missing nodes'
+                " cannot come back, and you have made sure that they are powered off."
+            )
+        ),
     )
 
 

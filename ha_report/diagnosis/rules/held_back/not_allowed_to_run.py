@@ -11,6 +11,7 @@ from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence, base_name
+from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.common.phrases import listed
 from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
@@ -56,10 +57,13 @@ from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
     manual_setting_of,
     unmanaged_running_findings,
 )
+from ha_report.diagnosis.rules.held_back.stopped_unwatched import unwatched_stop_findings
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import ticket_and_promotion_findings
 from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_node_findings, unpromotable_replica_findings
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
+from ha_report.facts.model import FactKind
+from ha_report.facts.unwatched_stops import lasting_unwatched_stops
 from ha_report.history.conflicting_memberships import lacks_quorum_by_split
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
@@ -90,7 +94,11 @@ def start_refused(data: ClusterData) -> Iterator[Finding]:
     if cluster_findings:
         yield from cluster_findings
         return
-    stopped = _stopped_without_failure(data)
+    yield from unwatched_stop_findings(data)
+    unwatched = {stop.resource for stop in lasting_unwatched_stops(data)}
+    stopped = [
+        name for name in _stopped_without_failure(data) if name not in unwatched and not _fences_last_node(data, name)
+    ]
     is_split = lacks_quorum_by_split(data)  # another rule reports this, with these resources
     findings = [] if is_split else [*no_quorum_findings(data, stopped, failed_resources_without_quorum(data))]
     findings += [*all_standby_findings(data, stopped), *stop_all_findings(data, stopped)]
@@ -132,6 +140,14 @@ def start_refused(data: ClusterData) -> Iterator[Finding]:
         # A notice on another resource, such as a disabled one, does not say what these wait for.
         noticed = {name for finding in findings for name in (finding.resource, *finding.claim.resources)}
         yield from _notification_findings(data, [name for name in stopped if name not in noticed])
+
+
+def _fences_last_node(data: ClusterData, name: str) -> bool:
+    """Say whether a fence device is banned from the only node that is left, as the one that fences it usually is."""
+    online, present = [node.name for node in data.nodes if not node.is_offline], present_state(data)
+    if not (len(online) == 1 < len(data.nodes) and name in present.fence_devices_down and len(fence_devices(data)) > 1):
+        return False
+    return [ban.node for ban in present.facts_of_resource(name, FactKind.BANNED) if ban.constraint] == online
 
 
 def _stopped_without_failure(data: ClusterData) -> list[str]:

@@ -10,7 +10,6 @@ from ha_report.cluster.config.lookups import properties_of, property_source
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import FALSE, TRUE, Evidence
-from ha_report.common.phrases import listed
 from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
@@ -24,12 +23,11 @@ from ha_report.evidence.adjacent import setting_in_file
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.model import FactKind, ids_of
-from ha_report.history.nodes.unmonitored_services import DeadService, dead_services
+from ha_report.facts.unwatched_stops import lasting_unwatched_stops
 from ha_report.history.operations.folded_failures import failures
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.reader.status_lines import status_line_of
-from ha_report.results.command import Command
 from ha_report.results.finding import Claim, Finding
 from ha_report.results.step import Step
 from ha_report.wording.statements import describe_state
@@ -121,8 +119,7 @@ def maintenance_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
         setting = None
     node_commands = (command for node in nodes for command in node_command(data, "unmaintenance", node))
     end_commands = set_property(data, *setting) if setting else tuple(node_commands)
-    if dead := list(dead_services(data)):
-        yield _unnoticed_failure_finding(data, dead, end_commands)
+    if lasting_unwatched_stops(data) and not stopped:  # the finding on that stop names the maintenance
         return
     source = property_source(data, "maintenance-mode", "is-managed-default")
     down = stopped if is_cluster_wide or is_unmanaged_by_default else []
@@ -160,39 +157,3 @@ def maintenance_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
         ),
     )
     yield decided_finding(data, trouble, draft, offer)
-
-
-def _unnoticed_failure_finding(
-    data: ClusterData, dead: list[DeadService], end_commands: tuple[Command, ...]
-) -> Finding:
-    """Return the finding that services died unnoticed, as the cluster monitors nothing in maintenance mode."""
-    trouble = trouble_of_refusal(data, [dead[0].resource], node=dead[0].node)
-    offer = state_cause(
-        Phrase(
-            "{resources} is not running, though the status shows it as started: the cluster is in maintenance and"
-            " monitors nothing",
-            resources=listed(
-                Phrase("{resource} on {node}", resource=service.resource, node=service.node) for service in dead
-            ),
-        ),
-        LIKELY,
-        Phrase(
-            "It was not running when the files were collected. In maintenance mode, the cluster does not restart it."
-        ),
-    )
-    draft = Finding(
-        evidence=(
-            *quotes(data, [property_source(data, "maintenance-mode", "is-managed-default")]),
-            *(line for service in dead for line in service.evidence),
-            *status_line_of(data, dead[0].resource, "tarted"),
-        ),
-        steps=(
-            Step.run(
-                Phrase(
-                    "Once all maintenance work is finished, turn off maintenance mode. The cluster then restarts the service:"
-                ),
-                *end_commands,
-            ),
-        ),
-    )
-    return decided_finding(data, trouble, draft, offer)

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import outermost_resource
 from ha_report.cluster.config.lookups import parents_of, resource_of, states_of
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import ConfiguredResource
@@ -18,12 +19,14 @@ from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import manage, start, watch
+from ha_report.diagnosis.advice.unmanaged import holds_on
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.evidence.adjacent import setting_of_resource
+from ha_report.facts.unwatched_stops import lasting_unwatched_stops
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.reader.pasted_text import pasted_text
@@ -97,6 +100,8 @@ def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
         return
     maintenance_nodes = present_state(data).maintenance_nodes
     states = [state for state in data.resources if _is_running_unmanaged(state) and state.node not in maintenance_nodes]
+    told = {outermost_resource(data, stop.resource) for stop in lasting_unwatched_stops(data)}
+    states = [state for state in states if outermost_resource(data, base_name(state.id)) not in told]
     stopping = _pending_stop_evidence(data) if states else ()
     if not states or (len(states) == len([state for state in data.resources if state.runs]) and not stopping):
         return
@@ -125,7 +130,7 @@ def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
     offer = state_cause(
         title,
         LIKELY,
-        Phrase.joined([Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."), waits]),
+        Phrase.joined([Phrase("The cluster does not stop a resource that is unmanaged or in maintenance."), waits]),
     )
     draft = Finding(
         severity="error" if stopping else "warning",
@@ -137,7 +142,9 @@ def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
                     " service that has failed in the meantime is recovered:",
                     resources=listed(names),
                 ),
-                *(command for name in names for command in manage(data, name)),
+                *dict.fromkeys(
+                    command for name in names for hold in holds_on(data, name, None) for command in hold.commands
+                ),
             ),
             Step(
                 Phrase(

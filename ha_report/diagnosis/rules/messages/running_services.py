@@ -30,6 +30,8 @@ from ha_report.evidence.lasting_pauses import lasting_pause
 from ha_report.evidence.repeated_errors import repeated_error
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.evidence.unnoticed.all_faults import unnoticed_faults
+from ha_report.evidence.unnoticed.model import Ailment
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.knowledge.confidence import LIKELY
@@ -52,7 +54,7 @@ def service_repeats_error(data: ClusterData, findings: Sequence[Finding]) -> Ite
     explained = {finding.resource for finding in findings if finding.claim.at_end.lacks_redundancy}
     explained &= {gap.resource for gap in lasting_gaps(data)}
     for run in all_run_intervals(data):
-        if run.end_us is not None or run.resource in explained:
+        if run.end_us is not None or run.resource in explained or _has_known_fault(data, run):
             continue
         if repeats := repeated_error(data, run, partial(_is_fault, data, run)):
             yield _finding(data, run, repeats, *_causes(data, run, repeats))
@@ -64,12 +66,22 @@ def service_paused(data: ClusterData) -> Iterator[Finding]:
     if not any(name.endswith(SERVICE_LOGS_FILE) for name in log_reader(data).logs):
         return
     for run in all_run_intervals(data):
-        if run.end_us is None and (pause := lasting_pause(data, run)):
+        if (
+            run.end_us is None
+            and (run.resource, run.node) not in unnoticed_faults(data)
+            and (pause := lasting_pause(data, run))
+        ):
             state = running_clause(data, [run.resource], [run.node])
             clause = Phrase("{state}, but has logged: {words}", state=state, words=clause_of(clue_of(pause).text))
             details = still_paused_sentence(pause)
             finding = _finding(data, run, [pause], inferred_cause(clause, LIKELY, details, basis=Basis.QUOTED))
             yield finding._replace(steps=tuple(_steps_to_end_jobs(data, run, pause)) or finding.steps)
+
+
+def _has_known_fault(data: ClusterData, run: RunInterval) -> bool:
+    """Say whether its errors only follow from what another rule reports."""
+    fault = unnoticed_faults(data).get((run.resource, run.node))
+    return fault is not None and fault.ailment in (Ailment.COMMITS_WAIT, Ailment.NO_SLOTS, Ailment.SETTING_TOO_LOW)
 
 
 def _steps_to_end_jobs(data: ClusterData, run: RunInterval, pause: LogMessage) -> Iterator[Step]:

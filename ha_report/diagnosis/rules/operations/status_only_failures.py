@@ -31,6 +31,7 @@ from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import HoldCause
+from ha_report.history.nodes.pending_waits import wait_of
 from ha_report.history.operations.agent_log import agent_line_message
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
@@ -39,7 +40,7 @@ from ha_report.history.remaining_effects import starts_under_way
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import status_lines_with_marks
-from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part, StateAtEnd, Topic
 from ha_report.results.step import Purpose, Step
 
 
@@ -47,9 +48,9 @@ from ha_report.results.step import Purpose, Step
 def start_pending(data: ClusterData) -> Iterator[Finding]:
     """Say that a start has been running for some time, and had not ended when the last status was taken."""
     for start, length_us in starts_under_way(data):
-        if length_us < DEFAULT_TIMEOUT:
-            continue
         name, node = start.base_resource, start.node or start.writer
+        if length_us < DEFAULT_TIMEOUT or wait_of(data, name, str(node), "start"):
+            continue
         words = {"resource": name, "node": node, "length": duration_text(length_us / SECOND, math.floor)}
         messages = [(line, agent_line_message(line)) for line in agent_lines_since(data, start)[-1:]]
         unended = (fact for fact in facts_of_resource(data, name, *OUTAGES) if not is_after(start, fact.span[1]))
@@ -71,6 +72,7 @@ def start_pending(data: ClusterData) -> Iterator[Finding]:
             ),
             evidence=(*quotes(data, [start]), *status_lines_with_marks(data, name, "Starting")),
             steps=tuple(unread_log_steps(data, name, node, start.time_us)),
+            claim=Claim(at_end=StateAtEnd(is_pending=True)),
         )
         stalled = stalled_finding(
             data, "start", draft._replace(resource=name, node=node, time=utc(start.time_us)), offer.details

@@ -1,0 +1,58 @@
+"""Builds the state lines on what was checked beyond Pacemaker's status, and on what an all-clear rests on."""
+
+from collections.abc import Iterable, Iterator
+
+from ha_report.answer.outage_names import service_name
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import base_name
+from ha_report.common.translation import Phrase
+from ha_report.evidence.unnoticed.all_faults import unnoticed_faults
+from ha_report.evidence.unnoticed.model import PAUSES
+from ha_report.history.nodes.database_samples import database_looks
+from ha_report.history.service_state_model import ServiceState
+from reports.summary.answer_data import StateLine
+from reports.text.formatting import list_text
+
+
+def ailing_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    """Yield the instances that run, but do not or may not do their work."""
+    if failing := [each[:2] for each in state.ailing if each.stops_clients]:
+        yield StateLine("bad", Phrase("Running, but failing its clients"), _instances_text(failing))
+    if doubtful := [each[:2] for each in state.ailing if not each.stops_clients]:
+        yield StateLine("doubtful", Phrase("Running, but may not work"), _instances_text(doubtful))
+    if paused := [instance for instance, fault in unnoticed_faults(data).items() if fault.ailment in PAUSES]:
+        yield StateLine("doubtful", Phrase("Replay paused"), _instances_text(paused))
+
+
+def all_clear_basis(data: ClusterData) -> str:
+    """Return what "Nothing is down" rests on."""
+    answered = dict.fromkeys(resource for (resource, _), look in database_looks(data).items() if look.has_answered)
+    unmanaged = (base_name(row.id) for row in data.resources if row.runs and row.managed is False)
+    sources = Phrase("Pacemaker's monitors")
+    if names := list(dict.fromkeys(service_name(data, name) for name in unmanaged if is_user_service(data, name))):
+        sources = Phrase("Pacemaker's monitors (which may not cover {names})", names=list_text(names))
+    if answered:
+        sources = Phrase("{monitors} and a status query to {names}", monitors=sources, names=list_text(list(answered)))
+    return Phrase("according to {sources}; no client was tried", sources=sources)
+
+
+def unasked_lines(data: ClusterData) -> Iterator[StateLine]:
+    """Yield the databases that were to be asked, and could not be."""
+    results = {instance: look.last.text("result") for instance, look in database_looks(data).items()}
+    unasked = [instance for instance, result in results.items() if result.startswith("unasked: ")]
+    for result, instances in grouped(unasked, results.__getitem__).items():
+        text = Phrase("{names} ({reason})", names=_instances_text(instances), reason=result.removeprefix("unasked: "))
+        yield StateLine("plain", Phrase("Not looked at"), text)
+
+
+def _instances_text(instances: Iterable[tuple[str, str]]) -> str:
+    by_resource = grouped(instances, lambda instance: instance[0])
+    return Phrase.joined(
+        (
+            Phrase("{resource} on {node}", resource=resource, node=list_text([node for _, node in own]))
+            for resource, own in by_resource.items()
+        ),
+        "; ",
+    )

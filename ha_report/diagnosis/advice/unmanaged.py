@@ -1,0 +1,53 @@
+"""Finds the settings that take a resource out of the cluster's hands, and the commands that end them."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import configurations, properties_of, resource_and_parents
+from ha_report.cluster.model.core import FALSE, TRUE
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice.nodes import node_command, set_property
+from ha_report.diagnosis.advice.resources import manage, set_default, set_meta
+from ha_report.incidents.present_state import present_state
+from ha_report.results.command import Command
+
+
+class Hold(NamedTuple):
+    """One such setting."""
+
+    clause: str  # "g_web is in maintenance"
+    commands: tuple[Command, ...]
+
+
+def holds_on(data: ClusterData, resource: str, node: str | None) -> list[Hold]:
+    """Return all that apply to an unmanaged resource, the widest first."""
+    holds = [*_cluster_holds(data), *_node_holds(data, node), *_resource_holds(data, resource)]
+    return holds or [Hold(Phrase("{name} is not managed", name=resource), manage(data, resource))]
+
+
+def _cluster_holds(data: ClusterData) -> Iterator[Hold]:
+    clause, properties = Phrase("the cluster is in maintenance"), properties_of(data)
+    if properties.get("maintenance-mode", "").lower() in TRUE:
+        yield Hold(clause, set_property(data, "maintenance-mode", "false"))
+    if properties.get("is-managed-default", "").lower() in FALSE:
+        yield Hold(clause, set_property(data, "is-managed-default", "true"))
+
+
+def _node_holds(data: ClusterData, node: str | None) -> Iterator[Hold]:
+    if node and node in present_state(data).maintenance_nodes:
+        yield Hold(Phrase("{name} is in maintenance", name=node), node_command(data, "unmaintenance", node))
+
+
+def _resource_holds(data: ClusterData, resource: str) -> Iterator[Hold]:
+    defaults = next((each.rsc_defaults for each in configurations(data)), {})
+    if defaults.get("maintenance", "").lower() in TRUE:
+        yield Hold(Phrase("{name} is in maintenance", name=resource), set_default(data, "maintenance", "false"))
+    if defaults.get("is-managed", "").lower() in FALSE:
+        yield Hold(Phrase("{name} is not managed", name=resource), set_default(data, "is-managed", "true"))
+    for level in reversed(list(resource_and_parents(data, resource))):
+        if level.meta.get("maintenance", "").lower() in TRUE:
+            commands = set_meta(data, level.id, "maintenance", "false")
+            yield Hold(Phrase("{name} is in maintenance", name=level.id), commands)
+        if level.meta.get("is-managed", "").lower() in FALSE:
+            yield Hold(Phrase("{name} is not managed", name=level.id), manage(data, level.id))

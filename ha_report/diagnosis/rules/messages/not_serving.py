@@ -1,0 +1,214 @@
+"""Services whose monitors pass, although their nodes or their own answers show that they do not work."""
+
+import math
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import outermost_resource
+from ha_report.common.phrases import listed
+from ha_report.common.reasons import with_reason
+from ha_report.common.times import utc
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice import cluster_daemons
+from ha_report.diagnosis.advice.command_template import CommandTemplate
+from ha_report.diagnosis.advice.database_clients import client_values
+from ha_report.diagnosis.advice.fixed_commands import databases
+from ha_report.diagnosis.advice.resources import restart
+from ha_report.diagnosis.cause import Cause
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.unnoticed.all_faults import stops_clients, unnoticed_faults
+from ha_report.evidence.unnoticed.model import Ailment, UnnoticedFault
+from ha_report.knowledge.confidence import CERTAIN
+from ha_report.results.command import Command
+from ha_report.results.finding import WHAT_LED_TO_IT, Claim, Finding, StateAtEnd
+from ha_report.results.step import Step, StepKind
+
+_MEGABYTE = 1 << 20
+_HEADROOM = 1.25  # of a new maxmemory, over what is in use
+
+
+@rule("service-not-serving")
+def service_not_serving(data: ClusterData) -> Iterator[Finding]:
+    """Say that a running service is suspended, refuses writes or connections, lets commits wait, or does not replay."""
+    faults = unnoticed_faults(data)
+    for (resource, node), fault in faults.items():
+        if fault.ailment is Ailment.FLOW_CONTROL and fault.culprit != node and (resource, fault.culprit) in faults:
+            continue  # the finding on that member covers all
+        is_note = fault.ailment is Ailment.REPLAY_PAUSED  # backups do that on purpose
+        lesser = "notice" if is_note else "warning"
+        draft = Finding(
+            severity="error" if stops_clients(data, resource, node) else lesser,
+            node=node,  # and no resource, as it explains none of its failures or outages
+            time=utc(fault.time_us),
+            evidence=fault.proof,
+            claim=Claim(at_end=StateAtEnd(is_live_warning=not is_note)),
+        )
+        trouble = trouble_of_state(resource=resource, node=node, time_us=fault.time_us)
+        cause = _CAUSES[fault.ailment](_Instance(data, resource, node, fault))
+        yield decided_finding(data, trouble, draft, cause)
+
+
+class _Instance(NamedTuple):
+    """An instance with its fault."""
+
+    data: ClusterData
+    resource: str
+    node: str
+    fault: UnnoticedFault
+
+    @property
+    def words(self) -> dict[str, str]:
+        return {"resource": self.resource, "node": self.node}
+
+    def command(self, template: CommandTemplate, **values: str) -> Command:
+        return template.fill(**client_values(self.data, self.resource) | values).on(self.node)
+
+
+def _cause(title: str, *steps: Step, details: str = "", is_known: bool = True) -> Cause:
+    question = None if is_known else WHAT_LED_TO_IT
+    return state_cause(title, CERTAIN, details, open_question=question)._replace(fix=steps)
+
+
+def _commits_wait(instance: _Instance) -> Cause:
+    title = Phrase("Commits of {resource} on {node} wait for a synchronous standby", **instance.words)
+    if instance.fault.pids:
+        why = Phrase("its WAL sender (pid {pids}) is suspended", pids=listed(instance.fault.pids))
+        return _cause(with_reason(title, why), _continuing(instance))
+    sentence = Phrase("Find the standby that is missing or does not confirm. The commits end once it follows again:")
+    return _cause(title, Step.search(sentence, instance.command(databases.POSTGRESQL_STANDBYS)), is_known=False)
+
+
+def _suspended(instance: _Instance) -> Cause:
+    title = Phrase(
+        "A signal has suspended a process of {resource} on {node} (pid {pids})",
+        pids=listed(instance.fault.pids),
+        **instance.words,
+    )
+    return _cause(title, _continuing(instance))
+
+
+def _continuing(instance: _Instance) -> Step:
+    commands = (cluster_daemons.CONTINUE_PROCESS.fill(pid=pid).on(instance.node) for pid in instance.fault.pids)
+    return Step.run(Phrase("Let the suspended process of {resource} on {node} continue:", **instance.words), *commands)
+
+
+def _read_only(instance: _Instance) -> Cause:
+    words = {"mount": instance.fault.culprit, **instance.words}
+    sentence = Phrase(
+        "Make {mount} writable again on {node}. If a disk error made it read-only, check the file system first.",
+        **words,
+    )
+    return _cause(
+        Phrase("{mount}, the file system of {resource}, is read-only on {node}", **words),
+        Step(sentence),
+        is_known=False,
+    )
+
+
+def _out_of_memory(instance: _Instance) -> Cause:
+    fault = instance.fault
+    size = f"{math.ceil(max(fault.value, fault.limit) * _HEADROOM / _MEGABYTE) + 1}mb"
+    sentence = Phrase(
+        "If {node} has the memory, raise maxmemory; otherwise delete keys. Put the new limit in the configuration"
+        " file on every node, too:",
+        node=instance.node,
+    )
+    return _cause(
+        Phrase("{resource} on {node} refuses writes: it has reached maxmemory", **instance.words),
+        Step.run(sentence, instance.command(databases.SET_REDIS_MAXMEMORY, size=size)),
+        details=Phrase(
+            "It uses {used} MB, the limit is {limit} MB, and its maxmemory-policy lets it evict nothing.",
+            used=f"{fault.value / _MEGABYTE:,.1f}",
+            limit=f"{fault.limit / _MEGABYTE:,.1f}",
+        ),
+    )
+
+
+def _cannot_save(instance: _Instance) -> Cause:
+    title = Phrase("{resource} on {node} refuses writes: it cannot save its data", **instance.words)
+    sentence = Phrase("Make the data directory of {resource} on {node} writable, with room to spare:", **instance.words)
+    return _cause(title, Step.run(sentence, instance.command(databases.REDIS_FILES)), is_known=False)
+
+
+def _no_replica(instance: _Instance) -> Cause:
+    title = Phrase(
+        "{resource} on {node} refuses writes: min-replicas-to-write is set, and no replica follows", **instance.words
+    )
+    return _cause(title, Step(Phrase("Bring a replica of {resource} back.", **instance.words)), is_known=False)
+
+
+def _flow_control(instance: _Instance) -> Cause:
+    title = Phrase("Flow control holds up all writes to {resource}", **instance.words)
+    if instance.fault.culprit:
+        title = with_reason(title, Phrase("{node} does not apply them", node=instance.fault.culprit))
+    sentence = Phrase(
+        "Look for a session that holds a lock on {node}, such as a backup's, and end it:", **instance.words
+    )
+    return _cause(title, Step.run(sentence, instance.command(databases.MYSQL_SESSIONS)), is_known=False)
+
+
+def _not_ready(instance: _Instance) -> Cause:
+    title = Phrase("{resource} on {node} refuses queries (wsrep_ready is OFF)", **instance.words)
+    sentence = Phrase("Check whether {node} is in the primary component:", **instance.words)
+    return _cause(title, Step.search(sentence, instance.command(databases.GALERA_STATUS)), is_known=False)
+
+
+def _no_slots(instance: _Instance) -> Cause:
+    title = Phrase("{resource} on {node} has no connection slot left for clients", **instance.words)
+    sentence = Phrase(
+        "Find the client that holds most connections to {node}, and make it close some:", **instance.words
+    )
+    return _cause(title, Step.run(sentence, instance.command(databases.CONNECTIONS)), is_known=False)
+
+
+def _silent(instance: _Instance) -> Cause:
+    title = Phrase("{resource} on {node} did not answer two status queries in time", **instance.words)
+    sentence = Phrase("Check whether clients can use {resource}; its monitor may not notice.", **instance.words)
+    return _cause(title, Step(sentence, kind=StepKind.SEARCH), is_known=False)
+
+
+def _setting_too_low(instance: _Instance) -> Cause:
+    fault = instance.fault
+    words = {"setting": fault.culprit, "value": str(fault.value), "limit": str(fault.limit), **instance.words}
+    change = instance.command(
+        databases.CHANGE_POSTGRESQL, statement=f"ALTER SYSTEM SET {fault.culprit} = {fault.limit}"
+    )
+    return _cause(
+        with_reason(_pause_clause(instance), Phrase("{setting} is {value} there, but {limit} on the primary", **words)),
+        Step.run(Phrase("Set {setting} to {limit} on {node}:", **words), change),
+        Step.run(
+            Phrase("Restart {resource} on {node} alone. Synchronous commits may wait meanwhile:", **words),
+            *restart(instance.data, outermost_resource(instance.data, instance.resource), instance.node),
+        ),
+        details=Phrase("This standby applies no more changes, and would shut down if it were promoted."),
+    )
+
+
+def _replay_paused(instance: _Instance) -> Cause:
+    resume = instance.command(databases.CHANGE_POSTGRESQL, statement="SELECT pg_wal_replay_resume()")
+    sentence = Phrase("If somebody paused the replay on {node} and no longer needs that, resume it:", **instance.words)
+    return _cause(_pause_clause(instance), Step.run(sentence, resume), is_known=False)
+
+
+def _pause_clause(instance: _Instance) -> str:
+    return Phrase("{resource} on {node} has paused its replay", **instance.words)
+
+
+_CAUSES = {
+    Ailment.COMMITS_WAIT: _commits_wait,
+    Ailment.SUSPENDED: _suspended,
+    Ailment.READ_ONLY: _read_only,
+    Ailment.OUT_OF_MEMORY: _out_of_memory,
+    Ailment.CANNOT_SAVE: _cannot_save,
+    Ailment.NO_REPLICA: _no_replica,
+    Ailment.FLOW_CONTROL: _flow_control,
+    Ailment.NOT_READY: _not_ready,
+    Ailment.NO_SLOTS: _no_slots,
+    Ailment.SILENT: _silent,
+    Ailment.SETTING_TOO_LOW: _setting_too_low,
+    Ailment.REPLAY_PAUSED: _replay_paused,
+}

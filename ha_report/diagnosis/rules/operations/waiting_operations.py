@@ -1,0 +1,93 @@
+"""Operations that have no result yet, and what their processes wait for."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.nodes.service_needs import needs_by_resource
+from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
+from ha_report.common.reasons import with_reason
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice import system, units
+from ha_report.diagnosis.advice.logs_and_checks import unread_log_steps
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.trouble_context import lasting_outages, outage_of_service
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.history.nodes.last_look import with_descendants
+from ha_report.history.nodes.pending_waits import Holder, PendingWait, wait_of
+from ha_report.history.pending_operations import operations_under_way
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.results.command import Command
+from ha_report.results.finding import Claim, Depth, Finding, StateAtEnd
+from ha_report.results.step import Step, StepKind
+
+
+@rule("operation-waits")
+def operation_waits(data: ClusterData) -> Iterator[Finding]:
+    """Say that a pending operation waits for a lock, a connection or a busy file system, and name who holds it up."""
+    for request, length_us in operations_under_way(data):
+        resource, node, operation = request.base_resource, str(request.node or request.writer), str(request.operation)
+        clause = Phrase(
+            "The {operation} operation of {resource} has not finished on {node}",
+            operation=operation,
+            resource=resource,
+            node=node,
+        )
+        draft = Finding(evidence=quotes(data, [request]), claim=Claim(at_end=StateAtEnd(is_pending=True)))
+        context = lasting_outages(data, [resource]) or outage_of_service(data, resource, None)
+        trouble = trouble_of_state(resource=resource, node=node, time_us=request.time_us, context=context)
+        if wait := wait_of(data, resource, node, operation):
+            offer = state_cause(with_reason(clause, _reason(wait)), CERTAIN if wait.kind == "lock" else LIKELY)
+            offer = offer._replace(evidence=wait.proof, fix=(_step(data, node, wait),))
+            yield decided_finding(data, trouble, draft, offer)
+        elif operation in ("stop", "demote") and length_us >= DEFAULT_TIMEOUT:  # other rules tell the rest
+            draft = draft._replace(
+                severity="warning",
+                claim=draft.claim._replace(depth=Depth.STATE),
+                steps=tuple(unread_log_steps(data, resource, node, request.time_us)),
+            )
+            yield decided_finding(data, trouble, draft, state_cause(clause, CAUSE_UNKNOWN))
+
+
+def _reason(wait: PendingWait) -> str:
+    if wait.kind == "connection":
+        return Phrase("{address} does not answer on port {port}", address=wait.address, port=wait.port)
+    words = {"path": wait.holders[0].path, "holder": _name_of(wait.holders)}
+    if wait.kind == "mount":
+        return Phrase("{holder} keeps {path} busy", **words)
+    return Phrase("it waits for the lock on {path}, which {holder} holds", **words)
+
+
+def _name_of(holders: Sequence[Holder]) -> str:
+    return holders[0].unit or Phrase("{process} (pid {pid})", process=holders[0].program, pid=str(holders[0].pid))
+
+
+def _step(data: ClusterData, node: str, wait: PendingWait) -> Step:
+    """Return the step that lets the operation go on.  No command ends a process of another resource."""
+    if wait.kind == "connection":
+        sentence = Phrase(
+            "Make port {port} of {address} reachable from {node}: check that host, and any firewall on the way.",
+            port=wait.port,
+            address=wait.address,
+            node=node,
+        )
+        return Step(sentence, kind=StepKind.WORKAROUND)
+    words = {"holder": _name_of(wait.holders), "node": node}
+    managed = {1, *(pid for needs in needs_by_resource(data, node).values() for pid in needs.pids)}
+    if any(holder.pid in managed for holder in wait.holders):
+        sentence = Phrase("Make {holder} on {node} let go of {path}.", path=wait.holders[0].path, **words)
+        return Step(sentence, kind=StepKind.WORKAROUND)
+    sentence = Phrase("Let {holder} finish on {node}. If it is stuck, and its work can be repeated, end it:", **words)
+    commands = tuple(command.on(node) for command in _ending_commands(data, node, wait.holders))
+    return Step(sentence, commands, kind=StepKind.WORKAROUND)
+
+
+def _ending_commands(data: ClusterData, node: str, holders: Sequence[Holder]) -> Iterator[Command]:
+    in_units = {each.pid for each in with_descendants(data, node, (holder.pid for holder in holders if holder.unit))}
+    for holder in holders:
+        if holder.unit:
+            yield units.STOP_JOB.fill(unit=holder.unit)
+        elif holder.pid not in in_units:
+            yield system.END_PROCESS.fill(pid=str(holder.pid))

@@ -1,0 +1,1 @@
+"""What a node shows to be wrong with a service whose monitor still passes."""

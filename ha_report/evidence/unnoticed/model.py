@@ -1,0 +1,38 @@
+"""A fault of a running service that Pacemaker does not see."""
+
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Evidence
+
+
+class Ailment(Enum):
+    """What is wrong.  Where an instance has several, the earlier one may be the cause of the later."""
+
+    COMMITS_WAIT = "commits wait"
+    SUSPENDED = "suspended"
+    READ_ONLY = "read-only"
+    OUT_OF_MEMORY = "out of memory"
+    CANNOT_SAVE = "cannot save"
+    NO_REPLICA = "no replica"
+    FLOW_CONTROL = "flow control"
+    NOT_READY = "not ready"
+    NO_SLOTS = "no slots"
+    SILENT = "silent"
+    SETTING_TOO_LOW = "setting too low"  # so the standby has paused its replay
+    REPLAY_PAUSED = "replay paused"
+
+
+PAUSES = (Ailment.SETTING_TOO_LOW, Ailment.REPLAY_PAUSED)
+
+
+class UnnoticedFault(NamedTuple):
+    """An ailment of one instance when the files were collected."""
+
+    ailment: Ailment
+    proof: tuple[Evidence, ...]
+    culprit: str = ""  # a program, a mount point, a setting or a node
+    pids: tuple[str, ...] = ()  # of the suspended processes behind it
+    value: int = 0  # the memory in use, or the standby's setting
+    limit: int = 0  # maxmemory, or the primary's setting
+    time_us: int | None = None  # when it began

@@ -1,0 +1,86 @@
+"""Reads what the collector learnt from the databases.  collectors/node/databases.sh describes the file."""
+
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import agent_of, agent_type
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Evidence, base_name
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.files.bundle_format import DATABASES_FILE
+from ha_report.history.nodes.last_look import latest_sections
+
+_AGENTS = ("pgsql", "pgsqlms", "redis", "galera")
+_NUMBER = lazy_compile(r"[0-9]{1,20}")
+
+
+class Sample(NamedTuple):
+    """One look at a server."""
+
+    lines: dict[str, list[Evidence]]  # by their first word
+
+    def values(self, name: str) -> dict[str, Evidence]:
+        """Return the lines with a name, by what follows it."""
+        return {line.text.partition(" ")[2].strip(): line for line in self.lines.get(name, ())}
+
+    def text(self, name: str) -> str:
+        """Return a value; empty if there is none."""
+        return next(iter(self.values(name)), "")
+
+    def number(self, name: str) -> int:
+        """Return a number; 0 if there is none."""
+        return int(self.text(name)) if _NUMBER.fullmatch(self.text(name)) else 0
+
+    def proof(self, *names: str) -> tuple[Evidence, ...]:
+        """Return the first line with each name."""
+        return tuple(line for name in names for line in self.lines.get(name, [])[:1])
+
+
+class DatabaseLook(NamedTuple):
+    """The samples of one instance.  There is a second only if the first showed something wrong."""
+
+    first: Sample
+    last: Sample
+
+    @property
+    def has_answered(self) -> bool:
+        """Whether the server answered the last query."""
+        return self.last.text("result") == "answered"
+
+    def lasting(self, name: str) -> dict[str, Evidence]:
+        """Return the values with a name that two samples have in common."""
+        before = {} if self.first is self.last else self.first.values(name)
+        return {value: line for value, line in self.last.values(name).items() if value in before}
+
+    def growth(self, name: str) -> int:
+        """Return by how much a number grew between the samples."""
+        return self.last.number(name) - self.first.number(name)
+
+
+def database_instances(data: ClusterData) -> list[tuple[str, str]]:
+    """Return the resource and the node of each server that can be asked.  Galera's runs only while it is promoted."""
+    instances = []
+    for row in data.resources:
+        kind = agent_type(agent_of(data, row.id, row.agent))
+        is_serving = row.role in PROMOTED or (kind != "galera" and row.role in ("Started", *UNPROMOTED))
+        if kind in _AGENTS and row.node and is_serving and not row.failed:
+            instances.append((base_name(row.id), row.node))
+    return instances
+
+
+@per_cluster
+def database_looks(data: ClusterData) -> dict[tuple[str, str], DatabaseLook]:
+    """Return the looks at the instances that run at the end, by resource and node."""
+    looks = {}
+    for resource, node in database_instances(data):
+        if samples := _samples_on(data, node).get(resource):
+            looks[resource, node] = DatabaseLook(samples[0], samples[-1])
+    return looks
+
+
+@per_cluster
+def _samples_on(data: ClusterData, node: str) -> dict[str, list[Sample]]:
+    samples: dict[str, list[Sample]] = {}
+    for heading, lines in latest_sections(data, node, DATABASES_FILE):
+        samples.setdefault(heading[0], []).append(Sample(grouped(lines, lambda line: line.text.partition(" ")[0])))
+    return samples

@@ -1,0 +1,106 @@
+"""What a node itself showed when it was last collected from: its files of the moment, and its processes."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
+from ha_report.common.safe_regex import lazy_compile
+
+_MAX_LINES = 20_000
+_PS_HEADER = lazy_compile(r"^\s*(?:USER\s+)?PID\s.*(?:COMMAND|CMD)\s*$")
+# A row of ps as the collector calls it.  The command follows the start and the processor time.
+_PS_ROW = lazy_compile(
+    r" *(?P<pid>\d{1,9}) +(?P<parent>\d{1,9})(?: +\S+){4} +(?P<state>\S+) +(?P<channel>\S+)(?: +\S+){9}"
+    r" (?:[ |]*\\_ )?(?P<command>\S.*)"
+)
+
+
+class ListedProcess(NamedTuple):
+    """A row of the collector's list of processes."""
+
+    pid: int
+    parent: int
+    state: str
+    channel: str  # the function of the kernel in which it sleeps
+    command: str
+    line: Evidence
+
+    @property
+    def program(self) -> str:
+        """Its name, without a path or a title."""
+        return self.command.split()[0].rpartition("/")[2].rstrip(":")
+
+
+def is_current(data: ClusterData, file: str) -> bool:
+    """Say whether a file of a node was collected with the last status, and not for an earlier bundle."""
+    times_us = _status_times(data)
+    own_us = times_us.get(file.rpartition("/")[0])
+    return own_us is None or max(times_us.values()) - own_us <= ONE_COLLECTION
+
+
+@per_cluster
+def _status_times(data: ClusterData) -> dict[str, int]:
+    outputs = (each for each in data.snapshots if each.format != "cib")
+    return {each.file.rpartition("/")[0]: each.time_us for each in outputs if each.time_us}
+
+
+def latest_lines(data: ClusterData, node: str, name: str) -> list[Evidence]:
+    """Return the lines of a node's file with that name, if it is whole and still speaks for the present."""
+    named = (entry for entry in data.inputs if entry.path.endswith(f"/{name}") and entry.is_whole)
+    own = [entry.path for entry in named if entry.node == node or f"/{entry.path}".endswith(f"/{node}/{name}")]
+    file = max(own, key=lambda path: _status_times(data).get(path.rpartition("/")[0], 0), default=None)
+    return list(data.quotes.line_range(file, 1, _MAX_LINES)) if file and is_current(data, file) else []
+
+
+@per_cluster
+def latest_sections(data: ClusterData, node: str, name: str) -> list[tuple[list[str], list[Evidence]]]:
+    """Return the words of each heading in such a file, with the lines below it."""
+    sections: list[tuple[list[str], list[Evidence]]] = []
+    for line in latest_lines(data, node, name):
+        if line.text.startswith("==> ") and (heading := line.text.split()[1:]):
+            sections.append((heading, []))
+        elif sections and line.text:
+            sections[-1][1].append(line)
+    return sections
+
+
+@per_cluster
+def process_lines(data: ClusterData, node: str) -> list[Evidence]:
+    """Return a node's list of processes, by crm report or by our collector, with its header first."""
+    lines = latest_lines(data, node, "sysstats.txt")
+    return next((lines[number:] for number, line in enumerate(lines) if _PS_HEADER.match(line.text)), [])
+
+
+@per_cluster
+def _processes_by_parent(data: ClusterData, node: str) -> dict[int, list[ListedProcess]]:
+    return grouped(_processes(data, node).values(), lambda process: process.parent)
+
+
+@per_cluster
+def _processes(data: ClusterData, node: str) -> dict[int, ListedProcess]:
+    processes = {}
+    for line in process_lines(data, node):
+        if row := _PS_ROW.match(line.text):
+            pid = int(row["pid"])
+            processes[pid] = ListedProcess(pid, int(row["parent"]), row["state"], row["channel"], row["command"], line)
+    return processes
+
+
+def with_descendants(data: ClusterData, node: str, pids: Iterable[int]) -> list[ListedProcess]:
+    """Return the listed processes with these IDs, and then all that they have started."""
+    family = [process for pid in sorted(pids) if (process := _processes(data, node).get(pid))]
+    seen = {process.pid for process in family}
+    for process in family:
+        children = [child for child in _processes_by_parent(data, node).get(process.pid, ()) if child.pid not in seen]
+        seen.update(child.pid for child in children)
+        family += children
+    return family
+
+
+def processes_of(data: ClusterData, resource: str, node: str) -> list[ListedProcess]:
+    """Return the processes of a resource on a node."""
+    return with_descendants(data, node, needs_of(data, node, resource).pids)

@@ -1,0 +1,41 @@
+"""The operations that had begun, and had no result, when the last status was taken."""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import distinct_events, events_of
+from ha_report.cluster.model.core import Event, base_name
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
+from ha_report.history.final_status import last_status
+from ha_report.history.statuses import statuses
+
+OPERATIONS_BY_ROLE: dict[str | None, str] = {
+    "Starting": "start",
+    "Stopping": "stop",
+    "Promoting": "promote",
+    "Demoting": "demote",
+}
+
+
+@per_cluster
+def operations_under_way(data: ClusterData) -> list[tuple[Event, int]]:
+    """Return the line that began each, and how long it had run by then."""
+    status = last_status(data)
+    if status is None or status.time_us is None or not (pending := _shown_as_pending(data, status.time_us)):
+        return []
+    events = distinct_events(events_of(data, "action-requested", "operation-requested", "operation-result"))
+    last = {(event.base_resource, event.node or event.writer, event.operation): event for event in events}
+    return [
+        (event, status.time_us - event.time_us)
+        for key, event in last.items()
+        if key in pending and event.kind != "operation-result" and event.time_us
+    ]
+
+
+def _shown_as_pending(data: ClusterData, time_us: int) -> set[tuple[str, str | None, str | None]]:
+    """During a recovery, crm_mon's text says only FAILED, so the other outputs of that time are asked too."""
+    recent = (each.snapshot for each in statuses(data) if each.order_us >= time_us - ONE_COLLECTION)
+    rows = (row for snapshot in recent if snapshot.input_name is None for row in snapshot.resources if row.failed)
+    return {
+        (base_name(row.id), row.node, OPERATIONS_BY_ROLE[row.role])
+        for row in (*data.resources, *rows)
+        if row.role in OPERATIONS_BY_ROLE
+    }

@@ -1,0 +1,113 @@
+"""How a node asks its databases.  The clients are scripts that record their calls; tests/lab/unnoticed has real ones."""
+
+import os
+import re
+import signal
+import subprocess
+
+import pytest
+
+from tests.collectors.node.fake_node import Node, needs_root
+from tests.support.paths import ROOT
+
+pytestmark = [pytest.mark.bulk, needs_root]
+
+PASSWORD = "Kq7 $made-up"  # noqa: S105
+INFO = r"printf 'redis_version:7\r\nrole:master\r\nexecutable:/x\r\nused_memory:%s\r\nmaxmemory:900\r\nmaxmemory_policy:noeviction\r\n'"
+PENDING = '<lrm_rsc_op id="r_last_0" operation_key="r_promote_0" operation="promote" op-status="-1"/>'
+
+
+class Database(Node):
+    def ask(self, agent, client, *, history="", slots=100, sockets="/run/made-up", switch="yes", shell=("dash",)):
+        """Return what is collected, and the arguments of each call of the client."""
+        root, calls = self.root, self.write("calls", "")
+        record = f'echo $* >>{calls}; printf %s "$REDISCLI_AUTH$MYSQL_PWD" >{root}/password'
+        program = self.write("bin/psql", f"#!/bin/sh\n{record}\n{client}\n", 0o755)
+        self.write("bin/cibadmin", f"#!/bin/sh\necho '{history}'\n", 0o755)
+        control = f"Database cluster state:   in production\nmax_connections setting:   {slots}"
+        self.write("bin/pg_controldata", f"#!/bin/sh\necho '{control}'\n", 0o755)
+        self.write("postmaster.pid", f"{self.server.pid}\n{root}\n1\n5433\n{sockets}\n")
+        self.configure(
+            f'class="ocf" provider="heartbeat" type="{agent}"',
+            user="root", system_user="root", rundir=root, pgdata=root, bindir=root / "bin", socket=root / "socket",
+            client_bin=program, client_binary=program, check_passwd=PASSWORD,
+            pid=self.write("redis-server.pid", f"{self.server.pid}\n"),
+            config=self.write("redis.conf", f'# requirepass old\nrequirepass  "{PASSWORD}"\n'),
+        )  # fmt: skip
+        code = f"with_databases={switch} between_samples_s=0 query_limit_s=60; databases"
+        return self.run(code, shell, path=f"{root}/bin:{os.environ['PATH']}"), calls.read_text().splitlines()
+
+
+@pytest.fixture
+def node(tmp_path):
+    node = Database(tmp_path)
+    with subprocess.Popen(["sleep", "600"]) as node.server:
+        yield node
+        node.server.kill()
+
+
+@pytest.mark.parametrize("shell", [("dash",), ("bash",)])
+@pytest.mark.parametrize(("agent", "client"), [("redis", f"{INFO} 10"), ("galera", r"printf 'wsrep_ready\tON\n'")])
+def test_a_healthy_server_is_asked_once_with_the_password_in_the_environment(node, agent, client, shell):
+    text, [call] = node.ask(agent, client, shell=shell)
+    assert text.endswith("result answered\n")
+    assert (node.root / "password").read_text() == PASSWORD
+    assert "Kq7" not in text + call
+    assert "executable" not in text
+
+
+@pytest.mark.parametrize(
+    ("agent", "client", "line"),
+    [
+        ("redis", f"{INFO} 901", "used_memory 901"),
+        ("pgsqlms", "echo waiting_commit 7 1", "waiting_commit 7 1"),
+        ("galera", r"printf 'wsrep_flow_control_active\ttrue\n'", "wsrep_flow_control_active true"),
+        ("pgsql", "exit 124", "result silent"),
+    ],
+)
+def test_a_bad_answer_gets_a_second_sample(node, agent, client, line):
+    text, calls = node.ask(agent, client)
+    assert text.splitlines().count(line) == len(calls) == 2
+
+
+def test_a_refused_login_is_neither_repeated_nor_quoted(node):
+    text, [_] = node.ask("galera", "echo Access denied for user alice; exit 1")
+    assert "result unasked" in text
+    assert "alice" not in text
+
+
+def test_a_server_that_proves_full_gets_no_second_connection(node):
+    text, [_] = node.ask("redis", "echo ERR max number of clients reached")
+    assert text.count("result full") == 2
+
+
+@pytest.mark.parametrize(
+    ("options", "result"),
+    [
+        ({"history": PENDING}, "unasked: an operation is pending"),
+        ({"slots": 3}, "full"),
+        ({"sockets": ""}, "unasked: it has no Unix socket"),
+    ],
+)
+def test_a_server_is_left_alone(node, options, result):
+    text, calls = node.ask("pgsql", "true", **options)
+    assert text.endswith(f"result {result}\n")
+    assert not calls
+
+
+def test_a_suspended_server_is_named_and_left_alone(node):
+    node.server.send_signal(signal.SIGSTOP)
+    text, calls = node.ask("redis", "true")
+    assert text.count(f"suspended {node.server.pid} server") == 2
+    assert not calls
+
+
+def test_nothing_is_asked_if_that_is_turned_off(node):
+    assert node.ask("redis", "true", switch="") == ("", [])
+
+
+@pytest.mark.parametrize("page", ["SECURITY.md", "docs/bundle.md"])
+def test_the_exact_queries_are_documented(page):
+    postgresql, galera = re.findall(r'_query="([^"]+)"', (ROOT / "collectors/node/database_kinds.sh").read_text())
+    assert postgresql in (ROOT / page).read_text()
+    assert galera in (ROOT / page).read_text()

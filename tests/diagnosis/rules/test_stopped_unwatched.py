@@ -1,0 +1,51 @@
+"""Services that stop while the cluster does not watch them."""
+
+import pytest
+
+from tests.diagnosis.rules.green_cluster import GreenCluster, logged, processes
+
+pytestmark = pytest.mark.bulk
+
+UNMANAGED = "Started red (unmanaged)"
+STOP = logged("10:02:00", "systemd[1]: Stopped db.service - Cluster Controlled db.")
+START = logged("10:02:40", "systemd[1]: Started db.service - Cluster Controlled db.")
+
+
+@pytest.mark.parametrize(
+    ("place", "setting", "command"),
+    [
+        ("group", "maintenance=true", "pcs resource meta g maintenance=false"),
+        ("group", "is-managed=false", "pcs resource manage g"),
+        ("defaults", "maintenance=true", "rsc_defaults maintenance=false"),
+        ("defaults", "is-managed=false", "rsc_defaults is-managed=true"),
+        ("cluster", "maintenance-mode=true", "maintenance-mode=false"),
+    ],
+)
+def test_a_stopped_unit_is_down_and_the_step_ends_what_is_set(tmp_path, place, setting, command):
+    cluster = GreenCluster(tmp_path, "systemd:db", UNMANAGED, STOP, **{place: setting})
+    screen = cluster.says()
+    assert screen.startswith("Down now")
+    assert command in screen
+    assert "3 min so far" in cluster.says("list")
+
+
+def test_a_restart_within_the_maintenance_is_planned_work(tmp_path):
+    listing = GreenCluster(tmp_path, "systemd:db", UNMANAGED, STOP + START, cluster="maintenance-mode=true").says(
+        "list"
+    )
+    assert "found no incident" in listing
+    assert "40 s" in listing.partition("Planned work")[2]
+
+
+def test_the_state_of_the_unit_overrules_a_log_that_lacks_its_start(tmp_path):
+    cluster = GreenCluster(tmp_path, "systemd:db", UNMANAGED, STOP, group="maintenance=true")
+    assert (
+        "(which may not cover g)"
+        in cluster.having(units="# ha-report: units\nId=db.service\nActiveState=active\n").says()
+    )
+
+
+@pytest.mark.parametrize(("program", "is_down"), [("/usr/bin/postgres", False), ("/sbin/init", True)])
+def test_a_server_is_judged_by_its_process(tmp_path, program, is_down):
+    cluster = GreenCluster(tmp_path, state=UNMANAGED, group="maintenance=true").having(**processes(("Ss", program)))
+    assert cluster.says().startswith("Down now") == is_down

@@ -1,0 +1,1 @@
+"""Faults that no monitor of Pacemaker notices, and healthy clusters that must raise no alarm."""
