@@ -231,7 +231,7 @@ def _set_state(
     if is_active and not node.online and not node.maintenance and resource.managed:
         _fence_for_active(cluster, resource, node)
     effect = OnFail.IGNORE if node.unclean else on_fail
-    _apply_failure(cluster, resource, node, effect, last_failure.line if last_failure else None)
+    _apply_failure(cluster, resource, node, effect, last_failure.line if last_failure is not None else None)
     remote = cluster.node(resource.id) if resource.is_connection and resource.failed else None
     if remote is not None and remote.unclean:
         remote.seen = True  # a new connection alone does not make it clean
