@@ -5,6 +5,7 @@ import re
 import subprocess
 import textwrap
 from xml.etree import ElementTree as ET
+from xml.sax.saxutils import quoteattr
 
 import pytest
 
@@ -81,3 +82,20 @@ def test_an_empty_set_of_attributes_is_left_out(tmp_path):
     _, text = shared(tmp_path, {"cib.xml": cib, "messages": LOG})
     statements = textwrap.dedent(re.search(r"(?s)  # crm configure.*?\n(.*?)\n\n", text)[1])
     assert statements.splitlines() == ["primitive mail ocf:pacemaker:Dummy", "primitive shop ocf:pacemaker:Dummy"]
+
+
+@pytest.mark.commands
+@pytest.mark.long
+def test_crm_loads_each_value_unchanged(tmp_path):
+    values = ["D:\\data\\", "a\\\\b  c", 'it\'s "a" b', "caf\u00e9 'a", "a  b"]
+    primitives = "".join(
+        f'<primitive id="{"shop" if number == 0 else f"r{number}"}" class="ocf" provider="pacemaker" type="Dummy">'
+        f'<instance_attributes id="set{number}"><nvpair id="pair{number}" name="state" value={quoteattr(value)}/>'
+        "</instance_attributes></primitive>"
+        for number, value in enumerate(values)
+    )
+    cib = f'<cib epoch="1"><configuration><nodes/><resources><group id="all">{primitives}</group></resources></configuration></cib>'
+    _, text = shared(tmp_path, {"cib.xml": cib, "messages": LOG})
+    statements = textwrap.dedent(re.search(r"(?s)  # crm configure.*?\n\n", text)[0])
+    copy = ET.fromstring(loaded(statements, tmp_path / "b.xml"))  # noqa: S314 - our own
+    assert [pair.get("value") for pair in copy.iterfind(".//nvpair[@name='state']")] == values

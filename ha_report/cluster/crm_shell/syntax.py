@@ -49,14 +49,17 @@ _RANKS = {kind: rank for rank, kinds in enumerate(STATEMENT_ORDER) for kind in k
 RENDERERS = resources.RENDERERS | constraints.RENDERERS | cluster.RENDERERS
 
 
-def crm_syntax(cib: Element) -> str:
-    """Return the configuration of a CIB, a statement for each object, in crmsh's order."""
+def crm_syntax(cib: Element, *, is_exact: bool = False) -> str:
+    """Return the configuration of a CIB, a statement for each object, in crmsh's order.
+
+    With `is_exact`, it differs from what crmsh prints where crmsh would load other values from that.
+    """
     configuration = cib if cib.tag == "configuration" else cib.find("configuration")
     if configuration is None:
         return ""
     references = _references(configuration)
     objects = sorted(_objects(configuration), key=_sort_key)
-    return "".join(f"{_statement(kind, element, references)}\n" for kind, element in objects)
+    return "".join(f"{_statement(kind, element, references, is_exact=is_exact)}\n" for kind, element in objects)
 
 
 def one_line_statement(element: Element) -> str | None:
@@ -109,11 +112,11 @@ def _resources(section: Element) -> Iterator[tuple[str, Element]]:
             pending.extend(child for child in element if child.tag in RESOURCES)
 
 
-def _statement(kind: str, element: Element, references: CibReferences) -> str:
+def _statement(kind: str, element: Element, references: CibReferences, *, is_exact: bool) -> str:
     renderer = RENDERERS.get(kind)
     try:
         if renderer is None:
-            return xml_statement(element)
+            return xml_statement(element, is_exact=is_exact)
         return (LINE_CONTINUATION + "\t").join(renderer(element, references))
     except NotExpressible:
-        return xml_statement(element)
+        return xml_statement(element, is_exact=is_exact)

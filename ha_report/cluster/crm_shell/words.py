@@ -8,7 +8,7 @@ exception NotExpressible marks such an element.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from xml.etree.ElementTree import Element
 
 from ha_report.common.safe_regex import lazy_compile
@@ -34,6 +34,8 @@ _SCORE = lazy_compile(r"[+-]?(?:INFINITY|[0-9]+)")
 _CONTROLS = {code: f"\\{code:03o}" for code in (*range(0x20), 0x7F)}
 _CIBADMIN_ESCAPES = str.maketrans(_CONTROLS | {ord("\t"): "    ", ord("\n"): r"\n", ord("\r"): r"\r"})
 _ENTITIES = str.maketrans({"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;"})
+_FRAGILE = lazy_compile(r"[^ -~]|[\\']|(?<= ) ")  # crmsh splits even XML into words, and joins them with one blank
+_Escape = Callable[[str, int], str]  # of an attribute's text, at a depth
 
 
 class NotExpressible(Exception):
@@ -127,12 +129,12 @@ def description_lines(element: Element) -> list[str]:
     return [] if text is None else [render_pair("description", text)]
 
 
-def xml_statement(element: Element) -> str:
-    """Return the statement that contains an element as XML."""
-    return "xml " + LINE_CONTINUATION.join(_xml_lines(element))
+def xml_statement(element: Element, *, is_exact: bool = False) -> str:
+    """Return the statement that contains an element as XML; with `is_exact`, in a form that crmsh loads unchanged."""
+    return "xml " + LINE_CONTINUATION.join(_xml_lines(element, _referenced if is_exact else _escaped))
 
 
-def _xml_lines(element: Element) -> Iterator[str]:
+def _xml_lines(element: Element, escape: _Escape) -> Iterator[str]:
     pending: list[tuple[int, Element | str]] = [(0, element)]  # no recursion, as a file may nest elements deeply
     while pending:
         depth, part = pending.pop()
@@ -140,17 +142,22 @@ def _xml_lines(element: Element) -> Iterator[str]:
         if isinstance(part, str):
             yield f"{indent}</{part}>"
         elif len(part):
-            yield f"{indent}<{_start_tag(part, depth)}>"
+            yield f"{indent}<{_start_tag(part, depth, escape)}>"
             pending.append((depth, part.tag))
             pending.extend((depth + 1, child) for child in reversed(ordered_children(part)))
         else:
-            yield f"{indent}<{_start_tag(part, depth)}/>"
+            yield f"{indent}<{_start_tag(part, depth, escape)}/>"
 
 
-def _start_tag(element: Element, depth: int) -> str:
+def _start_tag(element: Element, depth: int, escape: _Escape) -> str:
     defaults = DEFAULTS.get(element.tag, {})
     kept = ((name, text) for name, text in element.attrib.items() if defaults.get(name) != text)
-    return " ".join([element.tag, *(f'{name}="{_escaped(text, depth)}"' for name, text in kept)])
+    return " ".join([element.tag, *(f'{name}="{escape(text, depth)}"' for name, text in kept)])
+
+
+def _referenced(text: str, _depth: int) -> str:
+    """Return an attribute's text with a reference for each character that crmsh would change."""
+    return _FRAGILE.sub(lambda character: f"&#{ord(character[0])};", printable(text).translate(_ENTITIES))
 
 
 def _escaped(text: str, depth: int) -> str:

@@ -1,5 +1,6 @@
 """Chooses the configuration that a bug report quotes, so that `crm configure load` takes it as it is."""
 
+import shlex
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
@@ -28,10 +29,25 @@ def configuration_excerpt(data: ClusterData, report: Report) -> ConfigurationExc
     if is_fencing:
         names |= _fence_devices(configuration)
     sections = (*_SETTINGS, "nodes", "fencing-topology") if is_fencing else _SETTINGS
-    statements = crm_syntax(_excerpt(configuration, names, sections)) if names or is_fencing else ""
+    for primitive in configuration.iter("primitive"):
+        _balance_quotes(primitive)
+    statements = crm_syntax(_excerpt(configuration, names, sections), is_exact=True) if names or is_fencing else ""
     settings = next((facts.settings for facts in stack_facts(data) if facts.settings and is_fencing), ())
     corosync = [f"{row.name} = {row.value}" for row in settings if not row.name.startswith("logging.")]
     return ConfigurationExcerpt(statements.splitlines(), corosync)
+
+
+def _balance_quotes(primitive: Element) -> None:
+    """Give a resource a description that ends in a backslash, if crmsh could not load it otherwise.
+
+    crmsh prints and parses again what it has loaded, even XML (cli_use_validate in cibconfig.py).  It escapes no
+    backslashes, and gives up if one of them leaves a quote open.  A second one closes it.
+    """
+    values = [pair.get("value", "").replace('"', r"\"") for pair in primitive.iter("nvpair")]
+    try:
+        shlex.split(" ".join(f'"{value}"' for value in values if "\\" in value))
+    except ValueError:
+        primitive.set("description", "lets crm load a value that ends in \\")
 
 
 def _is_about_fencing(data: ClusterData, report: Report) -> bool:
