@@ -45,6 +45,7 @@ LIKELY_HOST_PATTERNS = tuple(
     )
 )
 _NO_DEFAULT_DOMAIN = rb"(?!(?i:workgroup)\b)"
+_COROSYNC_SIGN = rb"(?:[ \t]{0,16}[:=][ \t]{0,16}| \(str\) = | str )"  # in corosync.conf, and for corosync-cmapctl
 # Contexts in which any name is a host.
 CERTAIN_HOST_PATTERNS = tuple(
     lazy_compile(before + rb"(" + NAME + rb")" + after)
@@ -61,6 +62,13 @@ CERTAIN_HOST_PATTERNS = tuple(
         (rb" \((?<=:[0-9a-f]{2} \()", rb"\) via "),  # a client of dhcpd
         (rb"DHCP[A-Z]{3,8}\(\S{1,20}\) [\d.]{7,15} [0-9a-f:]{17} ", rb"(?![^\n])"),  # of dnsmasq
         (rb"(?:connect from |client=|relay=)(?!unknown\[)", rb"\[[\da-f.:]{3,45}\]"),  # of Postfix
+        (rb"addr(?:(?<=ring\d_addr)|(?<=memberaddr)|(?<=bindnetaddr))" + _COROSYNC_SIGN, END),
+        (
+            rb"(?:\n[ \t]{0,32}(?:# ?)?|net ?\{ ?|device\.net\.|QNetd )host" + _COROSYNC_SIGN,
+            rb"(?::\d+)?[ \t\r]*(?![^\n}#])",
+        ),
+        (rb"nodelist\.node\.\d{1,5}\.name" + _COROSYNC_SIGN, END),
+        (rb"node ?\{[^{}]{0,1000}?\bname" + _COROSYNC_SIGN, END),
         (rb"helo=<", rb">"),
         (rb",(?:domain|dom|workgroup)=" + _NO_DEFAULT_DOMAIN, END),  # options of mount.cifs
         (rb"domain=(?<![\w-]domain=)" + _NO_DEFAULT_DOMAIN, rb",\w+="),

@@ -8,6 +8,7 @@ from collectors.redaction.check.searches import NameSearch
 from collectors.redaction.name_positions import is_telling
 from collectors.redaction.pseudonyms import PSEUDONYM_WORD, Pseudonyms
 from collectors.redaction.repeated_values import KnownSecrets
+from collectors.redaction.settings.keywords import keywords_around
 from collectors.redaction.structure.known_names import is_known_name
 
 
@@ -29,4 +30,5 @@ def original_names(pseudonyms: Pseudonyms | None) -> NameSearch | None:
         return None
     names = [name for name in pseudonyms.real_names() if is_telling(name) and name not in pseudonyms.parameters]
     addresses = pseudonyms.addresses.known
-    return NameSearch(names, addresses.keys() - addresses.values())
+    usual_words = [word.encode() for name in names for word in keywords_around(name.lower().decode("latin-1"))]
+    return NameSearch(names, addresses.keys() - addresses.values(), usual_words)

@@ -18,6 +18,20 @@ _PRINTED_ACL = lazy_compile(rb"\nacl_(?:target|group) ([\w.@-]{1,64})")
 _PRINTED_RECIPIENT = lazy_compile(
     rb"""\n[ \t]{1,16}(?:to (?:\{ )?"?|Recipient: \S{1,200} \(value=)([\w.:@-]{1,253})"?(?:\)| \\| \}| meta |(?=\n))"""
 )
+# Pacemaker logs only the id of a changed pair; its tools, pcs and crm end that in the name.
+_CHANGED_VALUE = lazy_compile(
+    rb"/(nvpair|recipient)\[@id='([^'\n]{1,400})'\]: +(?:@name=([\w.-]{1,64}), )?@value=([^\r\n]{1,4000})"
+)
+_SET_OF_ID = lazy_compile(rb".*(?:_attributes(?:-\d+)?|-options|^nodes-\d+|^status-\d+)-|.*-")
+_CHANGING_COMMAND = lazy_compile(
+    rb"(?:pcs|crm) (?:-\S{1,20} (?:\S{1,200} )?)?(?:resource|stonith|alert|node|property|quorum|configure) [^\n]{1,4000}"
+)
+_ARGUMENT = rb"""["']?((?<=")[^"\n]{1,1000}|(?<=')[^'\n]{1,1000}|[^\s"']{1,1000})"""
+_SET_BY_CRM = lazy_compile(rb" (?:param|meta|attribute) \S{1,200} set ([\w-]{1,64}) " + _ARGUMENT)
+_SET_BY_PACEMAKER = lazy_compile(
+    rb"crm_(?:resource|attribute)(?=[^\n]{0,400}? (?:-[pn]|--set-parameter|--name)[ =]([\w-]{1,64}))"
+    rb"[^\n]{0,400}? (?:-v|--parameter-value|--update)[ =]" + _ARGUMENT
+)
 _AGENT = lazy_compile(rb"""(?: type=["']?|ocf::?\w{1,40}:)(\w{1,64})""")
 _USER_PARAMETER = lazy_compile(rb"(?i).*(?:login|users?|user_?name|user_?id|owner)|(?:force_|kam|varnish_)?group")
 _ACCOUNT_PARAMETER = lazy_compile(
@@ -40,7 +54,7 @@ _LONG_NUMBER = lazy_compile(rb"[0-9a-fA-F-]{9,}")
 
 
 def parameters_in(text: bytes) -> Iterator[tuple[bytes, bytes]]:
-    """Yield the names and values in a CIB, in what pcs and crm print of it, and in an agent's environment.
+    """Yield the names and values in a CIB, in what pcs and crm print of it, in logged changes, and in an agent's environment.
 
     The recipient of an alert counts as a parameter `host`, and the subject of an ACL as a `user`.
     """
@@ -53,9 +67,22 @@ def parameters_in(text: bytes) -> Iterator[tuple[bytes, bytes]]:
     printed = b"".join(_PRINTED_RESOURCE.findall(b"\n" + text))
     for name, *values in (*_PRINTED_PAIR.findall(printed), *_VARIABLE.findall(text)):
         yield name, b"".join(values)
+    yield from _changed_parameters(text)
     if printed:
         yield from ((b"user", name) for name in _PRINTED_ACL.findall(text))
         yield from ((b"host", name) for name in _PRINTED_RECIPIENT.findall(text))
+
+
+def _changed_parameters(text: bytes) -> Iterator[tuple[bytes, bytes]]:
+    for tag, pair_id, name, value in dict.fromkeys(_CHANGED_VALUE.findall(text)):
+        yield name or (_SET_OF_ID.sub(b"", pair_id, count=1) if tag == b"nvpair" else b"host"), value.rstrip()
+    commands = b"\n".join(_CHANGING_COMMAND.findall(text))
+    for name, *values in (
+        *_PRINTED_PAIR.findall(commands),
+        *_SET_BY_CRM.findall(commands),
+        *_SET_BY_PACEMAKER.findall(text),
+    ):
+        yield name, b"".join(values)
 
 
 def agents_in(text: bytes) -> set[bytes]:

@@ -29,9 +29,11 @@ IPV4 = lazy_compile(
     rb"(?=\d)(?:(?<![A-Za-z0-9.])|%b|%b|%b)(?:\d{1,3}\.){3}\d{1,3}(?:(?![A-Za-z0-9]|\.\d)|%b)"
     % (_IN_NAME, _IN_RING_ID, _AFTER_ESCAPE, _BEFORE_PORT)
 )
+_NOT_MAPPED = rb"(?![0-9A-Fa-f:]{1,30}:\d{1,3}(?:\.\d{1,3}){3})"  # ::ffff:192.0.2.1 gets the pseudonym of 192.0.2.1
 IPV6 = lazy_compile(
-    rb"(?:(?<![\w:.])|" + _IN_RING_ID + rb")"
-    rb"(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}){0,7}(?:::)?(?![\w:])|(?<![\w:.])::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
+    rb"(?:(?<![\w:.])|%b)%b"
+    rb"(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}(?![0-9A-Fa-f])){0,7}(?:::)?(?:(?![\w:])|(?=:\d{5}\b))|(?<![\w:.])%b::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
+    % (_IN_RING_ID, _NOT_MAPPED, _NOT_MAPPED)
 )
 _MAC = rb"[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}"
 # netfilter logs a frame's header as MAC=DESTINATION:SOURCE:TYPE.

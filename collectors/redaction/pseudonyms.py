@@ -1,7 +1,7 @@
 """Gives hosts, domains, users and addresses pseudonyms, the same in all files of a bundle.
 
-The nodes are read from what a cluster writes: CIB, corosync.conf, ha.cf, hosts and hostcache.  `host_names` finds the
-other hosts, and `user_names` the users.  System accounts stay, as do names that are words of every log.
+`node_names` finds the nodes, `host_names` the other hosts, and `user_names` the users.  System accounts stay,
+as do names that are words of every log.
 """
 
 import json
@@ -29,6 +29,15 @@ from collectors.redaction.host_names import (
     is_private,
 )
 from collectors.redaction.near_search import replaced
+from collectors.redaction.node_names import (
+    DOMAINS,
+    HOSTS,
+    HOSTS_ANYWHERE,
+    HOSTS_FILE,
+    bundles_in,
+    is_bundle_node,
+    matched_names,
+)
 from collectors.redaction.organisations import is_registry, organisation_of
 from collectors.redaction.pseudonymous_addresses import SIGN_OF_ADDRESS, Addresses
 from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
@@ -40,25 +49,6 @@ from ha_report.common.literal_search import Match, text_finder
 from ha_report.common.safe_regex import lazy_compile
 
 SCHEMA = "ha-report-pseudonyms/1"
-HOSTS = (
-    rb"""\buname=["']([^"'<>\s]{1,253})["']""",
-    rb"""<(?:cluster)?node\b[^<>]{0,1000}\bname=["']([^"'<>\s]{1,253})["']""",
-    rb"^[ \t]*(?:name|ring\d_addr|[Ss]tatic [Hh]ostname|[Hh]ostname):[ \t]*(\S{1,253})[ \t\r]*$",
-    rb"^node\s+([^#\n]{1,2000})",
-    rb"^([A-Za-z][\w.-]{0,252})\t[0-9a-f]{8}-[0-9a-f]{4}-",
-    rb"^Linux ([A-Za-z][\w.-]{0,252}) \d+\.\d+",
-    rb"^\$ hostname\n([A-Za-z][\w.-]{0,252})$",
-    rb"^(?:Online|OFFLINE|Standby|  \* (?:Online|OFFLINE)): \[ ([^\]\n]{1,2000}) \]",
-)
-HOSTS_ANYWHERE = (  # `re` finds a line break much faster than ^
-    rb"\n[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)? ([A-Za-z][\w.-]{0,252}) \S{1,200} {0,20}\[\d+\]",
-    rb"\n\d{4}-\d\d-\d\dT[\d:.]{8,20}(?:Z|[+-][\d:]{4,5}) ([A-Za-z][\w.-]{0,252}) \S{1,200}\[\d+\]",
-    # In a bundle of ha-report: the nodes of the manifest, of which some may have sent nothing, and the machine that collected.
-    rb'"name": "(?:[^"@\s]{1,64}@)?([^"\s]{1,253})",\s{1,16}"state": "',
-    rb"\nBy: ha-report \S+, as [^@\s]+@(\S+)$",
-)
-HOSTS_FILE = (rb"^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})",)
-DOMAINS = (rb"^(?:search|domain)[ \t]+([^#\n]{1,400})$",)
 SYSTEM_PREFIXES = (b"systemd-", b"Debian-", b"_", b"-")
 KEPT_HOSTS = lazy_compile(
     rb"localhost.*|ip6-.*|broadcasthost|[\d.]+|[0-9a-f]*:[0-9a-f:]*|none|\(none\)|\d+|.*[^\w.-].*", re.IGNORECASE
@@ -93,6 +83,7 @@ class Pseudonyms:
     system_accounts: SystemAccounts = field(default_factory=SystemAccounts)
     resources: set[bytes] = field(default_factory=set)  # they stay, unless a host or user has the same name
     _nodes: set[bytes] = field(default_factory=set)
+    _bundles: set[bytes] = field(default_factory=set)
     agents: set[bytes] = field(default_factory=set)  # in lower case; the account of a service may be named after one
     _digests: DigestReplacer = field(default_factory=DigestReplacer)
     _users: dict[bytes, bytes] = field(default_factory=dict)
@@ -115,9 +106,9 @@ class Pseudonyms:
 
     def learn(self, file: str, text: bytes) -> None:
         """Note the hosts in `text`, the beginning of `file`."""
-        for name in _matched_names(HOSTS_FILE if file.endswith("hosts") else HOSTS, text):
+        for name in matched_names(HOSTS_FILE if file.endswith("hosts") else HOSTS, text):
             self.learn_node(name)
-        for name in _matched_names(DOMAINS, text):
+        for name in matched_names(DOMAINS, text):
             self._learn_domain(name, is_of_node=True)
 
     def learn_anywhere(self, text: bytes) -> None:
@@ -126,6 +117,7 @@ class Pseudonyms:
         self.addresses.learn(lines.with_any(SIGN_OF_ADDRESS))
         self.system_accounts.learn(lines)
         self.descriptions.learn(text)
+        self.learn_bundles(bundles_in(lines.samples))
         self.agents |= parameter_names.agents_in(lines.samples)
         self.resources.update(RESOURCE.findall(text))
         for name in lines.search(accounts_in):
@@ -137,7 +129,7 @@ class Pseudonyms:
                 self._learn_other_host(domain)
         for account, full_name in lines.search(full_names_in):
             self._learn_full_name(account, full_name)
-        for name in dict.fromkeys(_matched_names(HOSTS_ANYWHERE, b"\n" + text)):
+        for name in dict.fromkeys(matched_names(HOSTS_ANYWHERE, b"\n" + text)):
             self.learn_host(name)
         for name, value in lines.search(parameter_names.parameters_in):
             self._learn_parameter(name, value)
@@ -217,6 +209,13 @@ class Pseudonyms:
         if len(name) >= MIN_HOST_LENGTH and not is_word and not KEPT_HOSTS.fullmatch(name):
             self.clusters.setdefault(name, b"cluster%d" % (len(self.clusters) + 1))
 
+    def learn_bundles(self, names: set[bytes]) -> None:
+        """Note container bundles, in lower case.  Their nodes keep their names, even if they were taken for hosts."""
+        if not names <= self._bundles:
+            self._bundles |= names
+            self.hosts = {host: new for host, new in self.hosts.items() if not is_bundle_node(host, self._bundles)}
+            self._names, self._find = [], None
+
     def learn_node(self, name: bytes) -> None:
         """Note a host of the cluster, after which other things are often named."""
         self._nodes.add(name.lower().partition(b".")[0])
@@ -225,7 +224,7 @@ class Pseudonyms:
     def learn_host(self, name: bytes) -> None:
         """Note a host, and its domain if it has one."""
         host, _, domain = name.strip(b".").lower().partition(b".")
-        if KEPT_HOSTS.fullmatch(name) or not host:
+        if KEPT_HOSTS.fullmatch(name) or not host or is_bundle_node(name.lower(), self._bundles):
             return
         if domain and not domain.replace(b".", b"").isdigit():
             self._learn_domain(domain, is_of_node=True)
@@ -383,10 +382,3 @@ def _qualified_names(text: bytes) -> Iterator[re.Match[bytes]]:
         if match := QUALIFIED.match(text, first + len(text[first : domain.start()].rstrip(NAME_BYTES + b"_"))):
             done = match.end()
             yield match
-
-
-def _matched_names(patterns: Iterable[bytes], text: bytes) -> Iterable[bytes]:
-    """Yield the names that the patterns find, each word by itself."""
-    for pattern in patterns:
-        for names in dict.fromkeys(re.findall(pattern, text, re.MULTILINE)):
-            yield from names.split()

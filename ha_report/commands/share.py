@@ -36,6 +36,7 @@ from ha_report.reporting.sharing.anonymous_copy import (
 )
 from ha_report.reporting.sharing.chosen_files import FileChoice, NamedRoots, chosen_files
 from ha_report.reporting.sharing.configuration_excerpt import configuration_excerpt
+from ha_report.reporting.sharing.public_copy import SuspectOutcome, mask_suspects
 from ha_report.reporting.sharing.shortest_copy import (
     ReportSubject,
     cause_of,
@@ -52,6 +53,7 @@ from reports.text.control_characters import one_line
 from reports.text.formatting import count_text
 from reports.write_report import write_files
 
+_MAX_STAYING_WORDS = 100
 _PAGE, _MARKDOWN = "index.html", "report.md"  # the other files of a report are large, and `analyze` makes them again
 
 
@@ -61,6 +63,7 @@ class _Anonymised(NamedTuple):
     subject: ReportSubject
     suffixes: frozenset[str]  # of the files
     kept_names: list[str]
+    suspects: SuspectOutcome
     is_shortened: bool
     notes: list[str]
     problems: list[str]
@@ -166,11 +169,16 @@ def _anonymise(
         copy = shortest_copy(data, files, periods, subject, zone, scratch / "copy")
         learn_from_originals(cleaner, files.files)
         write_anonymous_copy(cleaner, scratch / "copy", copy.shortened, bundle)
+        suspects = mask_suspects(bundle, data, cleaner, zone)
     except OSError as error:
         raise UserError(
             f"The copy could not be written in {scratch.parent}: {error.strerror or error}.\nSet TMPDIR to another directory."
         ) from error
     notes = [*_left_out_notes(files), *cleaner.warnings()]
+    if suspects.staying:
+        notes.append(
+            f"these words stay, but may be secrets: {first_names(suspects.staying, _MAX_STAYING_WORDS)}; see --hide"
+        )
     if cleaner.pseudonymised(bundle.name) != bundle.name:
         notes.append(f"{bundle.name} has a real name in it, and appears in the archive and the text; see -o")
     if periods and copy.period == ALL_TIMES:
@@ -181,6 +189,7 @@ def _anonymise(
         subject=subject,
         suffixes=frozenset(path.suffix for path in bundle.rglob("*")),
         kept_names=names_that_stay(data, cleaner),
+        suspects=suspects,
         is_shortened=copy.period != ALL_TIMES,
         notes=notes,
         problems=[
@@ -233,6 +242,7 @@ def _contents(report: Report, copy: _Anonymised, kept_values: list[str]) -> Arch
         period=bug_report.logs_period(report.in_local_time),
         kept_names=copy.kept_names,
         kept_values=kept_values,
+        suspect_count=copy.suspects.masked_count,
         has_traces=any(entry.bytes and is_vendor_trace(entry.path) for entry in report.inputs),
         is_shortened=copy.is_shortened,
         suffixes=copy.suffixes,

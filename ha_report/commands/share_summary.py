@@ -37,6 +37,7 @@ class ArchiveContents(NamedTuple):
     period: str | None  # that the logs cover
     kept_names: list[str]
     kept_values: list[str]  # the free text of the configuration, as NAME=VALUE
+    suspect_count: int  # of the values that are masked without being known as secrets
     has_traces: bool  # of SAP or of a database
     is_shortened: bool
     suffixes: frozenset[str]  # of its files
@@ -51,6 +52,8 @@ def summary_lines(files: ResultPaths, contents: ArchiveContents, terminal: Termi
         f"{count_text(contents.file_count, 'file')}{logs}. Secrets are masked, and hosts, logins and "
         "addresses have pseudonyms."
     )
+    if contents.suspect_count:
+        archive += f" Masked as a precaution: {count_text(contents.suspect_count, 'other value')}."
     texts = (
         archive,
         f"Wrote {files.text}: the text to paste.",

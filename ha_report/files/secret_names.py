@@ -7,6 +7,7 @@ since the diagnosis needs them.
 
 from functools import lru_cache
 
+from ha_report.common.near_words import deletion_variants
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import MASKED
 from ha_report.files.sudo_arguments import looks_generated
@@ -20,6 +21,7 @@ SECRET = lazy_compile(
     rb"|(?<!by)(?<!com)(?<!sur)(?<!tres)(?<!over)(?<!under)(?<!first)(?<!second)(?<!single)(?<!multi)(?<!ask)(?<!^no)pass$"
     rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi|default)pw$|connectionstring$|regcode$|registrationcode$|hexadecimalkg$|^masterauth$|sstauth$|(?:erlang|set|distributed)cookie$"
 )
+NEAR_PASSWORD = frozenset(near for name in ("password", "passwd", "passphrase") for near in deletion_variants(name))
 # monpw, REPLPW; in mixed case, it is more likely the end of base64.
 ABBREVIATED = lazy_compile(rb"(?:\w{1,40}_)?(?!getpw|vipw|targetpw|runaspw)(?:[a-z]{2,12}pw|[A-Z]{2,12}PW)")
 # Directives of nginx and Apache that pass a request on.
@@ -70,7 +72,7 @@ FINGERPRINT = lazy_compile(rb"(?:SHA\d+|MD5):\S+")
 def is_secret_name(name: bytes) -> bool:
     """Return whether `name` denotes a secret, regardless of its value."""
     words = [word.lower() for word in WORDS.findall(name)]
-    if _is_pin(words) or ABBREVIATED.fullmatch(name):
+    if _is_pin(words) or (words and _is_misspelt_password(words[-1].decode())) or ABBREVIATED.fullmatch(name):
         return True
     has_secret_word = SECRET.search(b"".join(words)) or (len(words) > 1 and words[-1] in (b"pass", b"pw"))
     if not has_secret_word or b"public" in words or HARMLESS_NAME.fullmatch(name):
@@ -78,6 +80,10 @@ def is_secret_name(name: bytes) -> bool:
     if PROXY_DIRECTIVE.fullmatch(b"".join(words)) and not name.isupper():
         return False
     return words[-1] not in HARMLESS_LAST_WORDS or words[-2:] in ([b"community", b"name"], [b"secret", b"id"])
+
+
+def _is_misspelt_password(word: str) -> bool:
+    return "passw" not in word and word != "passed" and not NEAR_PASSWORD.isdisjoint(deletion_variants(word))
 
 
 def _is_pin(words: list[bytes]) -> bool:

@@ -24,6 +24,7 @@ ARCHIVE = lazy_compile(
 
 def learn_names(pseudonyms: Pseudonyms, data: ClusterData, settings: Iterable[tuple[bytes, bytes]]) -> None:
     """Collect the node names, and the names in `settings`, in parsed facts and at the start of each file."""
+    pseudonyms.learn_bundles({encoded(row.id.lower()) for row in configured_resources(data) if row.kind == "bundle"})
     for name in sorted(set(filter(None, _hosts(data)))):
         pseudonyms.learn_node(encoded(name))
     pseudonyms.resources.update(encoded(resource.id) for resource in data.resources)

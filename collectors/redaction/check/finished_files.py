@@ -85,7 +85,7 @@ class FinalCheck:
         with path.open("rb") as file:
             compression = compression_of(file.read(MAGIC_BYTES))
         with tempfile.TemporaryDirectory(dir=path.parent) as folder:
-            write(Path(folder, path.name), map(masked, _blocks(path)), path.stat().st_mtime, compression)
+            write(Path(folder, path.name), map(masked, blocks_of(path)), path.stat().st_mtime, compression)
             Path(folder, path.name).replace(path)
 
     def refuse_secrets(self) -> None:
@@ -119,12 +119,12 @@ def regular_files(folder: Path) -> dict[str, Path]:
 
 def count_in(path: Path, find: Callable[[bytes], Iterable[Span]]) -> int:
     """Return how many finds a file has."""
-    return sum(1 for block in _blocks(path) for _ in find(block))
+    return sum(1 for block in blocks_of(path) for _ in find(block))
 
 
 def _finds_in(path: Path, find: Callable[[bytes], Iterable[Span]]) -> Iterator[tuple[int, bytes]]:
     """Return the line and the word of each find in a file."""
-    return finds_in_blocks(_blocks(path), find)
+    return finds_in_blocks(blocks_of(path), find)
 
 
 def finds_in_blocks(
@@ -164,7 +164,7 @@ def _document(path: Path) -> bytes:
         return head + file.read(_MAX_DOCUMENT_BYTES) if _is_xml(head) else b""
 
 
-def _blocks(path: Path) -> Iterator[bytes]:
+def blocks_of(path: Path) -> Iterator[bytes]:
     """Yield a file in blocks of whole lines, and XML in one piece."""
     with open_decompressed(path) as file:
         block = file.read(_BLOCK)

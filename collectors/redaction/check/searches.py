@@ -18,9 +18,10 @@ _CONTEXT_BYTES = 40
 
 
 class SecretSearch:
-    """Finds values, also as XML, JSON and URLs escape them."""
+    """Finds values, also as XML, JSON and URLs escape them.  Those that are `unmistakable` count inside any word."""
 
-    def __init__(self, values: Iterable[bytes]) -> None:
+    def __init__(self, values: Iterable[bytes], unmistakable: Collection[bytes] = ()) -> None:
+        self._unmistakable = unmistakable
         self._literals = sorted({spelling for value in values for spelling in _escaped(value)})
         self._find = literal_finder(self._literals)
 
@@ -29,21 +30,26 @@ class SecretSearch:
         for number, begin, end in self._find(text) if self._literals else ():
             value = self._literals[number]
             is_plain = value.isalpha() or value.isdigit() or len(value) < _MIN_LENGTH_INSIDE_WORDS
-            if (not is_plain or _stands_alone(text, begin, end)) and word_around(text, begin, end) not in markup:
+            is_meant = not is_plain or value in self._unmistakable or _stands_alone(text, begin, end)
+            if is_meant and word_around(text, begin, end) not in markup:
                 yield begin, end
 
 
 class NameSearch:
-    """Finds names in any case and inside longer words, and addresses in their usual spellings."""
+    """Finds names in any case and inside longer words, except in `usual_words`, and addresses in their usual spellings."""
 
-    def __init__(self, names: Iterable[bytes], addresses: Iterable[bytes]) -> None:
+    def __init__(self, names: Iterable[bytes], addresses: Iterable[bytes], usual_words: Iterable[bytes] = ()) -> None:
         self._addresses = {spelling for address in addresses for spelling in _spellings(address.lower())}
-        self._literals = sorted({name.lower() for name in names if len(name) >= MIN_LENGTH} | self._addresses)
+        wanted = {name.lower() for name in names if len(name) >= MIN_LENGTH} | self._addresses
+        self._usual_words = set(usual_words) - wanted
+        self._literals = sorted(wanted | self._usual_words)  # the longest match wins
         self._find = literal_finder(self._literals)
 
     def spans_in(self, text: bytes) -> Iterator[Span]:
         """Yield each find."""
         for number, begin, end in self._find(text.lower()) if self._literals else ():
+            if self._literals[number] in self._usual_words:
+                continue
             is_in_number = text[end : end + 1].isdigit() or text[begin - 1 : begin].isdigit()
             if not (is_in_number and self._literals[number] in self._addresses) or _stands_alone(text, begin, end):
                 yield begin, end

@@ -23,6 +23,8 @@ TOKENS = (
     SecretPattern("token", (b"sk-",), rb"(?<!\w)(?P<a>sk-(?:\w{1,8}-)?[\w-]{16,100}T3BlbkFJ[\w-]{16,200})", "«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»"),
     SecretPattern("token", (b"/bot",), rb"/bot(?P<a>\d{6,12}:[\w-]{30,50})", "https://api.telegram.org/bot«123456789:AAF1x99qKlmNopQrStUvWxYz012345678»/sendMessage"),
     SecretPattern("session", (b"essionid=", b"SESSIONID=", b"SESSID="), rb"(?i:sessionid|SESSID|essionid)=(?P<a>[\w.!-]{12,400})", "GET /x;jsessionid=«x9Jq7dPZk2Lw9sBv4TnE» HTTP/1.1"),
+    SecretPattern("session", (b"ession-id", b"ession-Id", b"ession-ID", b"soap_session"), rb"""[\w-]{9,12}["']?[:=] ?["']?(?P<a>[\w.+/=-]{16,400})""", "> vmware-api-session-id: «0f1e2d3c4b5a69780f1e»"),
+    SecretPattern("webhook", (b"://",), rb"://[\w.:/-]{1,300}?/(?:web)?hooks?/(?P<a>(?=[A-Za-z/_-]{0,400}\d|[a-z]{20})[\w/@-]{16,400})(?![\w/@-]|\.\w)", "https://chat.example.com/hooks/«x9jq7dpzk2lw9sbv4tne»", (b"hook",)),
     SecretPattern("Ceph key", (b"key = AQ", b"key=AQ", b'key": "AQ'), rb"""key(?: = |=|": ")(?P<a>AQ[A-Za-z0-9+/]{36}==)""", "[client.admin]\n\tkey = «AQCVnv5jAAAAABAAx99qKlmNopQrStUvWxYzab==»"),
     # A base64-encoded PEM, as in Kubernetes; the look-ahead excludes certificates, which are not secret.
     SecretPattern("private key", (b"LS0tLS1CRUdJTi",), rb"(?P<a>LS0tLS1CRUdJTi(?!BDRVJU)[A-Za-z0-9+/]{16,65536}={0,2})", "tls.key: «LS0tLS1CRUdJTiBSU0EgUFJJVkFURSBLRVktLS0tLQ»"),

@@ -3,6 +3,8 @@ r"""Secrets that are arguments of commands, in lists of processes, logs and trac
 Sources: the manuals of the programs that are named.
 """
 
+from collections.abc import Iterator
+
 from collectors.redaction.patterns.model import (
     ARG,
     ATTACHED,
@@ -13,8 +15,30 @@ from collectors.redaction.patterns.model import (
     SecretPattern,
     option_pattern,
 )
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.files.secret_names import is_secret_name, is_secret_value
+from ha_report.files.sudo_arguments import Span
 
 BR_TOOLS = (b"brbackup", b"brarchive", b"brconnect", b"brrestore", b"brrecover", b"brspace", b"brtools")
+_NAME_OPTION = lazy_compile(rb""" (?:-[pn] ?|--(?:set-parameter|name|attr-name)[ =])["']?([\w.-]{1,64})""")
+_VALUE_OPTION = lazy_compile(rb" (?:-[vUB] ?|--(?:parameter-value|attr-value|update|update-both)[ =])" + ARG)
+_PROMPT = lazy_compile(rb"(?im)pass(?:word|phrase)(?: for [^\n:]{1,200})?[ \t]*:?[ \]\r]*$")
+_PROMPT_RANGE = 2000  # bytes before the answer
+
+
+def _value_of_secret_name(text: bytes, begin: int, end: int) -> Iterator[Span]:
+    """Yield the value that one of Pacemaker's tools gives to a secret; its options may be in any order."""
+    name, value = _NAME_OPTION.search(text, begin, end), _VALUE_OPTION.search(text, begin, end)
+    if name and value and is_secret_name(name[1]) and is_secret_value(name[1], value[value.lastindex or 0]):
+        yield value.span(value.lastindex or 0)
+
+
+def _answer_to_prompt(text: bytes, begin: int, end: int) -> Iterator[Span]:
+    """Yield what a verbose fence agent has sent, if the device has just asked for a password (fspawn in fencing.py)."""
+    before = text[max(0, begin - _PROMPT_RANGE) : begin].removesuffix(b"Sent: ")
+    if _PROMPT.search(before.rpartition(b"Sent: ")[2].partition(b"Received: ")[2]):
+        yield begin, end
+
 
 COMMANDS = (
     SecretPattern("password", (b"connect to ", b"CONNECT TO "), rb"(?i:connect to) \S{1,80} (?i:user) \S{1,80} (?i:using) ['\"]?(?P<a>[^\s'\"]{1,400})", "db2 connect to HA user db2inst1 using «Kx7.pQ2»"),
@@ -30,7 +54,8 @@ COMMANDS = (
     SecretPattern("password", (b"dbmcli",), rb"dbmcli" + REST_OF_COMMAND + rb"-u [^\s,]{1,80},(?P<a>\S{1,200})", "dbmcli -d HA1 -u control,«Kx7.pQ2» db_state", (b"-u ",)),
     SecretPattern("password", (b"chpasswd",), rb"chpasswd[ ]*<<<[ ]*[\"']?[\w-]+:(?P<a>[^\s\"']{1,200})", "chpasswd <<< hacluster:«Kx7.pQ2»"),
     SecretPattern("password", (b"echo ",), rb"""echo (?:-\w )?(?:["']?[\w-]{1,40}:(?P<a>[^\s"'|]{1,200})["']?[ ]*\|[ ]*(?:sudo )?chpasswd|["']?(?P<b>[^\s"'|]{1,200})["']?[ ]*\|[ ]*(?:sudo )?(?:passwd --stdin|sudo -S|smbpasswd|kinit|cryptsetup|ldapmodify))""", "echo '«Kx7.pQ2»' | passwd --stdin hacluster"),
-    option_pattern("password", (b"ipmitool", b"ipmi-", b"ipmipower"), (b"-P", b"-k", b"-y"), EITHER, "/usr/bin/ipmitool -I lanplus -H 10.0.0.1 -p 623 -U root -P «Kx7.pQ2» chassis power status"),
+    option_pattern("password", (b"ipmitool", b"ipmi-", b"ipmipower"), (b"-P",), EITHER, "/usr/bin/ipmitool -I lanplus -H 10.0.0.1 -p 623 -U root -P «Kx7.pQ2» chassis power status"),
+    option_pattern("password", (b"ipmitool", b"ipmi-", b"ipmipower"), (b"-k", b"-y"), EITHER, "ipmitool -U root -P «Kx7.pQ2» -y «0f1e2d3c4b5a» chassis power status"),
     option_pattern("password", (b"fence_",), (b"-p", b"-P"), SEPARATE, "fence_ipmilan -a 10.0.0.1 -l root -p «Kx7.pQ2» -o status", UP_TO_NEXT_PROGRAM),
     option_pattern("password", (b"fence_",), (b"-p",), ATTACHED, "fence_ipmilan -a 10.0.0.1 -l root -p«Kx7.pQ2» -o status", UP_TO_NEXT_PROGRAM),
     option_pattern("cloud key", (b"fence_aws", b"fence_aliyun", b"fence_openstack"), (b"-s",), SEPARATE, "fence_aws -n i-1 -s «Zk2Lw9sBv4TnEo0Rg5» -r us"),
@@ -42,8 +67,10 @@ COMMANDS = (
     option_pattern("password", (b"mysql", b"mariadb", b"xtrabackup", b"innobackupex"), (b"-p",), ATTACHED, "mysql -u root -p«Kx7.pQ2» -e status"),
     option_pattern("password", (b"sshpass",), (b"-p",), EITHER, "sshpass -p «Kx7.pQ2» ssh node02"),
     option_pattern("password", (b"ldap",), (b"-w",), EITHER, "ldapsearch -x -D cn=ha -w «Kx7.pQ2»"),
-    option_pattern("password", (b"ldappasswd",), (b"-s", b"-a"), EITHER, "ldappasswd -x -D cn=ha -s «Kx7.pQ2» cn=ha"),
-    option_pattern("password", (b"kadmin",), (b"-w", b"-pw"), SEPARATE, "kadmin -p admin -w «Kx7.pQ2» -q listprincs"),
+    option_pattern("password", (b"ldappasswd",), (b"-s",), EITHER, "ldappasswd -x -D cn=ha -s «Kx7.pQ2» cn=ha"),
+    option_pattern("password", (b"ldappasswd",), (b"-a",), EITHER, "ldappasswd -x -s «Kx7.pQ2» -a «Qx7.pQ2» cn=ha"),
+    option_pattern("password", (b"kadmin",), (b"-pw",), SEPARATE, "kadmin -w «Kx7.pQ2» addprinc -pw «Qx7.pQ2» ha"),
+    option_pattern("password", (b"kadmin",), (b"-w",), SEPARATE, "kadmin -p admin -w «Kx7.pQ2» -q listprincs"),
     option_pattern("password", (b" login ",), (b"-p",), SEPARATE, "az login --service-principal -u x -p «Kx7.pQ2» --tenant y"),
     option_pattern("password", (b"isql", b"sqlcmd"), (b"-P",), ATTACHED, "isql -Uha -P«Kx7.pQ2»"),
     option_pattern("registration code", (b"SUSEConnect", b"suse_register"), (b"-r",), SEPARATE, "SUSEConnect -r «0A1B2C3D4E5F» -e x@y"),
@@ -60,7 +87,12 @@ COMMANDS = (
     SecretPattern("password", (b"cryptsetup",), rb"cryptsetup" + REST_OF_COMMAND + rb"<<<[ ]*[\"']?(?P<a>[^\s\"']{1,200})", "cryptsetup open /dev/sdb x <<< «Kx7.pQ2»", (b"<<<",)),
     SecretPattern("password", (b"assword:", b"assphrase:"), rb"""ass(?:word|phrase):[^\n]{0,40}(?:\n[^\n]{0,40})?\bsend[ ]+(?:--[ ]+)?["'\\]{0,3}(?P<a>[^\s"'\\]{4,200})""", 'expect "*assword:*" ; send "«Kx7.pQ2»\\r"', (b"send",)),
     SecretPattern("cluster key", (b"nsupdate",), rb"nsupdate" + REST_OF_COMMAND + rb"-y[ ]?(?:[\w-]{1,40}:){1,2}(?P<a>[A-Za-z0-9+/=]{8,200})", "nsupdate -y hmac-sha256:ddns:«yAnz5TFlXXJte14tji3zg==»", (b"-y",)),
-    SecretPattern("password", (b"mount.cifs", b"mount -t cifs", b" cifs "), rb"(?:mount.cifs|mount -t cifs| cifs )" + REST_OF_COMMAND + rb"user(?:name)?=[^\s,%]{1,80}%(?P<a>[^\s,]{1,200})", "mount -t cifs //fs/x /mnt -o user=ha%«Kx7.pQ2»", (b"%",)),
+    SecretPattern("password", (b"user=", b"username="), rb"""(?<![?&])user(?:name)?=[\w.@/\\-]{1,80}%(?!(?:40|20|5[Cc])[A-Za-z][a-z.-]{1,80}(?![^\s,"'&]))(?P<a>[^\s,"'<]{2,200})""", "mount -t cifs //fs/x /mnt -o user=ha%«Kx7.pQ2»", (b"%",)),
+    SecretPattern("CHAP secret", (b"ncomingUser", b"utgoingUser", b"ncominguser", b"utgoinguser"), rb"""\w{11}[= ]["']?[^\s,"']{1,256}[, ](?![A-Za-z]{1,40}=)(?P<a>[^\s"'<]{6,256})""", "OutgoingUser=target,«Kx7.pQ2»"),
+    SecretPattern("CHAP secret", (b"=iscsi:",), rb"=iscsi:[^\s:@]{1,256}:(?P<a>[^\s:]{1,256})(?::[^\s:@]{1,256}:(?P<b>[^\s:]{1,256}))?@", "netroot=iscsi:ha:«Kx7.pQ2»:target:«Qx7.pQ2»@10.0.0.1::3260::iqn.2001-04.com.example:boot"),
+    SecretPattern("cluster key", (b"totem.key ",), rb"totem\.key (?:str|bin) " + ARG, "corosync-cmapctl -s totem.key str «Kx7.pQ2»"),
+    SecretPattern("password", (b"Sent: ",), rb"Sent: (?P<a>[^\r\n]{1,400}?)(?: +\])?[ \r]*$", "DEBUG: Received: Password :\nDEBUG: Sent: «Kx7.pQ2»\n", narrow=_answer_to_prompt),
+    SecretPattern("password", (b"crm_resource ", b"crm_attribute ", b"attrd_updater "), rb"\w+(?P<a> [^\n|;]{1,1000})", "crm_resource -v «Kx7.pQ2» -r fence1 -p passwd", narrow=_value_of_secret_name),
     option_pattern("password", (b"openssl",), (b"-k", b"-K"), SEPARATE, "openssl enc -aes-256-cbc -k «Kx7.pQ2» -in x"),
     option_pattern("password", (b"unzip", b"zip "), (b"-P",), EITHER, "zip -r -P «Kx7.pQ2» out.zip x"),
     SecretPattern("password", (b"hdbuserstore",), rb"hdbuserstore" + REST_OF_COMMAND + rb"(?i:SET) \S{1,80} \S{1,200} \S{1,80} (?P<a>[^\s|;]{1,200})", "hdbuserstore SET KEY h:30013 SYSTEM «Kx7.pQ2»", (b"SET", b"set")),

@@ -8,9 +8,10 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 from collectors.redaction.patterns.model import SecretPattern
-from collectors.redaction.settings.keywords import deletion_variants, is_keyword, words_of
+from collectors.redaction.settings.keywords import is_keyword, words_of
 from collectors.redaction.settings.names import SECRET_KINDS, SettingKind, setting_kind
 from collectors.redaction.settings.shapes import is_switch_or_reference
+from ha_report.common.near_words import deletion_variants
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span
 
@@ -35,7 +36,7 @@ _LONGEST_LINE = 1000
 
 
 @lru_cache(1024)
-def _suggests_secret(name: str) -> bool:
+def suggests_secret(name: str) -> bool:
     """Return whether a name denotes a secret, allowing for a one-letter typo."""
     if setting_kind(name) is not SettingKind.UNKNOWN:
         return setting_kind(name) in SECRET_KINDS
@@ -46,7 +47,7 @@ def _suggests_secret(name: str) -> bool:
 def _setting_spans(text: bytes, begin: int, end: int) -> Iterator[Span]:
     """Yield all that follows the first name of a secret in a setting; mere keywords, as in "auth failed", stay."""
     for name in _NAME.finditer(text, begin, end):
-        if _suggests_secret(name[1].decode()):
+        if suggests_secret(name[1].decode()):
             value = text[name.end() : end].rstrip().decode("latin-1")
             if not all(is_switch_or_reference(word.strip("\"';")) or is_keyword(word) for word in value.split()):
                 yield name.end(), name.end() + len(value)

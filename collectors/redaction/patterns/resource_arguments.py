@@ -14,13 +14,15 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span, has_safe_arguments, private_arguments
 
 PARAMETER_ARGUMENTS = "arguments in a parameter"
-_COMMAND = lazy_compile(rb"(?:\w*_)?(?:cmd|command)")
+_COMMAND = lazy_compile(rb"(?:\w*_)?(?:cmd|command)|\w*pass\w*_script")
 _ARGUMENTS = lazy_compile(rb"\w*_(?:opts?|options|params|parameters)|\w*args")
 _AMBIGUOUS_NAMES = (b"options", b"parameters")  # these are arguments only if they begin with an option
 _LONGEST_NAME = 64
 _LONGEST_TAG = 8192
 _NAME_BEFORE = lazy_compile(rb"\w*\Z")
 _NAME_AFTER = lazy_compile(rb"\w{0,20}")
+# pcs and crm end the id of a pair in its name.
+_NAME_AFTER_ID = lazy_compile(rb"""["'](?: value="[^"<]{0,8192}")? name=["'](\w{1,64})["']""")
 _QUOTED = rb"""(?:"((?:[^"\\\n]|\\.){1,8192})"|'([^'\n]{1,8192})')"""
 _ASSIGNED_VALUE = lazy_compile(rb"=(?:" + _QUOTED + rb"""|([^\s"'\\]{1,8192}))""")
 _VALUE_IN_TAG = lazy_compile(rb"""\svalue=(?:"([^"<]{1,8192})"|'([^'<]{1,8192})')""")
@@ -49,6 +51,8 @@ def parameter_at(text: bytes, offset: int) -> tuple[bytes, Span] | None:
     after = _NAME_AFTER.match(text, offset)
     first = before.start() if before else offset
     last = after.end() if after else offset
+    if name_after_id := _NAME_AFTER_ID.match(text, last):
+        first, last = name_after_id.span(1)
     if text.endswith((b' name="', b" name='"), 0, first):
         value = _value_in_tag(text, first, last)
     else:
@@ -84,7 +88,7 @@ def _parameter_spans(text: bytes, begin: int, _end: int) -> Iterator[Span]:
 
 # Also consume the value, so that it is not parsed again for each name inside it.
 _NAME_AND_REST = rb"""(?P<a>\w{1,20})(?:=[^\s"']{0,8192}|'\][^\n]{0,8192}|["'][^<>\n]{0,8192})"""
-_NAME_SUFFIXES = (b"_opt", b"_param", b"_cmd", b"_command", b"args")
+_NAME_SUFFIXES = (b"_opt", b"_param", b"_cmd", b"_command", b"d_script", b"args")
 _WHOLE_NAMES = tuple(name + sign for name in (*_AMBIGUOUS_NAMES, b"command") for sign in (b'="', b'"', b"']"))
 
 RESOURCE_ARGUMENTS = (

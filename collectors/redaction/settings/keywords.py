@@ -6,6 +6,7 @@ Any plain word can be a password, so unlisted words are masked.  Add only techni
 from functools import cache, lru_cache
 
 from collectors.redaction.common_words import ALL_WORDS, SYSTEM_USERS
+from ha_report.common.near_words import deletion_variants
 from ha_report.common.safe_regex import lazy_compile
 
 SWITCHES = frozenset("yes no on off true false none null nil enabled disabled enable disable auto required".split())
@@ -71,7 +72,8 @@ _SIZES = ("128", "256", "384", "512")  # of hashes and ciphers
 
 
 @cache
-def _keywords() -> frozenset[str]:
+def vocabulary() -> frozenset[str]:
+    """Return all listed words, in lower case."""
     return frozenset({*_TERMS.split(), *SWITCHES, *(word.decode() for word in ALL_WORDS | SYSTEM_USERS)})
 
 
@@ -83,14 +85,14 @@ def words_of(name: str) -> list[str]:
 @lru_cache(8192)
 def _is_term(word: str) -> bool:
     """Return whether a lower-case word is listed, or is a compound of two listed words."""
-    vocabulary = _keywords()
+    listed = vocabulary()
     cuts = range(_SHORTEST_PART, min(len(word), _MAX_LENGTH) - _SHORTEST_PART + 1)
-    return word in vocabulary or any(word[:cut] in vocabulary and word[cut:] in vocabulary for cut in cuts)
+    return word in listed or any(word[:cut] in listed and word[cut:] in listed for cut in cuts)
 
 
 def is_in_vocabulary(word: str) -> bool:
     """Return whether a word is in the vocabulary, ignoring case."""
-    return word.lower() in _keywords()
+    return word.lower() in vocabulary()
 
 
 def is_keyword(text: str) -> bool:
@@ -121,10 +123,10 @@ def _is_misspelt(word: str) -> bool:
 @cache
 def _keyword_deletion_variants() -> frozenset[str]:
     return frozenset(
-        variant for word in _keywords() if len(word) > _SHORTEST_MISSPELT for variant in deletion_variants(word)
+        variant for word in vocabulary() if len(word) > _SHORTEST_MISSPELT for variant in deletion_variants(word)
     )
 
 
-def deletion_variants(word: str) -> list[str]:
-    """Return a word and its one-letter deletions; two words that share one differ by at most a typo."""
-    return [word, *(word[:index] + word[index + 1 :] for index in range(len(word)))]
+def keywords_around(name: str) -> list[str]:
+    """Return the listed words of which a lower-case name is only a part: mariadb for maria."""
+    return [word for word in vocabulary() if name in word and name != word]

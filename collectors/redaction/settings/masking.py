@@ -75,7 +75,7 @@ class SettingsMask:
                         Secret(offset + part.begin, offset + part.end, SERVICE_SETTING, is_certain_secret, offset)
                     )
                 offset += len(line) + 1
-        return [self._with_numbered_mask(block, secret) for secret in merge_secrets(block, detected)], detected
+        return [self.with_numbered_mask(block, secret) for secret in merge_secrets(block, detected)], detected
 
     def number_command_masks(self, text: bytes, detected: Sequence[Secret]) -> list[Secret]:
         """Return `detected`, in which the arguments of units and resources have numbered masks; these are remembered."""
@@ -84,7 +84,7 @@ class SettingsMask:
         if not arguments:
             return list(detected)
         masks = merge_secrets(text, arguments)
-        masks = [self._with_numbered_mask(text, secret) if secret.name == UNIT_COMMAND else secret for secret in masks]
+        masks = [self.with_numbered_mask(text, secret) if secret.name == UNIT_COMMAND else secret for secret in masks]
         self.learn_lines(text, [secret for secret in masks if secret.name == UNIT_COMMAND])
         return [*masks, *(secret for secret in detected if secret.name not in (UNIT_COMMAND, PROCESS_ARGUMENTS))]
 
@@ -93,7 +93,7 @@ class SettingsMask:
         for name, (begin, end) in filter(None, {parameter_at(text, secret.context_begin) for secret in arguments}):
             unescaped = unescape(text[begin:end].decode("latin-1")).encode("latin-1", "replace")
             self.learn_parameter(name, unescaped)
-        masks = [self._with_numbered_mask(text, secret) for secret in merge_secrets(text, arguments)]
+        masks = [self.with_numbered_mask(text, secret) for secret in merge_secrets(text, arguments)]
         if masks:
             return [*masks, *(secret for secret in detected if secret.name != PARAMETER_ARGUMENTS)]
         return detected
@@ -109,7 +109,7 @@ class SettingsMask:
                 value,
                 0,
                 len(value),
-                [self._with_numbered_mask(value, secret) for secret in merge_secrets(value, detected)],
+                [self.with_numbered_mask(value, secret) for secret in merge_secrets(value, detected)],
             )
 
     def learn_lines(self, text: bytes, masks: Sequence[Secret]) -> None:
@@ -119,7 +119,8 @@ class SettingsMask:
             end = text.find(b"\n", masks_in_line[0].begin)
             self.lines.learn(text, begin, end if end >= 0 else len(text), masks_in_line)
 
-    def _with_numbered_mask(self, text: bytes, secret: Secret) -> Secret:
+    def with_numbered_mask(self, text: bytes, secret: Secret) -> Secret:
+        """Return a secret with the mask that all equal values get."""
         with self._lock:
             number = self._numbers.setdefault(hash(text[secret.begin : secret.end]), len(self._numbers) + 1)
         return secret._replace(mask=b"%b~%b%d" % (MASK, self._run_id, number))

@@ -25,6 +25,7 @@ def xml_secrets(text: bytes, is_secret_name: Callable[[bytes], bool]) -> list[Se
     reader = _Reader(text[start:], is_secret_name)
     with suppress(expat.ExpatError, ValueError):
         reader.parser.Parse(reader.text, False)
+    reader.note_referenced_values()
     secrets = [secret.moved(start) for secret in reader.secrets]
     if cut := _CUT_BEFORE_NAME.fullmatch(text, text.rindex(b"<")):
         secrets.append(
@@ -45,9 +46,19 @@ class _Reader:
         self._is_secret = cache(lambda name: is_secret_name(name.encode()))
         self._harmless: set[str | None] = set()  # names of tags, attributes and settings
         self._open_secret: tuple[str, int] | None = None  # the name of an element, and where its text begins
+        self._pair_offsets: dict[str | None, int] = {}  # by id
+        self._references: dict[str, str] = {}  # the id of a pair, and the secret name that another gives to its value
+
+    def note_referenced_values(self) -> None:
+        """Note the values to which `<nvpair id-ref="ID" name="passwd"/>` refers, before or after it."""
+        for pair, name in self._references.items():
+            if pair in self._pair_offsets:
+                self._note_attributes(self._pair_offsets[pair], {"value": name})
 
     def _start(self, tag: str, attributes: dict[str, str]) -> None:
         self._open_secret = None
+        if tag == "nvpair":
+            self._pair_offsets[attributes.get("id")] = self.parser.CurrentByteIndex
         words = (tag, *attributes, *map(attributes.get, _NAMING_ATTRIBUTES))
         if self._harmless.issuperset(words):
             return
@@ -59,14 +70,21 @@ class _Reader:
         if not names:
             self._harmless.update(words)
             return
-        if not (last := _TAG_NAME.match(self.text, self.parser.CurrentByteIndex)):
-            return
+        end = self._note_attributes(self.parser.CurrentByteIndex, names)
+        if label and end:
+            self._open_secret = label, self.text.index(b">", end) + 1
+        if label and "id-ref" in attributes:
+            self._references[attributes["id-ref"]] = label
+
+    def _note_attributes(self, offset: int, names: dict[str, str]) -> int | None:
+        """Note the attributes of the tag at `offset` that `names` labels, and return where its last attribute ends."""
+        if not (last := _TAG_NAME.match(self.text, offset)):
+            return None
         while attribute := _ATTRIBUTE.match(self.text, last.end()):
             if name := names.get(attribute[1].decode("latin-1")):
                 self._note(name, *attribute.span(attribute.lastindex or 0))
             last = attribute
-        if label:
-            self._open_secret = label, self.text.index(b">", last.end()) + 1
+        return last.end()
 
     def _end(self, _tag: str) -> None:
         if self._open_secret:

@@ -1,0 +1,95 @@
+"""Finds the keys and passwords that only their surroundings give away, such as hexadecimal and lower-case ones.
+
+unsealing the vault with 0f1e2d3c4b5a6978        running shopctl -k tulips4ever
+"""
+
+from collections.abc import Iterator
+from functools import lru_cache
+
+from collectors.redaction.pseudonyms import PSEUDONYM_WORD
+from collectors.redaction.settings.keywords import is_keyword
+from collectors.redaction.suspects.word_shapes import HEXADECIMAL, MIN_LENGTH, PART
+from ha_report.common.literal_search import text_finder
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.files.masked_values import MASKED, REPLACED_DIGEST_PREFIX
+
+_HINTS = (
+    *"pass pw secret token cred key auth login logon licen psk chap community bearer cookie session unlock unseal".split(),
+    *"crypt hmac signature salt seed otp phrase kennwort hook".split(),
+    *("logging in", "log in", "logged in"),
+)
+_find_hints = text_finder(_HINTS)
+_NO_HINT = lazy_compile(
+    r"(?:(?:transition|operation|op|public|host|kernel|reservation).?key|bypass|compass|rdseed|/[\w.-]*|\blib\w*)\Z"
+)
+_NEXT_WORDS = lazy_compile(r"(?!file|ring|board|ed |ive)[\w.-]{0,64}((?:[^\s<]{0,200} {1,16}){0,6}[^\s<]{0,1000})")
+_QUOTED = lazy_compile(r"""(?<![^ ])["'](\S{8,100})["'] (?:[a-z]{1,12} ){0,5}\Z""")
+_ARGUMENT = lazy_compile(
+    r"""(?: --?[A-Za-z][a-z-]{0,30}[ =]|(?:export|\+) \w{1,40}=|(?:user\d{1,9}|admin|root)[:/%])["']?([^\s"'-]\S{7,400})"""
+)
+_URL_PATH = lazy_compile(r"""https?://[^\s/]{1,300}/([^\s"'<>]{8,1000})""")
+_WORD = lazy_compile(r"""(?:&amp;|[^\s"'`=:,;/\\|()\[\]{}<>])+""")
+_NOT_WORDS = lazy_compile(
+    rf"{MASKED.pattern}|&(?:quot|apos|lt|gt|#\w+);|#01[125]|\\[nrt]|&(?:amp;)?(?=\w+=)|@?\b(?:{PSEUDONYM_WORD}|\d+(?:\.\d+){{3}})\b"
+    r"""|(?<![\w:/*])/[\w./@+-]+|(?i:(?:uuid|wwid|digest|sha\d+|commit|build|\bid)["']?[ =:]{1,3}["']?[\w-]+)"""
+    r"|\b\d+:\d+:[0-9a-f-]{36}|(?<!\w)\$(?:[A-Z_]+|[a-z_]+)\b|\\x[0-9a-f]{2}"  # Pacemaker's transitions, variables, and systemd's escapes
+)
+_GROUPS = lazy_compile(r"[A-Z0-9]{4,6}(?:-[A-Z0-9]{4,6}){2,}|[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
+_PHRASE = lazy_compile(r"[A-Za-z]{3,12}(?:-[A-Za-z]{3,12}){2,}(?:-?\d+)?|[A-Za-z]{3,12}-[A-Za-z]{3,12}-\d{2,4}")
+_PASSWORD = lazy_compile(r"(?=.*[A-Za-z])(?=.*(?:\d|[!$%&*^][A-Za-z]))[A-Za-z0-9!#$%&;*+?@^~\x80-\xff]+")
+_JOINED_PASSWORD = lazy_compile(r"(?=.*\d)[A-Za-z][A-Za-z\d]{3,20}(?:[._-][A-Za-z\d]{2,20}){1,3}[!#$%*?]{0,3}")
+_UNSPEAKABLE = lazy_compile(r"(?=.*[^aeiouy]{5})[a-z]{16,}|(?=.*[^AEIOUY]{5})[A-Z]{16,}")
+_AMOUNT_OR_CODE = lazy_compile(r"lib[a-z]+\d{1,2}|[A-Z]{2,8}\d{3,8}[A-Z]?|\d+[A-Za-z]{1,4}|\d+T\d+Z?|0x\w{1,16}")
+_MIN_KEY_LENGTH = 16
+_LONGEST_QUALIFIER, _LONGEST_LEAD = 16, 140  # characters before a hint
+
+
+def hinted_words_in(text: str) -> set[str]:
+    """Return the possible secrets that follow a word such as "key" or an option, or are in the path of a URL."""
+    words = {word for passage in set(_passages_at_hints(text)) for word in _words_of(passage)}
+    words.update(word for argument in set(_ARGUMENT.findall(text)) for word in _words_of(argument))
+    words.update(
+        word
+        for path in set(_URL_PATH.findall(text))
+        for word in _words_of(path)
+        if len(word) >= _MIN_KEY_LENGTH and not _PHRASE.fullmatch(word)
+    )
+    return set(filter(_may_be_key, words))
+
+
+def _passages_at_hints(text: str) -> Iterator[str]:
+    """Yield the words after each hint, and one in quotes before it."""
+    lower = text.encode("latin-1").lower().decode("latin-1")
+    for _, begin, end in _find_hints(lower):
+        if not _NO_HINT.search(lower, max(0, begin - _LONGEST_QUALIFIER), end):
+            matches = _NEXT_WORDS.match(text, end), _QUOTED.search(text, max(0, begin - _LONGEST_LEAD), begin)
+            yield from (match[1] for match in matches if match)
+
+
+def possible_keys_in(value: str) -> Iterator[str]:
+    """Yield the words of a value that have the shape of a key, a password or a passphrase."""
+    return filter(_may_be_key, _words_of(value))
+
+
+def _words_of(text: str) -> list[str]:
+    return [word.strip(".") for word in _WORD.findall(_NOT_WORDS.sub(" ", text)) if len(word) >= MIN_LENGTH]
+
+
+@lru_cache(8192)
+def _may_be_key(word: str) -> bool:
+    if (
+        len(word) < MIN_LENGTH
+        or word.startswith(REPLACED_DIGEST_PREFIX)
+        or _AMOUNT_OR_CODE.fullmatch(word)
+        or is_keyword(word)
+    ):
+        return False
+    parts = PART.findall(word)
+    if _PHRASE.fullmatch(word) and not _GROUPS.fullmatch(word):
+        return 3 * sum(map(is_keyword, parts)) < len(parts)
+    if _JOINED_PASSWORD.fullmatch(word) and not any(map(is_keyword, parts)):
+        return True
+    has_long_key = any(len(part) >= _MIN_KEY_LENGTH and _PASSWORD.fullmatch(part) for part in parts)
+    if HEXADECIMAL.fullmatch(word) and len(word) == MIN_LENGTH:  # a number of 32 bits
+        return False
+    return has_long_key or any(shape.fullmatch(word) for shape in (_GROUPS, _PASSWORD, _UNSPEAKABLE))
