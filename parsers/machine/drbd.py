@@ -1,7 +1,10 @@
-"""Reads the connections of DRBD (/proc/drbd of DRBD 8, `drbdadm status` and `drbdsetup status` of DRBD 9), and drbd.conf with the files of drbd.d.
+"""Reads the connections of DRBD, and drbd.conf with the files of drbd.d.
+
+DRBD 8 shows them in /proc/drbd, and as a table in `service drbd status` and `drbd-overview`; DRBD 9 in `drbdadm status`,
+`drbdsetup status` and `drbdsetup events2 --now`.
 
 Sources: drbd_seq_show() of DRBD 8; resource_status() of user/v9/drbdsetup.c in drbd-utils, which leaves out what is normal;
-drbd.conf(5) of DRBD 8 and 9.
+drbd_pretty_status() of its scripts/drbd; drbd.conf(5) of DRBD 8 and 9.
 """
 
 from collections.abc import Iterator, Sequence
@@ -16,6 +19,11 @@ _PROC = lazy_compile(
     r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/(?P<peer_disk>\w+))?"
     r"(?P<suspended> +(?:[ABC] )?s[a-][p-][u-])?"
 )
+_TABLE = lazy_compile(
+    r"^\s*(?P<device>\d+):(?:\?\?not-found\?\?|(?P<name>[\w.-]+))(?:[/^]\S*)?\s+(?P<state>[A-Z]\w+)"
+    r"\s+(?P<role>Primary|Secondary)/\w+\s+(?P<disk>\w+)/(?P<peer_disk>\w+)(?P<suspended> +(?:[ABC] +)?s[a-][p-][u-])?"
+)
+_EVENT = lazy_compile(r"^exists (?P<object>resource|connection|device|peer-device) name:(?P<name>\S+) ")
 _RESOURCE = lazy_compile(r"^(?P<name>[^\s:]+) (?:node-id:\d+ )?role:(?P<role>\w+)")
 _PEER = lazy_compile(r"^\s+(?P<name>[^\s:]+) (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:\w+)")
 _FIELD = lazy_compile(r"(?<!\S)(disk|peer-disk|client|peer-client|quorum|(?:resync-)?suspended|replication):([\w,-]+)")
@@ -27,7 +35,7 @@ _OPTIONS = ("protocol", "fencing", "fence-peer", "outdate-peer", "quorum")
 
 def read_state(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the connections in the output."""
-    return MachineFacts(drbd_connections=tuple(_connections(lines, file)))
+    return MachineFacts(drbd_connections=(*_connections(lines, file), *_connections_in_events(lines, file)))
 
 
 def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
@@ -35,16 +43,24 @@ def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
     rows: list[DrbdConnection] = []  # includes a stateless row per resource, the template for its peers' rows
     resource_index, host = None, None
     shown: set[str] = set()  # since the last prompt
+    names = {match["device"]: match["name"] for match in map(_TABLE.match, lines) if match and match["name"]}
     for number, line in enumerate(lines, start=1):
         source = Source(file, number)
         if prompt := parse_any_prompt(line.strip()):
             host, shown = prompt.host, set()
         elif row := _first_row(line, source):
-            if row.device in shown:  # another output, which may be of another node
+            device, name = row.device, names.get(row.device.removeprefix("drbd"), row.device)
+            is_further_volume = bool(shown) and device not in shown and name != device and rows[-1].device == name
+            if device in shown:  # another output, which may be of another node
                 host = None
-            shown.add(row.device)
+                shown.clear()
+            shown.add(device)
+            if is_further_volume:
+                if rows[-1].disk == rows[-1].peer_disk == "UpToDate":
+                    rows[-1] = row._replace(device=name, host=host)
+                continue
             resource_index = None if row.state else len(rows)
-            rows.append(row._replace(host=host))
+            rows.append(row._replace(device=name, host=host))
         elif resource_index is not None and (match := _PEER.match(line)):
             peer = None if match["name"] == "peer" else match["name"]  # as DRBD 8.4 calls it
             rows.append(rows[resource_index]._replace(state=match["state"] or "Connected", source=source, peer=peer))
@@ -53,9 +69,36 @@ def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
     return [row for row in rows if row.state]
 
 
+def _connections_in_events(lines: Sequence[str], file: str) -> list[DrbdConnection]:
+    """Return a row for each peer in `drbdsetup events2`, which prints a resource, its connections, and then its volumes."""
+    resources: list[dict[str, DrbdConnection]] = []  # each has its rows by peer
+    resource, host = None, None
+    for number, line in enumerate(lines, start=1):
+        if prompt := parse_any_prompt(line.strip()):
+            host = prompt.host
+        if not (match := _EVENT.match(line)):
+            continue
+        source, fields = Source(file, number), dict(word.split(":", 1) for word in line.split() if ":" in word)
+        peer = fields.get("conn-name", "peer")
+        if match["object"] == "resource":
+            resource = DrbdConnection(match["name"], "", fields.get("role"), None, source, status_source=source)
+            resource = _with_fields(resource, line, source)._replace(host=host)
+            resources.append({})
+        elif resource is None or resource.device != match["name"]:
+            continue
+        elif match["object"] == "connection":
+            row = resource._replace(state=fields.get("connection", ""), source=source)
+            resources[-1][peer] = row._replace(peer=None if peer == "peer" else peer)
+        elif match["object"] == "device":
+            resources[-1] = {name: _with_fields(row, line, source) for name, row in resources[-1].items()}
+        elif peer in resources[-1]:
+            resources[-1][peer] = _with_fields(resources[-1][peer], line, source)
+    return [row for rows in resources for row in rows.values() if row.state]
+
+
 def _first_row(line: str, source: Source) -> DrbdConnection | None:
     """Return the row for a line that begins the status of a resource."""
-    if match := _PROC.match(line):
+    if match := _PROC.match(line) or _TABLE.match(line):
         row = DrbdConnection(f"drbd{match['device']}", match["state"], match["role"], match["disk"], source)
         return row._replace(peer_disk=match["peer_disk"], suspended="yes" if match["suspended"] else None)
     if match := _RESOURCE.match(line):
