@@ -30,6 +30,7 @@ from ha_report.plan.procedures import (
 from ha_report.plan.starting_state import down_services, starting_state
 from ha_report.plan.steps_from_account import fence_race_steps, steps_after_moves, undoing_steps, with_undoing
 from ha_report.plan.ways import WayFinder
+from ha_report.plan.without_dead_nodes import with_way_without_dead_nodes
 from ha_report.results.finding import Basis, Finding, Topic
 from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in
 
@@ -51,6 +52,7 @@ def plan_of(
     """
     planner = _Planner(data, own, others, findings, undoing_steps(data, account, own) if account else ())
     steps = [*planner.rehearsed_ways(), *planner.other_ways(), *planner.rejoining(), *planner.repairs()]
+    steps = with_way_without_dead_nodes(data, steps, [*own, *others], findings)
     if account:
         steps += _for(Purpose.REPAIR, steps_after_moves(data, account, findings, steps))
     steps += _for(Purpose.PREVENT, (*planner.preventions(), *(fence_race_steps(data, account) if account else ())))

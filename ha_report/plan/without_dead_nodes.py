@@ -1,0 +1,164 @@
+"""Offers to run without nodes that stay dead, where the rest waits for them or has no majority.
+
+This is the only advice that weakens safety, so its commands are commented out, and any sign of life withholds it.
+Sources: `are_we_quorate()` in exec/votequorum.c of corosync, where wait_for_all also ends once the expected votes are
+present; `quorum_unblock_cmd()` of pcs, for the order of the commands; cman_tool(8).
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from shlex import quote
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import corosync_node_list, known_nodes, stack_facts
+from ha_report.cluster.event_lookups import events_of
+from ha_report.cluster.nodes.drbd_status import drbd_connections, is_connected
+from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES
+from ha_report.cluster.nodes.remote_nodes import remote_nodes
+from ha_report.cluster.time_tolerances import SHUTDOWN_DELAY
+from ha_report.common.numerals import whole_number
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice.tools_and_versions import is_pacemaker_1_0, package_version, runs_pacemaker
+from ha_report.history.last_state import current_away_periods, has_node_list, has_stopped_cluster, is_node_up
+from ha_report.history.model import Membership
+from ha_report.history.nodes.node_views import last_views, separate_memberships
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known, partitions
+from ha_report.knowledge.actions import Action, Place, Tool, Verb
+from ha_report.plan.procedures import started_nodes
+from ha_report.results.command import Command
+from ha_report.results.finding import Finding, Topic
+from ha_report.results.step import Purpose, Step
+
+_RUNNING_STATES = (Membership.STARTING, Membership.PENDING, Membership.CUT_OFF, Membership.BOOTED)
+_VOTE_COMMANDS = {"corosync": "corosync-quorumtool -e", "cman": "cman_tool expected -e"}
+
+
+def with_way_without_dead_nodes(
+    data: ClusterData, steps: list[Step], shown: Sequence[Finding], findings: Sequence[Finding]
+) -> list[Step]:
+    """Add the offer to a plan: as an alternative to starting the missing nodes, or else after the restoring steps."""
+    if not _waits_for_votes(data, shown) or _vote_command(data) is None:
+        return steps
+    nodes = [node for node in known_nodes(data) if node not in remote_nodes(data)]
+    present = [node for node in nodes if is_node_up(data, node)]
+    missing = [node for node in nodes if node not in present and (present or current_away_periods(data, node))]
+    if _may_be_split(data, present, findings) or any(_shows_life(data, node) for node in missing):
+        return steps
+    if has_node_list(data) and not (present and missing):
+        return steps
+    offer = _offer(data, present, missing)
+    for index, step in enumerate(steps):
+        if started_nodes([step]) & {*missing, None}:
+            return [*steps[:index], step.or_else(offer), *steps[index + 1 :]]
+    if end := sum(step.purpose is Purpose.RESTORE for step in steps):
+        return [*steps[:end], replace(offer, purpose=Purpose.RESTORE, subject=steps[end - 1].subject), *steps[end:]]
+    return [*steps, offer]
+
+
+def _waits_for_votes(data: ClusterData, shown: Sequence[Finding]) -> bool:
+    lasting = [finding.claim for finding in shown if finding.claim.over_us is None]
+    if not lasting:
+        return False
+    if is_quorum_known(data):
+        return is_blocked_by_lost_quorum(data)
+    return any(claim.topic is Topic.HELD_BACK and claim.scope.includes_quorum for claim in lasting)
+
+
+def _vote_command(data: ClusterData) -> str | None:
+    """Return the command that sets the expected votes.  Heartbeat and the plugin for corosync 1 have none."""
+    stack = (data.cluster.stack or "corosync").lower()
+    if is_pacemaker_1_0(data) or (stack == "corosync" and package_version(data, "corosync")[:1] == (1,)):
+        return None
+    return _VOTE_COMMANDS.get(stack)
+
+
+def _may_be_split(data: ClusterData, present: Sequence[str], findings: Sequence[Finding]) -> bool:
+    """Say whether anything shows that nodes run apart, or that a fault here keeps them from being heard."""
+    if separate_memberships(data) or any(partition.end_us is None for partition in partitions(data)):
+        return True
+    if any(view.node in present and not set(present) <= set(view.members) for view in last_views(data)):
+        return True
+    drbd_peers = {row.peer for _, row in drbd_connections(data) if is_connected(row)}
+    if drbd_peers - {*present, None} or (drbd_peers and len(present) <= 1):
+        return True
+    votes = _counted_votes(data)
+    if votes is not None and votes < len(present):
+        return True
+    return any(_blames_network(finding) for finding in findings if finding.claim.over_us is None)
+
+
+def _blames_network(finding: Finding) -> bool:
+    if finding.claim.topic is Topic.SPLIT or finding.rule == "cluster-network-setup":
+        return True
+    if finding.claim.topic is Topic.NETWORK:
+        return finding.basis.names_cause  # the links to a dead node are down, too
+    return (finding.symptom or "").startswith("corosync-") and finding.symptom != "corosync-no-priority"
+
+
+def _shows_life(data: ClusterData, node: str) -> bool:
+    """Say whether the machine of a missing node was seen running after it had left."""
+    away = current_away_periods(data, node)
+    if has_stopped_cluster(data, node) or (away and away[-1].state in _RUNNING_STATES):
+        return True
+    left_us = away[0].begin_us if away and away[0].is_exact else None
+    own_files = [file for file in data.inputs if file.node == node]
+    times = [
+        *(file.last_time_us for file in own_files),
+        *(row.time_us for row in data.event_rows if row.writer == node),
+    ]
+    if left_us is None:
+        return bool(times)
+    is_collected = any(file.path in data.collected for file in own_files)
+    return is_collected or any(time_us > left_us + SHUTDOWN_DELAY for time_us in filter(None, times))
+
+
+def _counted_votes(data: ClusterData) -> int | None:
+    """Return the votes that are present by corosync's own status."""
+    counts = (stack.total_votes for stack in reversed(stack_facts(data)) if stack.quorate is False)
+    return next(filter(None, counts), None)
+
+
+def _present_votes(data: ClusterData, present: Sequence[str]) -> int | None:
+    if counted := _counted_votes(data):
+        return counted
+    if has_node_list(data):
+        votes = {member.name: member.votes for member in corosync_node_list(data) if member.votes is not None}
+        return sum(votes.get(node, 1) for node in present)
+    waits = events_of(data, "quorum-waiting")
+    has_had_quorum = any(event.value not in NO_QUORUM_VALUES for event in events_of(data, "quorum"))
+    return whole_number(waits[-1].value_text) if waits and not has_had_quorum else None
+
+
+def _offer(data: ClusterData, present: Sequence[str], missing: Sequence[str]) -> Step:
+    named = missing if has_node_list(data) else ()  # logs need not name all nodes
+    sentences = [
+        Phrase(
+            "If {nodes|the missing nodes} cannot be brought back, the rest of the cluster can run alone. First check on"
+            " the console, BMC or hypervisor that every missing node is powered off, and keep it off until it can reach"
+            " the others: if one is still running, data will be destroyed.",
+            nodes=listed(named) or None,
+        ),
+        Phrase("A replica that takes over may lack the latest changes."),
+    ]
+    votes = _present_votes(data, present)
+    if not votes:
+        sentences.append(Phrase("VOTES is the total that the remaining nodes have, usually one each."))
+    sentences.append(Phrase("Only then remove the # and run:"))
+    where = present[0] if present else Place.ANY_NODE
+    return Step.run(Phrase.joined(sentences), *(command.on(where) for command in _commands(data, named, votes)))
+
+
+def _commands(data: ClusterData, missing: Sequence[str], votes: int | None) -> Iterator[Command]:
+    """The nodes are confirmed off first: with quorum, the cluster would try to fence them, and might power them on."""
+    if runs_pacemaker(data):
+        for node in missing or [None]:
+            yield _commented_out("stonith_admin --confirm", "pacemaker", node, "NODE")
+    yield _commented_out(f"{_vote_command(data)}", "system", str(votes) if votes else None, "VOTES")
+
+
+def _commented_out(command: str, tool: Tool, value: str | None, blank: str) -> Command:
+    action = Action(Verb.CHANGE_CLUSTER, name=command, value=value)
+    if value is None:  # outputs comment out every command with a blank
+        return Command(f"{command} {blank}", tool, action, "destroys", blanks=(blank,))
+    return Command(f"# {command} {quote(value)}", tool, action, "destroys")
