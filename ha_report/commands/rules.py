@@ -191,7 +191,10 @@ def symptom_lines(row: Symptom) -> Iterator[str]:
         yield f"Source: {row.source}"
     for candidate in row.candidates:
         yield ""
-        yield _wrap(f"Possible cause: {generic_text(candidate.say)}")
+        if candidate.say:
+            yield _wrap(f"Possible cause: {generic_text(candidate.say)}")
+        else:
+            yield _wrap(f'With "{candidate.example}": {generic_text(candidate.cause)}')
         yield from (
             f"  {name}: {value}" for name, value in (("Pattern", candidate.words), ("Test", candidate.test)) if value
         )

@@ -95,7 +95,7 @@ def _example_errors(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
             None,
         )
         if candidate.words and first is not candidate:
-            why = f"the candidate {first.say!r} comes first for" if first else "words does not match"
+            why = f"the candidate {first.say or first.words!r} comes first for" if first else "words does not match"
             yield ("candidates", number, "example"), f"{why} this example"
 
 

@@ -80,7 +80,7 @@ class Pattern:
 class CandidateCause:
     """A possible cause of a symptom, which `words` or a `test` can confirm."""
 
-    say: str  # the cause, as a clause
+    say: str = ""  # the cause, as a clause; without one it is a variant, which counts only if its words match
     words: str = ""  # regex for the lines of the failure
     test: str = ""  # the name of a function that looks at the facts
     title: str = ""  # title and cause replace the symptom's if the candidate is confirmed

@@ -8,7 +8,7 @@ from ha_report.commands.main import main
 from tests.support.paths import ROOT
 
 PAGE = (ROOT / "docs/knowledge.md").read_text()
-LOG, AGENT, SESSION, DAEMON, CANDIDATES = re.findall(r"^```\w+\n(.*?)^```", PAGE, re.DOTALL | re.MULTILINE)
+LOG, AGENT, SESSION, DAEMON, CANDIDATES, VARIANT = re.findall(r"^```\w+\n(.*?)^```", PAGE, re.DOTALL | re.MULTILINE)
 
 
 def ran(*arguments):

@@ -7,7 +7,7 @@ from ha_report.diagnosis.cause import Cause, CauseKind, Decision, ProgramMessage
 from ha_report.diagnosis.causes.node_causes import node_causes
 from ha_report.diagnosis.causes.preceding_events import failure_before, preceding_job_cause
 from ha_report.diagnosis.causes.probed_causes import probed_causes
-from ha_report.diagnosis.causes.row_causes import row_cause
+from ha_report.diagnosis.causes.row_causes import row_cause, without_textbook
 from ha_report.diagnosis.messages.deciding_line import stated_wait
 from ha_report.diagnosis.messages.quotations import Testimony, is_service_reason, testimony_of
 from ha_report.diagnosis.messages.service_endings import is_beside_kill, signal_cause
@@ -111,6 +111,7 @@ def _offers(
         of_instance += vendor_causes.instance_causes(data, trouble, row or result)
     if row and said.headline and row.kind is CauseKind.ROW and row.confidence != CERTAIN:
         row = row._replace(basis=Basis.NONE)  # the service gives another reason
+        row = without_textbook(row, said.headline)
     probed = probed_causes(data, trouble, said.to_explain)
     ending = next((cause for cause in probed if cause.kind is CauseKind.ENDING), row or result)
     has_reason = any(map(is_service_reason, said.quoted)) or (row is not None and not row.restates)

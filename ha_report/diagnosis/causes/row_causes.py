@@ -79,6 +79,7 @@ def row_cause(
         *_lines_about_account(inquiry),
     ]
     results = [(candidate, *_test_candidate(inquiry, candidate, texts)) for candidate in symptom.candidates]
+    results = [(candidate, tested, text) for candidate, tested, text in results if candidate.say or tested.holds]
     row = _plain_row(inquiry, match, proof, [candidate for candidate, tested, _ in results if tested.holds is None])
     candidates = [_candidate_cause(inquiry, match, row, *tested) for tested in results]
     test = TESTS[symptom.test].run(inquiry) if symptom.test else TestResult(None)
@@ -97,6 +98,13 @@ def row_cause(
     if match.details is not None:
         row = row._replace(details=match.details)
     return _with_basis(inquiry, match, row), candidates
+
+
+def without_textbook(row: Cause, reason: ProgramMessage) -> Cause:
+    """Drop the usual causes of a daemon's message, and the repairs for them, if the daemon has given its own reason."""
+    if not (row.symptom and row.symptom.programs) or row.restates or reason.clarity < Clarity.REASON:
+        return row
+    return row._replace(details="", fix=tuple(step for step in row.fix if step.commands))
 
 
 def _plain_row(
@@ -244,6 +252,10 @@ def _candidate_cause(
 ) -> Cause:
     data, symptom = inquiry.data, symptom_match.symptom
     inquiry = inquiry._replace(named={**inquiry.named, **result.names})
+    if not (candidate.say or candidate.title):  # a variant that only narrows the row's explanation and steps
+        fix = _remedy(inquiry, candidate.fix) if candidate.fix else row.fix
+        details = _fill_text(symptom, candidate.cause, inquiry.named)
+        return row._replace(details=details, fix=fix, key=(*row.key, candidate.words))
     clause = fill_sentence(candidate.say, inquiry.named)
     if not result.holds:
         confidence, fact = RULED_OUT, _ruled_out(inquiry, clause, result)
@@ -269,7 +281,7 @@ def _candidate_cause(
         message=locate_message(data, inquiry.trouble, message) if message else row.message,
         sources=(*result.sources, *row.sources),
         fix=_steps_after_reboot(inquiry, symptom) or _remedy(inquiry, candidate.fix or symptom.remedy),
-        key=(*row.key, candidate.say),
+        key=(*row.key, candidate.say or candidate.words),
         also_on=tuple(affected_nodes),
         longer_timeout_may_help=row.longer_timeout_may_help and candidate.longer_timeout_may_help,
     )

@@ -13,6 +13,7 @@ from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.cause import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.messages.outranked_warnings import outranked_warnings
 from ha_report.diagnosis.messages.program_messages import messages_in, messages_of, related_messages, statements_of
 from ha_report.diagnosis.messages.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.symptom_match import error_class_symptom
@@ -60,6 +61,8 @@ def leads_of(data: ClusterData, trouble: Trouble) -> tuple[ProgramMessage, ...]:
     """Return the distinct serious, specific and new lines of a trouble, best first."""
     survived = survived_in(data, trouble)
     lines = tuple(line for line in messages_of(data, trouble) if not (line.logged and line.logged.shape in survived))
+    outranked = outranked_warnings(data, trouble)
+    lines = tuple(line for line in lines if line.source not in outranked)
     if was_ended_from_outside(data, trouble):
         lines = tuple(line for line in lines if line.origin is MessageOrigin.KERNEL)
     if trouble.operation == "monitor" and trouble.rc == OcfRc.NOT_RUNNING and not service_end(data, trouble):

@@ -62,6 +62,9 @@ _BELOW_WARNING = lazy_compile(r"[:)]\s+(?:notice|info|debug|trace): ")
 # What an agent printed, or its result.
 _AGENT_OUTPUT = lazy_compile(r"output|std(?:err|out)| \[ (?!input=)|: (?:error|Timed Out)")
 _FILE_AND_LINE = lazy_compile(r"/etc/[\w./-]+:\d+: ")  # as a check of a configuration prints an error
+_SERVES_CLUSTER = lazy_compile(
+    r"kernel|systemd|corosync|pacemaker|crm|pcs|fence|stonith|booth|dlm|drbd|c?lvm|multipath|iscsi|NetworkManager"
+)
 _SHELL_TRACE = lazy_compile(r"\++ ")  # set -x, as for trace_ra
 _DMESG_PREFIX = lazy_compile(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
 
@@ -120,6 +123,17 @@ def unresolved_lines(data: ClusterData) -> list[PastedLine]:
         if not cluster_recovered_after(data, line.source, line.latest_us):
             distinct_lines.setdefault((line.node, line.writer, without_varying_numbers(line.message)), line)
     return list(distinct_lines.values())
+
+
+def without_bystanders(data: ClusterData, lines: list[PastedLine]) -> list[PastedLine]:
+    """Drop what unrelated programs wrote to a system log, if the cluster's own daemons complain there, too."""
+    own = [line for line in lines if line.writer in CLUSTER_DAEMONS and (line.is_sure or is_complaint(line.message))]
+    if not own:
+        return lines
+    known = " ".join([*named_resources(data), *(line.message for line in own)]).lower()
+    writers = {line.writer for line in lines if line.writer and line.node and not line.is_made_by_daemon}
+    bystanders = {writer for writer in writers if not _SERVES_CLUSTER.match(writer) and writer.lower() not in known}
+    return [line for line in lines if line.writer not in bystanders]
 
 
 def lines_before(data: ClusterData, stamps: Iterable[PartialTimestamp], length_s: int) -> list[PastedLine]:

@@ -12,6 +12,7 @@ from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.cause import Cause, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.messages.deciding_line import has_given_up, leads_of
+from ha_report.diagnosis.messages.outranked_warnings import outranked_warnings
 from ha_report.diagnosis.messages.pasted_lines import pasted_lines
 from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.diagnosis.messages.service_endings import signal_cause
@@ -90,6 +91,8 @@ def _adds_to_row(trouble: Trouble, row: Cause, lead: ProgramMessage) -> bool:
     is_vague = lead.clarity < Clarity.REASON and clarity(lead.words) < Clarity.EVENT
     if is_vague and symptom_in_messages(trouble.agent, [lead.words]):
         return False  # it matches a weaker row
+    if row.confidence == CERTAIN and row.message and row.message.origin is MessageOrigin.SERVICE and row.message.logged:
+        return False  # likewise if the service has stated the cause
     return row.confidence != CERTAIN or (is_service_reason(lead) and trouble.kind is TroubleKind.OPERATION)
 
 
@@ -137,6 +140,7 @@ def _gives_other_reason(trouble: Trouble, symptom: Symptom, lead: ProgramMessage
 def _other_agent_errors(data: ClusterData, trouble: Trouble, reason: ProgramMessage) -> tuple[ProgramMessage, ...]:
     """Return the agent's last messages besides its exit reason."""
     lines = (line for line in messages_of(data, trouble) if line.origin is MessageOrigin.AGENT)
+    lines = (line for line in lines if line.source not in outranked_warnings(data, trouble))
     errors = (line for line in lines if line.level > LogLevel.LOW and " " in line.words)
     return tuple(line for line in errors if not is_mentioned(line.words, reason.words))[-_MAX_AGENT_LINES:]
 

@@ -5,6 +5,7 @@ title says where the message was logged, by the placeholder `logged_on`.
 """
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
@@ -13,6 +14,7 @@ from ha_report.cluster.time_tolerances import TROUBLE_ONSET
 from ha_report.diagnosis.symptom_match import FoundSymptom, applicable_symptoms, searchable_text, values_in
 from ha_report.evidence.said import first_of_each_shape, in_own_logs, is_usual
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.history.operations.failed_and_healthy_periods import period_of
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import BREADTH_ONE_AGENT
 from ha_report.logs.reader.input_logs import end_of_logs
@@ -45,6 +47,8 @@ def _periods(data: ClusterData, trouble: Trouble) -> Iterator[TimeRange]:
         yield TimeRange(trouble.time_us, end_us)
     if trouble.period:
         yield trouble.period
+    if (failure := trouble.failure) and failure.count > 1:  # a log that was cut may have only its last attempt in full
+        yield from filter(None, [period_of(data, replace(failure, operations=failure.operations[-1:]))])
 
 
 def stated_symptom(data: ClusterData, trouble: Trouble, messages: Sequence[LogMessage]) -> FoundSymptom | None:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.safe_regex import lazy_compile
@@ -15,6 +16,7 @@ from ha_report.diagnosis.messages.deciding_line import (
     only_finds_service_down,
     stated_wait,
 )
+from ha_report.diagnosis.messages.outranked_warnings import outranked_warnings
 from ha_report.diagnosis.messages.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.diagnosis.messages.replica_symptoms import replica_symptom
@@ -62,7 +64,7 @@ def symptom_for(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     """
     if trouble.agent is None and trouble.failure is None:
         return None
-    symptom_match = _first_with_cause(_agent_symptoms(trouble))
+    symptom_match = _first_with_cause(_agent_symptoms(data, trouble))
     if stated := _stated_by_replicas(data, trouble, symptom_match) or _wait_symptom(data, trouble):
         return stated
     if symptom_match is None or symptom_match.symptom.restates or trouble.timed_out:
@@ -121,13 +123,15 @@ def _first_with_cause(matches: Iterable[FoundSymptom], otherwise: FoundSymptom |
     return otherwise
 
 
-def _agent_symptoms(trouble: Trouble) -> Iterator[FoundSymptom]:
+def _agent_symptoms(data: ClusterData, trouble: Trouble) -> Iterator[FoundSymptom]:
     """Yield the symptom for the exit reasons and the agent's errors, then including its warnings, then its output."""
     texts = [*trouble.reasons]
-    errors = [event for event in trouble.reports if event.kind not in _LESS_RELIABLE_KINDS]
+    outranked = outranked_warnings(data, trouble)
+    reports = [event for event in trouble.reports if Source(event.file, event.line) not in outranked]
+    errors = [event for event in reports if event.kind not in _LESS_RELIABLE_KINDS]
     for events in (
         errors,
-        *([event for event in trouble.reports if event.kind == kind] for kind in _LESS_RELIABLE_KINDS),
+        *([event for event in reports if event.kind == kind] for kind in _LESS_RELIABLE_KINDS),
     ):
         texts += [text for event in events for text in (fence_agent_text(event), event.text)]
         if trouble.kind is TroubleKind.FENCING:
@@ -247,6 +251,8 @@ def _is_agent_silent(data: ClusterData, trouble: Trouble) -> bool:
 def _pasted_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     """Return the symptom for the clearest pasted line that names a cause. It may not concern this trouble."""
     for line in messages_of(data, trouble):
+        if line.source in outranked_warnings(data, trouble):
+            continue
         symptom_match = _symptom_in_lines(data, trouble, [line]) if line.origin is MessageOrigin.PASTE else None
         if (
             symptom_match

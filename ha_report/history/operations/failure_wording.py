@@ -71,7 +71,8 @@ def reported_reason(data: ClusterData, failure: Failure) -> str | None:
         if better_reason:
             return shortened(better_reason).rstrip(".")
         return elide_middle(failure.reason, _LONGEST_REASON).rstrip(".")
-    logged = [agent_message(event) for event in lines if event.kind != "agent-output"]
+    errors_first = sorted(lines, key=lambda event: event.kind == "agent-warning")
+    logged = [agent_message(event) for event in errors_first if event.kind != "agent-output"]
     printed = [agent_message(event) for event in lines if event.kind == "agent-output"]
     fallback = "" if failure.timed_out or is_unit_state else failure.reason
     reason = _clearest_reason(logged) or _clearest_reason(printed) or fallback
@@ -89,6 +90,11 @@ def _clearest_reason(messages: list[str]) -> str | None:
 def names_cause(text: str) -> bool:
     """Say whether a message names the cause of a failure."""
     return _CAUSE_WORDS.search(text) is not None
+
+
+def only_says_failed(reason: str) -> bool:
+    """Say whether a reason adds nothing to the result of its operation."""
+    return _is_uninformative(reason) or _ONLY_SAYS_FAILED.search(reason) is not None
 
 
 def _is_uninformative(text: str) -> bool:

@@ -20,7 +20,7 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.findings.trouble_context import facts_made_from
 from ha_report.diagnosis.messages.daemon_problems import explains, symptom_of
-from ha_report.diagnosis.messages.pasted_lines import PastedLine, unresolved_lines
+from ha_report.diagnosis.messages.pasted_lines import PastedLine, unresolved_lines, without_bystanders
 from ha_report.diagnosis.messages.symptom_search import symptom_without_context
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
@@ -143,7 +143,7 @@ def _unresolved_lines(data: ClusterData, error_groups: Sequence[_ErrorGroup]) ->
     # Fence plugins do not name the resource that they belong to.
     return [
         line
-        for line in (*unresolved_lines(data), *lines)
+        for line in without_bystanders(data, [*unresolved_lines(data), *lines])
         if line.writer not in with_results and not (with_results and line.writer and "/" in line.writer)
     ]
 
@@ -151,6 +151,7 @@ def _unresolved_lines(data: ClusterData, error_groups: Sequence[_ErrorGroup]) ->
 def _with_pasted_errors(data: ClusterData, error_groups: list[_ErrorGroup]) -> list[_ErrorGroup]:
     """Prefer the pasted errors if one is clearer than the cluster's. If there are no errors, fall back to warnings."""
     unexpected = [line for line in unresolved_lines(data) if not (line.event and follows_clean_leave(data, line.event))]
+    unexpected = without_bystanders(data, unexpected)
     lines = [line for line in unexpected if line.is_sure]
     others = [line for line in lines if not (line.event and _is_error(line.event))]
     if error_groups and not (others and others[0].clarity > max(group.first.clarity for group in error_groups)):

@@ -26,6 +26,7 @@ from ha_report.diagnosis.findings.from_failures import (
 from ha_report.diagnosis.messages.deciding_line import leads_of
 from ha_report.diagnosis.messages.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.diagnosis.rules.operations.lost_actions import lost_action_cause
 from ha_report.diagnosis.rules.operations.silent_agents import (
     silent_result_meaning,
     silent_result_steps,
@@ -217,6 +218,8 @@ def _findings(data: ClusterData, failures: list[Failure], *, is_last_resort: boo
 
 def _conclusion(data: ClusterData, failures: list[Failure], *, is_last_resort: bool) -> Cause:
     """Return the conclusion that follows from the return code and the exit reason alone."""
+    if lost := lost_action_cause(data, failures):
+        return lost
     first = failures[0]
     reason = next((words for failure in failures if (words := reported_reason(data, failure))), None)
     state = None if reason else _STATE_CLAUSES.get((first.operation, first.rc))

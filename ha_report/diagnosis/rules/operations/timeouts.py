@@ -25,6 +25,7 @@ from ha_report.diagnosis.messages.deciding_line import (
     reports_progress,
 )
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.diagnosis.rules.operations.lost_actions import lost_action_cause
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
 from ha_report.evidence.adjacent import execution_times_ms
 from ha_report.evidence.on_trouble import evidence_on_failure
@@ -67,6 +68,8 @@ def _is_timeout(failure: Failure) -> bool:
 
 
 def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
+    if lost := lost_action_cause(data, failures):
+        return lost
     first = failures[0]
     limit, source = _timeout_ms(data, first, first.time_us)
     if earlier_limit := shorter_timeout_ms(first, limit):
