@@ -104,7 +104,7 @@ TEXT_SIGNATURES = (
     FormatSignature("members", r"^ *Nodeid +(?:Votes +)?(?:Qdevice +)?Name$|^runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.\d+\.|[#$] *crm_node +(?:-p|--partition)\b|^\d+ [\w.-]+ (?:member|lost)$", "Nodeid      Votes Name", ("Nodeid ", "runtime.", "crm_node ", " member", " lost"), "membership.reader.read"),
     FormatSignature("sbd-settings", r"^[ \t]*(?:export +)?SBD_[A-Z_]+=", "SBD_STARTMODE=always", ("SBD_",), "machine.sbd.read_settings"),
     FormatSignature("drbd.conf", r'^(?:resource +"?[\w.-]+"?|common)\s*\{', "resource r0 {", ("resource ", "common"), "machine.drbd.read_conf"),
-    FormatSignature(MANIFEST, r'^\{? *"schema": "ha-report-bundle/', ' "schema": "ha-report-bundle/1",', ("ha-report-bundle/",), "machine.manifest.read"),
+    FormatSignature(MANIFEST, r'^\{? *"schema": "ha-report-(?:bundle|cut)/', ' "schema": "ha-report-bundle/1",', ('"ha-report-',), "machine.manifest.read"),
     FormatSignature("hosts", r"^(?:127\.0\.0\.1|::1)\s+\S*localhost", "127.0.0.1\tlocalhost", ("localhost",), "system.tables.hosts"),
 )  # fmt: skip
 

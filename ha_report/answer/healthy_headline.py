@@ -13,11 +13,11 @@ from ha_report.common.times import local
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.history.coverage.collected_period import covered_period
 from ha_report.history.periods import history_of
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.present_state import present_state
-from ha_report.incidents.unseen_time import covered_period
 from ha_report.results.finding import Aspect, Finding, Topic
 from reports.findings.labelled_parts import labelled_parts
 from reports.summary.answer_data import Headline

@@ -70,6 +70,7 @@ def state_lines_of(
         *outage_lines(data, state.outages),
         *ailing_lines(data, state),
         *node_lines(data, state.members.down),
+        *_starting_lines(state),
         *degraded_lines(data, state),
         *overall_lines(data, state, is_sure=is_sure),
         *count_lines(data, state),
@@ -125,6 +126,11 @@ def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[State
         )
         if facts := {name: present.facts_of_nodes([name], FactKind.ABSENT) for name in names}:
             yield _line_with_start_times(data, "bad", label, facts)
+
+
+def _starting_lines(state: ServiceState) -> Iterator[StateLine]:
+    if state.members.starting:
+        yield StateLine("doubtful", Phrase("Starting, not yet joined"), list_text(state.members.starting))
 
 
 def degraded_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:

@@ -28,10 +28,10 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NotANode
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
+from ha_report.history.coverage.collected_period import covered_period
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.before_the_logs import is_bygone
 from ha_report.incidents.their_findings import findings_by_number
-from ha_report.incidents.unseen_time import covered_period
 from ha_report.masking.mask import Mask
 from ha_report.reading.open_sources import STDIN
 from ha_report.reading.read_sources import read_cluster_data

@@ -12,6 +12,7 @@ from ha_report.facts.all_facts import facts_during, facts_following, facts_of, f
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.of_fencing import request_facts, result_facts
+from ha_report.facts.seen_spans import seen_span
 from ha_report.facts.specifics import Operation, StopCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.operations.fenced_for_failure import decision_to_fence
@@ -77,7 +78,7 @@ def _effects_of_outage(data: ClusterData, outage: Fact) -> Iterator[Fact]:
         return
     needed = outage.resource if constraint_edges(data) else None
     if dependents := _dependent_outages(data).get(needed):
-        yield from dependents.overlapping(*outage.span)
+        yield from dependents.overlapping(*seen_span(data, outage))
 
 
 def _outages_of_dependents(data: ClusterData, fact: Fact) -> Iterator[Fact]:
@@ -199,7 +200,7 @@ def _outages_by_begin(data: ClusterData) -> TimeIndex[Fact]:
 
 @per_cluster
 def _outages_of(data: ClusterData, resource: str) -> TimeIndex[Fact]:
-    return TimeIndex(facts_of_resource(data, resource, *OUTAGES), lambda fact: fact.span)
+    return TimeIndex(facts_of_resource(data, resource, *OUTAGES), lambda fact: seen_span(data, fact))
 
 
 @per_cluster

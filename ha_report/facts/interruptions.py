@@ -1,13 +1,15 @@
 """Joins the outages of resources that serve together: a service is interrupted while any part of it is down."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 
 from ha_report.cluster.clocks.steps import joint_stopwatch
 from ha_report.facts.model import Fact, order_of
 from ha_report.history.time_bounds import Bounds
 
 
-def interruptions(outages: Iterable[Fact]) -> list[list[Fact]]:
+def interruptions(
+    outages: Iterable[Fact], end_of: Callable[[Fact], int] = lambda outage: outage.span[1]
+) -> list[list[Fact]]:
     """Return the outages that overlap, in order of time."""
     runs: list[list[Fact]] = []
     end_us = -1
@@ -15,7 +17,7 @@ def interruptions(outages: Iterable[Fact]) -> list[list[Fact]]:
         if not runs or order_of(outage) > end_us:
             runs.append([])
         runs[-1].append(outage)
-        end_us = max(end_us, outage.span[1])
+        end_us = max(end_us, end_of(outage))
     return runs
 
 

@@ -59,7 +59,8 @@ def last_silences(data: ClusterData) -> Iterator[Silence]:
     """Yield the reports of lost links or tokens that belong to no departure."""
     if not events_of(data, "link-lost", "token-lost"):
         return
-    reports = distinct_events(events_of(data, *_CONNECTIVITY_KINDS))
+    reports = distinct_events(events_of(data, *_CONNECTIVITY_KINDS, "setup-limit"))
+    reports = [event for event in reports if event.kind != "setup-limit" or _is_start_up(event)]
     for node_reports in grouped(reports, lambda event: event.writer).values():
         for report in _unresolved_loss_reports(node_reports):
             time_us = report.time_us
@@ -83,10 +84,15 @@ def _unresolved_loss_reports(events: list[Event]) -> list[Event]:
     for event in events:
         if event.kind not in ("link-lost", "token-lost"):
             reports = []
-            is_starting = event.kind == "stack-started" or (is_starting and event.kind == "membership")
+            is_starting = _is_start_up(event) or (is_starting and event.kind == "membership")
         elif "processor failed" in event.text or (event.kind == "link-lost" and event.value and not is_starting):
             reports.append(event)
     return reports
+
+
+def _is_start_up(event: Event) -> bool:
+    """Say whether a line is one of a start.  A log of warnings has only those of `wd_exec_init_fn()` in exec/wd.c."""
+    return event.kind == "stack-started" or (event.kind == "setup-limit" and "[WD " in event.text)
 
 
 def links_of_node(data: ClusterData, node: str | None, time_us: int) -> list[Fact]:

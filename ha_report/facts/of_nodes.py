@@ -11,6 +11,7 @@ from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failures_with_on_fail
 from ha_report.facts.specifics import BootedKernel, MachineShutdown, ModeCause, NodeExit
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.last_state import has_node_list
 from ha_report.history.mode_switches import (
     changes_of_setting,
@@ -178,7 +179,7 @@ def dc_terms(data: ClusterData) -> list[Fact]:
             elif absence:  # it was the DC of its side until it went down
                 end = within(last_of(span.begin_us, absence.halt.earliest_us), span.end_us)
             begin = within(span.begin_us, _accepted_as_dc_us(data, node, span))
-            if not history_of(data).times.covers(node, span.begin_us):
+            if not coverage_of(data).is_logged(node, span.begin_us):
                 if not _has_seen_election(data, span):
                     begin = Bounds(None, span.begin_us)
                 if end and (not absence or absence.onset in _MAY_KEEP_RUNNING):

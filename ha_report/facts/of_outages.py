@@ -12,17 +12,19 @@ from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDIN
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.of_cluster import quorum_loss_facts
 from ha_report.facts.of_failures import last_failure
-from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
+from ha_report.facts.of_nodes import id_of_absence
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us, unanswered_start_us
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import StopCause
-from ha_report.facts.unseen_before_loss import split_at_loss
+from ha_report.facts.unseen_before_loss import split_at_loss, trouble_after_doubt, unplanned_absences
+from ha_report.history.coverage.last_witness import last_witness_left_us
+from ha_report.history.coverage.operations import are_unlogged_nodes_stopped, unlogged_spans
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status
-from ha_report.history.last_state import cluster_nodes, goes_on_unlogged
+from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import PeriodCause, begin_order
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.periods import history_of
 from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of, meant_to_run_until
 from ha_report.history.time_bounds import (
@@ -36,7 +38,7 @@ from ha_report.history.time_bounds import (
     within,
 )
 from ha_report.history.transitions import decision_to_stop
-from ha_report.history.unobserved_runs import are_unlogged_nodes_stopped, is_observed, may_have_run_until
+from ha_report.history.unobserved_runs import is_observed, may_have_run_until
 
 
 def outages(data: ClusterData, kind: FactKind) -> list[Fact]:
@@ -68,7 +70,7 @@ def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
             wanted_us = last_of(meant_to_run_until(data, gap), fact.begin.latest_us)
             fact = fact._replace(end=Bounds(first_of(wanted_us, gap.end_us), after.end_us))
         for part in _split_at_unobserved(data, name, fact, stopped.latest_us):
-            yield from _split_at_unanswered_start(data, name, part)
+            yield from _split_at_first_doubt(data, name, part)
     yield from _outages_ended_by_status(data, name)
     is_down = final_resources(data).is_down(name)
     if is_down is not False and not (gaps and gaps[-1].end_us is None):
@@ -81,7 +83,7 @@ def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: i
     end_us = fact.end.earliest_us if fact.end else _last_state_us(data)
     until_us = None
     status = last_status(data)
-    is_status_outdated = status is None or is_later(stopped_us, status.order_us) or goes_on_unlogged(data)
+    is_status_outdated = status is None or is_later(stopped_us, status.order_us) or bool(last_witness_left_us(data))
     is_unconfirmed = fact.lasts and not fact.is_intended and is_status_outdated
     if is_unconfirmed:
         end_us = data.window_us[1]
@@ -99,20 +101,24 @@ def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: i
         if fact.is_intended:
             yield fact._replace(begin=begin, node=None)
         else:
-            yield fact._replace(kind=FactKind.UNSEEN, end=at(until_us))
-            yield fact._replace(begin=begin, node=None, specifics=None, follows=None)
+            unseen = fact._replace(kind=FactKind.UNSEEN, end=at(until_us))
+            follows = None if fact.lasts else trouble_after_doubt(data, unseen)
+            yield unseen
+            yield fact._replace(begin=begin, node=None, specifics=None, follows=follows)
 
 
-def _split_at_unanswered_start(data: ClusterData, name: str, fact: Fact) -> Iterator[Fact]:
-    """Split an UNSEEN period at a start without a result: until that start, the resource is known to be down."""
+def _split_at_first_doubt(data: ClusterData, name: str, fact: Fact) -> Iterator[Fact]:
+    """Split an UNSEEN period at a start without a result, or where the logs break off: until then, the resource was down."""
     stopped_us = fact.begin.latest_us
     if fact.kind is FactKind.UNSEEN and fact.node and stopped_us:
-        requested_us = unanswered_start_us(
-            data, name, stopped_us, ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
-        )
-        if requested_us and may_have_run_until(data, name, stopped_us, requested_us - ROUNDING) is None:
-            yield fact._replace(kind=FactKind.DOWN, end=Bounds(requested_us, fact.end and fact.end.latest_us))
-            fact = fact._replace(begin=at(requested_us))
+        end_us = ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
+        doubt_us = unanswered_start_us(data, name, stopped_us, end_us)
+        if fact.end and fact.end.earliest_us:
+            gaps = unlogged_spans(data, stopped_us, end_us)[:1]
+            doubt_us = first_of(doubt_us, *(begin_us for begin_us, _ in gaps if begin_us > stopped_us + ROUND_TRIP))
+        if doubt_us and may_have_run_until(data, name, stopped_us, doubt_us - ROUNDING) is None:
+            yield fact._replace(kind=FactKind.DOWN, end=Bounds(doubt_us, fact.end and fact.end.latest_us))
+            fact = fact._replace(begin=at(doubt_us))
     yield fact
 
 
@@ -126,9 +132,7 @@ def _outages_ended_by_status(data: ClusterData, name: str) -> Iterator[Fact]:
             continue
         if not (stop and stop.is_exact and begin and begin.latest_us and begin.latest_us < found_us):
             continue
-        logged_us = first_of(
-            *(history_of(data).times.covered_until(node, begin.latest_us) for node in cluster_nodes(data))
-        )
+        logged_us = first_of(*(coverage_of(data).logged_until(node, begin.latest_us) for node in cluster_nodes(data)))
         requested_us = unanswered_start_us(data, name, begin.latest_us, found_us)
         if logged_us and logged_us < found_us:
             down_until_us = min(requested_us or logged_us, found_us)
@@ -249,7 +253,7 @@ def _with_cause(data: ClusterData, fact: Fact, run: BoundedRun) -> Fact:
     ]
     if quorum_losses and ended_by.cause != PeriodCause.REQUEST:
         return fact._replace(specifics=StopCause.NO_QUORUM, follows=quorum_losses[0].id)
-    unplanned = _unplanned_absences(data).overlapping(time_us, fact.span[1])
+    unplanned = unplanned_absences(data).overlapping(time_us, fact.span[1])
     # The begin of a later absence may be so uncertain that it reaches back into this outage.
     noticed_by_us = fact.span[1] if ended_by.cause == PeriodCause.REQUEST else fact.span[1] + LOSS_REPORTED
     return fact._replace(follows=next((each.id for each in unplanned if order_of(each) <= noticed_by_us), None))
@@ -299,17 +303,6 @@ def _last_state_us(data: ClusterData) -> int | None:
 @per_cluster
 def _quorum_losses(data: ClusterData) -> TimeIndex[Fact]:
     return TimeIndex(quorum_loss_facts(data), lambda fact: fact.span)
-
-
-@per_cluster
-def _unplanned_absences(data: ClusterData) -> TimeIndex[Fact]:
-    """Return the unplanned absences, indexed by the bounds of their start."""
-    unplanned = (
-        fact for fact in all_absence_facts(data) if fact.onset not in (Onset.REQUEST, Onset.LEFT, Onset.UNKNOWN)
-    )
-    return TimeIndex(
-        unplanned, lambda fact: (fact.begin.earliest_us or fact.time_us or START_OF_TIME, fact.time_us or START_OF_TIME)
-    )
 
 
 def unpromoted_facts(data: ClusterData) -> list[Fact]:

@@ -22,6 +22,7 @@ from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, so
 from ha_report.facts.specifics import Run
 from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.changes.earlier_settings import resource_at
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.mode_switches import cluster_maintenance
 from ha_report.history.model import (
     INACTIVE_STATES,
@@ -88,7 +89,7 @@ def _observed_parts(data: ClusterData, run: BoundedRun) -> Iterator[Fact]:
     """Yield the parts of a run during which a log would have shown its stop."""
     fact = run.fact
     end_us = fact.end.earliest_us if fact.end else last_of(data.window_us[1], run.confirmed_us)
-    if not (fact.node and fact.time_us and end_us and history_of(data).times.has_any_log):
+    if not (fact.node and fact.time_us and end_us and coverage_of(data).has_any_log):
         yield fact
         return
     times = unobserved_times(data, run.first.resource, fact.node, fact.time_us, end_us)

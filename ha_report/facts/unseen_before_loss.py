@@ -2,14 +2,18 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import ClusterData
-from ha_report.facts.model import Fact, FactKind, distinct_sources
-from ha_report.facts.of_nodes import id_of_absence
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_about
+from ha_report.cluster.time_tolerances import LOSS_REPORTED
+from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
+from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.specifics import StopCause
+from ha_report.history.coverage.operations import long_gaps
 from ha_report.history.model import PeriodCause, ResourcePeriod, State
-from ha_report.history.nodes.absences import absence_at
+from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import at, first_of, is_later
+from ha_report.history.transitions import origin_of
 
 
 def split_at_loss(data: ClusterData, fact: Fact) -> Iterator[Fact]:
@@ -17,8 +21,55 @@ def split_at_loss(data: ClusterData, fact: Fact) -> Iterator[Fact]:
 
     The log of a lost node is usually missing, so the last line about its services can be months old.
     """
-    is_open_doubt = fact.kind is FactKind.UNSEEN and fact.lasts and fact.resource
-    lost = _lost_after_gap(data, str(fact.resource)) if is_open_doubt else None
+    if fact.kind is not FactKind.UNSEEN:
+        yield fact
+    elif fact.lasts:
+        yield from _split_open_doubt(data, fact)
+    else:
+        yield from _split_past_doubt(data, fact)
+
+
+def trouble_after_doubt(data: ClusterData, doubt: Fact) -> str | None:
+    """Return the id of the trouble to which it belongs that a resource was down when it came into sight again."""
+    if not long_gaps(data, order_of(doubt), doubt.span[1]):
+        return doubt.follows
+    loss = _loss_at_end(data, doubt)
+    return loss.id if loss else None
+
+
+def _loss_at_end(data: ClusterData, doubt: Fact) -> Fact | None:
+    """Return the loss of a node after which a resource came into sight again."""
+    end_us = doubt.span[1]
+    losses = unplanned_absences(data).overlapping(order_of(doubt), end_us)
+    last = (loss for loss in losses if order_of(loss) <= end_us and not long_gaps(data, order_of(loss), end_us))
+    return next(last, None)
+
+
+def _split_past_doubt(data: ClusterData, doubt: Fact) -> Iterator[Fact]:
+    since_us = order_of(doubt)
+    losses = unplanned_absences(data).overlapping(since_us, doubt.span[1] + LOSS_REPORTED)
+    after_gap = [loss for loss in losses if long_gaps(data, since_us, loss.span[0])]
+    if any(loss.id == doubt.follows for loss in after_gap):
+        doubt = doubt._replace(follows=None)
+    loss = _loss_at_end(data, doubt)
+    if loss is None or loss not in after_gap:
+        yield doubt
+        return
+    yield doubt._replace(end=loss.begin)
+    lost = doubt._replace(begin=loss.begin, node=None, specifics=None, follows=loss.id, sources=loss.sources[:1])
+    if was_on_lost_node(data, doubt, loss):
+        lost = lost._replace(node=loss.node, specifics=StopCause.LOST_NODE)
+    yield lost
+
+
+def was_on_lost_node(data: ClusterData, doubt: Fact, loss: Fact) -> bool:
+    """Say whether the scheduler planned to take a resource off a lost node, although no log shows its start there."""
+    plans = between(events_about(data, [str(doubt.resource)], "action-planned"), order_of(loss), doubt.span[1])
+    return any(origin_of(plan) == loss.node for plan in plans)
+
+
+def _split_open_doubt(data: ClusterData, fact: Fact) -> Iterator[Fact]:
+    lost = _lost_after_gap(data, str(fact.resource))
     absence = lost and absence_at(data, lost.node, lost.begin_us)
     lost_us = first_of(*absence.begin) if absence else None
     if lost is None or lost_us is None or fact.time_us is None or not is_later(lost_us, fact.time_us):
@@ -43,3 +94,14 @@ def _lost_after_gap(data: ClusterData, name: str) -> ResourcePeriod | None:
         if is_lost and len(periods) > 1 and periods[-2].state is State.UNKNOWN:
             return last
     return None
+
+
+@per_cluster
+def unplanned_absences(data: ClusterData) -> TimeIndex[Fact]:
+    """Return the unplanned absences, indexed by the bounds of their start."""
+    unplanned = (
+        fact for fact in all_absence_facts(data) if fact.onset not in (Onset.REQUEST, Onset.LEFT, Onset.UNKNOWN)
+    )
+    return TimeIndex(
+        unplanned, lambda fact: (fact.begin.earliest_us or fact.time_us or START_OF_TIME, fact.time_us or START_OF_TIME)
+    )

@@ -25,3 +25,12 @@ def file_order(path: str) -> str:
     else:  # dated files sort by name
         age = "0"
     return f"{folder}{slash}{log}\0{age}{name}"
+
+
+def is_next_in_rotation(older: str, newer: str) -> bool:
+    """Say whether the numbers of two files show that none lies between them, as with syslog.2.gz and syslog.1."""
+    count, newer_count = _COUNT.search(older), _COUNT.search(newer)
+    if count is None:
+        return False
+    newer_log, number = (newer[: newer_count.start()], int(newer_count[1])) if newer_count else (newer, 0)
+    return older[: count.start()] == newer_log and int(count[1]) == number + 1

@@ -10,11 +10,11 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, is_user_service
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source, base_name
+from ha_report.history.coverage.last_witness import last_witness_left_us
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.last_state import (
     cluster_nodes,
     current_away_periods,
-    goes_on_unlogged,
     has_node_list,
     is_node_up,
 )
@@ -72,7 +72,7 @@ class FinalResources:
         location = self.location(resource)
         if location.runs:
             return False
-        if location.possibly or not location.every_node_known or goes_on_unlogged(self._data):
+        if location.possibly or not location.every_node_known or last_witness_left_us(self._data):
             return None
         if not all(
             current_away_periods(self._data, node) and not is_node_up(self._data, node) for node in location.unknown

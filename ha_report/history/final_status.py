@@ -23,7 +23,7 @@ from ha_report.history.model import (
     State,
 )
 from ha_report.history.nodes.departures import departures
-from ha_report.history.nodes.node_views import View, separate_memberships, settled_views
+from ha_report.history.nodes.node_views import View, separate_memberships, settled_views, unjoined_nodes
 from ha_report.history.nodes.partitions import partitions
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.periods import history_of
@@ -158,6 +158,7 @@ class Members(NamedTuple):
     standby: tuple[str, ...] = ()  # nodes that are up, but in standby or maintenance mode
     sides: tuple[tuple[str, ...], ...] = ()  # parts of the cluster that are up, but do not see each other
     is_total_known: bool = True  # False: there may be more nodes than the logs name
+    starting: tuple[str, ...] = ()  # nodes whose cluster has just started, and has not joined the others
 
     @property
     def is_split(self) -> bool:
@@ -190,6 +191,7 @@ def members_of(data: ClusterData) -> Members:
         down=tuple(down),
         standby=tuple(name for name in up if modes.get(name, "").startswith(("standby", "maintenance"))),
         sides=_split_sides(data),
+        starting=tuple(name for name in names if name in unjoined_nodes(data) and not current_away_periods(data, name)),
         is_total_known=has_list or (has_member_count and not _has_lost_unnamed_node(data)),
     )
 

@@ -3,21 +3,21 @@
 from bisect import bisect_left
 from itertools import takewhile
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, known_nodes, resource_and_parents, states_of
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import FALSE
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import (
     AWAY_STATES,
     Membership,
     NodePeriod,
     begin_order,
 )
-from ha_report.history.nodes.node_views import last_views, settled_views
+from ha_report.history.nodes.node_views import last_views, settled_views, unjoined_nodes
 from ha_report.history.periods import history_of
-from ha_report.history.statuses import statuses
 
 _NODE_DOWN_STATES = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)
 
@@ -30,29 +30,20 @@ def is_only_usable_node(data: ClusterData, node: str) -> bool:
     return is_listed and all(name in in_standby or current_away_periods(data, name) for name in others)
 
 
-@per_cluster
-def goes_on_unlogged(data: ClusterData) -> bool:
-    """Say whether all nodes with a log have left since the last status, and others stay that may have started anything."""
-    has_log = history_of(data).times.has_log
-    away = [current_away_periods(data, node) for node in cluster_nodes(data) if has_log(node)]
-    if not away or not all(away) or not any(is_node_up(data, node) for node in cluster_nodes(data)):
-        return False
-    left_us = max(begin_order(periods[0]) for periods in away)
-    return all(status.time_us and status.order_us < left_us for status in statuses(data))
-
-
 def is_node_up(data: ClusterData, node: str) -> bool | None:
     """Say whether a node is an active member at the end; None if that is not known, as for a lost node."""
     history = history_of(data)
     if node not in history.nodes:
         return None
     last = history.nodes[node][-1]
+    if node in unjoined_nodes(data):
+        return None
     if last.state == Membership.CUT_OFF:
         has_own_status = not last.is_exact or any(
             node in view.members and (view.node == node or view.is_after(last.begin_us)) for view in last_views(data)
         )
         end_us = data.window_us[1]
-        is_logging = end_us is not None and history.times.covers(node, end_us - ONE_COLLECTION)
+        is_logging = end_us is not None and coverage_of(data).is_logged(node, end_us - ONE_COLLECTION)
         return has_own_status or is_logging or None
     if last.state == Membership.STARTING:  # it may run apart from the others, which have not seen it yet
         own_views = (view for view in settled_views(data) if view.node == node and view.is_after(last.begin_us))

@@ -1,11 +1,9 @@
-"""Finds the periods that each node's log covers, and corrects times that were logged with a wrong clock after a boot.
+"""Corrects times that were logged with a wrong clock after a boot.
 
 A machine can boot with a clock that is hours off, until NTP steps it.  The order of the lines is still right.
 """
 
-from bisect import bisect_right
-from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from operator import attrgetter
 
@@ -23,122 +21,21 @@ from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, ONE_MOMENT, ROUNDING
 from ha_report.common.times import SECOND
+from ha_report.history.coverage.sources import CONTROLLER_EVENTS
 from ha_report.history.nodes.departures import Departure, departures
-from ha_report.history.nodes.ended_units import is_about_other_unit
-from ha_report.history.time_bounds import first_of, is_later
-from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 
-# Logged only by a node that is up.
-CONTROLLER_EVENTS = (
-    "operation-result",
-    "controller-state",
-    "dc-set",
-    "transition-ended",
-)
 _STACK_START = "stack-started"
-_TAILS = (SERVICE_LOGS_FILE, "boot_ends.txt")
 
 
-class LogTimes:
-    """The times of the nodes' own logs."""
-
-    def __init__(self, data: ClusterData) -> None:
-        self._spans = _log_spans_by_node(data)
-        self._corrected = dict(_corrections(data))
-
-    def time_of(self, event: Event) -> tuple[int | None, bool]:
-        """Return when an event happened, and whether that is exact: the time of a wrong clock is only estimated."""
-        corrected = self._corrected.get((event.file, event.line))
-        return (event.time_us, True) if corrected is None else (corrected, False)
-
-    def covered_until(self, node: str, time_us: int | None) -> int | None:
-        """Return until when the node's own log continues from `time_us`; None if no log is known to cover that time."""
-        if time_us is None:
-            return None
-        spans = self._spans.get(node, [])
-        index = bisect_right(spans, time_us, key=lambda span: span[0])
-        return spans[index - 1][1] if index and time_us <= spans[index - 1][1] else None
-
-    def spans_of(self, node: str) -> list[tuple[int, int]]:
-        """Return in order the times that the node's own log covers."""
-        return self._spans.get(node, [])
-
-    @property
-    def has_any_log(self) -> bool:
-        """Whether any log has lines of a controller."""
-        return bool(self._spans)
-
-    def has_log(self, node: str) -> bool:
-        """Say whether any log has lines of the node's controller."""
-        return node in self._spans
-
-    def covers(self, node: str, time_us: int | None) -> bool:
-        """Say whether the node's own log would show an operation at that time."""
-        return self.covered_until(node, time_us) is not None
-
-
-def _log_spans_by_node(data: ClusterData) -> dict[str, list[tuple[int, int]]]:
-    """Return the times of the logs in which each node's controller writes, in order; logs that touch are joined."""
-    files = {file.path: file for file in data.inputs}
-    spans: dict[tuple[str, str], tuple[int, int]] = {}
-    for event in events_of(data, *CONTROLLER_EVENTS):
-        if event.writer and event.time_us is not None:
-            key = event.writer, event.file
-            first_us = spans[key][0] if key in spans else event.time_us
-            spans[key] = first_us, event.time_us
-    by_node: dict[str, list[tuple[int, int]]] = defaultdict(list)
-    for (node, path), (first, last) in spans.items():
-        file = files.get(path)
-        begin = file.first_time_us if file is not None and file.node == node else None  # a central log has no node
-        by_node[node].append((min(first, begin or first), max(last, (file and file.last_time_us) or last)))
-    return {node: merge_spans(node_spans, LINES_OUT_OF_ORDER) for node, node_spans in by_node.items()}
+def corrected_time(data: ClusterData, event: Event) -> tuple[int | None, bool]:
+    """Return when an event happened, and whether that is exact: the time of a wrong clock is only estimated."""
+    corrected = _corrected_times(data).get((event.file, event.line))
+    return (event.time_us, True) if corrected is None else (corrected, False)
 
 
 @per_cluster
-def collected_since_us(data: ClusterData) -> int | None:
-    """Return when the logs begin.  The tails of services' logs and of earlier boots may be older, and do not count.
-
-    Nor does a log that is given beside a bundle and has nothing about the cluster.
-    """
-    logs = [entry for entry in data.inputs if entry.is_log and not entry.path.endswith(_TAILS)]
-    beside = {entry.path for entry in logs if entry.path not in data.collected}
-    if 0 < len(beside) < len(logs):
-        unrelated = beside - _logs_about_cluster(data, beside)
-        logs = [entry for entry in logs if entry.path not in unrelated]
-    return first_of(*(entry.first_time_us for entry in logs))
-
-
-@per_cluster
-def known_since_us(data: ClusterData) -> int | None:
-    """Return the first time in the files, apart from logs that belong to no bundle and have nothing about the cluster."""
-    loose = {entry.path for entry in data.inputs if entry.is_log and entry.path not in data.collected}
-    unrelated = loose - _logs_about_cluster(data, loose)
-    if not unrelated:
-        return data.window_us[0]
-    return first_of(*(entry.first_time_us for entry in data.inputs if entry.path not in unrelated))
-
-
-def _logs_about_cluster(data: ClusterData, paths: set[str]) -> set[str]:
-    events = (event for event in data.event_rows if event.file in paths)
-    return {event.file for event in events if not is_about_other_unit(data, event.program, event.text)}
-
-
-@per_cluster
-def has_older_events(data: ClusterData) -> bool:
-    """Say whether a tail with events is older than the logs, which were therefore cut where they begin."""
-    tails = (entry for entry in data.inputs if entry.events and entry.path.endswith(_TAILS))
-    return any(is_later(collected_since_us(data), entry.first_time_us or END_OF_TIME) for entry in tails)
-
-
-def merge_spans(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tuple[int, int]]:
-    """Return the spans in order, merging those that overlap or are at most `slack_us` apart."""
-    merged: list[tuple[int, int]] = []
-    for begin, end in sorted(spans):
-        if merged and begin <= merged[-1][1] + slack_us:
-            merged[-1] = merged[-1][0], max(merged[-1][1], end)
-        else:
-            merged.append((begin, end))
-    return merged
+def _corrected_times(data: ClusterData) -> dict[tuple[str, int], int]:
+    return dict(_corrections(data))
 
 
 def _corrections(data: ClusterData) -> Iterator[tuple[tuple[str, int], int]]:

@@ -12,13 +12,13 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.history.coverage.sources import Coverage
 from ha_report.history.earlier_runs import SCHEDULERS
-from ha_report.history.log_times import LogTimes
 from ha_report.history.model import Observation, State
 
 
 def overdue_starts(
-    data: ClusterData, results: Sequence[Observation], nodes: Collection[str], times: LogTimes
+    data: ClusterData, results: Sequence[Observation], nodes: Collection[str], coverage: Coverage
 ) -> Iterator[Observation]:
     """Yield such a resource as stopped on the nodes that never ran it, if their logs go on well after the plan."""
     if data.snapshots:
@@ -28,7 +28,7 @@ def overdue_starts(
         if plan is None or name in multi_node_resources(data):
             continue
         for node in sorted(set(nodes) - {result.node for result in own}):
-            if times.covers(node, plan.time_us + SETTLED):
+            if coverage.is_logged(node, plan.time_us + SETTLED):
                 yield Observation(plan.time_us, name, node, State.STOPPED, Source(plan.file, plan.line), is_exact=False)
 
 

@@ -8,9 +8,9 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import LONGEST_COLLECTION, NEW_MEMBERSHIP, ONE_COLLECTION, ROUNDING, STATUS_AGE
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_COLLECTION, ROUNDING, STATUS_AGE
+from ha_report.history.coverage.sources import Coverage
 from ha_report.history.earlier_runs import LostResource, is_failed_monitor
-from ha_report.history.log_times import LogTimes
 from ha_report.history.mode_switches import left_resources_running
 from ha_report.history.model import (
     ANY_NODE,
@@ -64,11 +64,11 @@ class PeriodRecorder:
     """Begins, confirms and ends periods."""
 
     def __init__(
-        self, data: ClusterData, times: LogTimes, causes: StopCauses, unwatched: Iterable[UnwatchedStop]
+        self, data: ClusterData, coverage: Coverage, causes: StopCauses, unwatched: Iterable[UnwatchedStop]
     ) -> None:
         self.periods: dict[str, dict[str, list[ResourcePeriod]]] = {}
         self._data = data
-        self._times, self._causes, self._clones = times, causes, multi_node_resources(data)
+        self._coverage, self._causes, self._clones = coverage, causes, multi_node_resources(data)
         self._status_files = {snapshot.file for snapshot in data.snapshots}
         self._active: dict[str, dict[str, None]] = defaultdict(dict)  # node -> resources that may run there
         self._failed_starts = unnoticed_failed_starts(data)
@@ -118,8 +118,7 @@ class PeriodRecorder:
             last = periods[-1]
             if last.state not in RUNNING_STATES or is_same_or_later(last.confirmed_us, time_us):
                 continue
-            logged_us = self._times.covered_until(node, last.confirmed_us)
-            if not is_same_or_later(logged_us, time_us - LONGEST_COLLECTION) and not self._times.covers(node, time_us):
+            if not self._coverage.covers(node, last.confirmed_us, time_us):
                 self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
 
     def _add_node(self, period: NodePeriod) -> None:
@@ -228,7 +227,7 @@ class PeriodRecorder:
         """Say whether the failure that a status shows is a monitor that found nothing running, by the node's own log."""
         if (last.state, last.operation, last.cause) != (State.STOPPED, "monitor", PeriodCause.FAILURE):
             return False
-        logged_us = self._times.covered_until(last.node, last.begin_us)
+        logged_us = self._coverage.logged_until(last.node, last.begin_us)
         return logged_us is not None and status.order_us - logged_us <= ONE_COLLECTION
 
     def _is_outdated(self, status: ClusterStatus, before: ResourcePeriod, observation: Observation) -> bool:
@@ -246,7 +245,7 @@ class PeriodRecorder:
         if status.time_us - before.begin_us <= STATUS_AGE:
             return True
         is_logged = before.operation is not None and before.state != State.POSSIBLY_RUNNING
-        return status.is_cib and is_logged and self._times.covers(before.node, status.time_us)
+        return status.is_cib and is_logged and self._coverage.is_logged(before.node, status.time_us)
 
     def _observe(self, observation: Observation) -> None:
         name, node = observation.resource, observation.node
@@ -297,7 +296,7 @@ class PeriodRecorder:
         """Return a period with its end; if the time of the change is not known, an unknown period follows."""
         if (is_exact and time_us is not None) or period.confirmed_us is None or period.state == State.UNKNOWN:
             return [period._replace(end_us=time_us)]
-        logged_us = self._times.covered_until(period.node, period.confirmed_us)
+        logged_us = self._coverage.logged_until(period.node, period.confirmed_us)
         end_us = min(last_of(period.confirmed_us, logged_us), time_us or END_OF_TIME)
         closed = period._replace(end_us=end_us)
         if end_us == time_us:

@@ -12,9 +12,9 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, has_time
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_order import known_times, with_times
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
+from ha_report.history.coverage.sources import Coverage, coverage_of
 from ha_report.history.disabled_periods import REMOVED, disabled_or_removed_spans
 from ha_report.history.earlier_runs import fenced_while_cut_off_us, lost_resources, undisturbed_runs
-from ha_report.history.log_times import LogTimes
 from ha_report.history.model import Membership, NodePeriod, Observation, ResourcePeriod, Span
 from ha_report.history.nodes.dc_and_modes import node_mode_spans
 from ha_report.history.nodes.departures import Departure, departures
@@ -37,7 +37,6 @@ class History(NamedTuple):
     modes: Mapping[str, Sequence[Span]]  # when each node was in standby or maintenance mode
     disabled_spans: Mapping[str, Sequence[Span]]  # when each resource was disabled or removed
     results: Sequence[Observation]  # of operations, in order of time
-    times: LogTimes
     unwatched_stops: Sequence[UnwatchedStop] = ()
 
     def last(self, resource: str) -> dict[str, ResourcePeriod]:
@@ -53,17 +52,17 @@ class History(NamedTuple):
 @per_cluster
 def history_of(data: ClusterData) -> History:
     """Return the history of a cluster."""
-    times = LogTimes(data)
-    results = result_observations(data, times)
-    results += _results_only_in_cib(data, results, times)
+    coverage = coverage_of(data)
+    results = result_observations(data, coverage)
+    results += _results_only_in_cib(data, results, coverage)
     nodes, node_modes, unwanted = (
-        node_periods(data, times),
+        node_periods(data, coverage),
         node_mode_spans(data),
         disabled_or_removed_spans(data, results),
     )
     unwatched = list(find_unwatched_stops(data, results))
-    recorder = PeriodRecorder(data, times, StopCauses(data, unwanted, node_modes), unwatched)
-    observations = [*results, *undisturbed_runs(data, results), *overdue_starts(data, results, nodes, times)]
+    recorder = PeriodRecorder(data, coverage, StopCauses(data, unwanted, node_modes), unwatched)
+    observations = [*results, *undisturbed_runs(data, results), *overdue_starts(data, results, nodes, coverage)]
     observations += [observation for stop in unwatched for observation in stop.observations()]
     for _, _, evidence in sorted(_timed_evidence(data, observations, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)
@@ -74,18 +73,17 @@ def history_of(data: ClusterData) -> History:
         modes=node_modes,
         disabled_spans=unwanted,
         results=timed,
-        times=times,
         unwatched_stops=unwatched,
     )
 
 
-def _results_only_in_cib(data: ClusterData, results: Sequence[Observation], times: LogTimes) -> list[Observation]:
+def _results_only_in_cib(data: ClusterData, results: Sequence[Observation], coverage: Coverage) -> list[Observation]:
     """Return the operations of lost nodes that a CIB records, and that are later than all that the logs show."""
     recorded = {
         (observation.resource, observation.node, observation.time_us): observation
         for status in statuses(data)
         for time_us, observation in with_times(recorded_on_lost_nodes(status))
-        if not times.covers(observation.node, time_us)
+        if not coverage.is_logged(observation.node, time_us)
     }
     if not recorded:
         return []

@@ -20,12 +20,12 @@ from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import LONGEST_BOOT, PROPAGATION_DELAY
 from ha_report.common.times import microseconds
+from ha_report.history.coverage.sources import CONTROLLER_EVENTS
 from ha_report.history.degraded_and_flapping import flapping_services
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status, members_of
 from ha_report.history.last_state import current_away_periods, has_stopped_cluster, is_node_up
-from ha_report.history.log_times import CONTROLLER_EVENTS
 from ha_report.history.model import Membership, NodePeriod
 from ha_report.history.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.history.nodes.fencing import fencings

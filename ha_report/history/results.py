@@ -12,7 +12,8 @@ from ha_report.cluster.model.core import CANCELLED, PENDING, Event, FailedOperat
 from ha_report.cluster.model.return_codes import NO_RESULT_YET
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
 from ha_report.common.times import microseconds
-from ha_report.history.log_times import CONTROLLER_EVENTS, LogTimes
+from ha_report.history.coverage.sources import CONTROLLER_EVENTS, Coverage
+from ha_report.history.log_times import corrected_time
 from ha_report.history.model import Observation, PeriodCause, State
 from ha_report.history.nodes.ended_units import unit_exits_found_by_monitors
 from ha_report.history.operations.old_records import may_be_recovered
@@ -48,11 +49,11 @@ _NODE_LOST = "node lost"  # the status of a request whose node was lost before i
 _FINISHED_TRANSITION = ("Complete", "Stopped")  # how a transition ends in which every requested action has a result
 
 
-def result_observations(data: ClusterData, times: LogTimes) -> list[Observation]:
+def result_observations(data: ClusterData, coverage: Coverage) -> list[Observation]:
     """Return what the results of operations show; a node's own log comes first, and other reports fill its gaps."""
     node_results = [event for event in distinct_events(events_of(data, "operation-result")) if _is_result(event)]
     logged = _LoggedResults(node_results)
-    confirmed = [event for event in _results_from_dc_log(data) if _fills_gap(data, event, times, logged)]
+    confirmed = [event for event in _results_from_dc_log(data) if _fills_gap(data, event, coverage, logged)]
     lost_roles = _monitors_that_found_demotion(data, node_results)
     dated_by_log = set(lost_roles.values())
     failures = (each for each in data.failed_operations if each not in dated_by_log and _adds_information(each, logged))
@@ -65,13 +66,13 @@ def result_observations(data: ClusterData, times: LogTimes) -> list[Observation]
         return is_dated_monitor and (failure.resource, failure.node, failure.time_us) in stops
 
     def observation_of(event: Event) -> Observation:
-        observation = _observation_of_event(event, *times.time_of(event))
+        observation = _observation_of_event(event, *corrected_time(data, event))
         return observation._replace(cause=PeriodCause.FAILURE) if observation.source in lost_roles else observation
 
     return [
         *filter(led_to_stop, recorded),
         *map(observation_of, (*node_results, *confirmed)),
-        *(_observation_of_unit_end(times, *ended) for ended in unit_exits_found_by_monitors(data, node_results)),
+        *(_observation_of_unit_end(data, *ended) for ended in unit_exits_found_by_monitors(data, node_results)),
         *stops_seen_by_systemd(data),
         *(failure for failure in recorded if not led_to_stop(failure)),
     ]
@@ -92,13 +93,13 @@ def _monitors_that_found_demotion(data: ClusterData, results: Sequence[Event]) -
     }
 
 
-def _fills_gap(data: ClusterData, event: Event, times: LogTimes, logged: "_LoggedResults") -> bool:
+def _fills_gap(data: ClusterData, event: Event, coverage: Coverage, logged: "_LoggedResults") -> bool:
     """Say whether the DC's line about an operation shows what the log of its node does not."""
     if event.status == _NODE_LOST:
         return not logged.has_answer(event)
     if event.node is None:
         return False
-    if times.covers(event.node, event.time_us) and not _precedes_first_start(data, event):
+    if coverage.is_logged(event.node, event.time_us) and not _precedes_first_start(data, event):
         return False
     return _is_result(event) and not logged.has_result(event)
 
@@ -148,10 +149,10 @@ def _observation_of_event(event: Event, time_us: int | None, is_exact: bool) -> 
     )
 
 
-def _observation_of_unit_end(times: LogTimes, monitor: Event, end: Event, end_us: int) -> Observation:
+def _observation_of_unit_end(data: ClusterData, monitor: Event, end: Event, end_us: int) -> Observation:
     """Return what a failed monitor shows, at the time at which systemd had seen the unit end."""
     earlier = monitor._replace(time_us=end_us)
-    observation = _observation_of_event(earlier, *times.time_of(earlier))
+    observation = _observation_of_event(earlier, *corrected_time(data, earlier))
     return observation._replace(source=Source(end.file, end.line), cause=PeriodCause.FAILURE)
 
 

@@ -81,6 +81,7 @@ class ServiceState(NamedTuple):
             self.outages
             or self.members.down
             or self.members.is_split
+            or self.members.starting
             or self.degraded
             or self.flapping
             or self.drbd_blocked

@@ -1,11 +1,7 @@
-"""Finds when a resource may have run unobserved, because the logs that would show it are missing.
-
-A start is logged on its node and on the DC, so either log is enough.  An absent node starts nothing.
-"""
+"""Finds when a resource may have run unobserved, because the logs that would show it are missing."""
 
 from bisect import bisect_right
 from collections.abc import Iterator
-from itertools import pairwise
 from operator import itemgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -18,48 +14,37 @@ from ha_report.cluster.event_lookups import (
     events_about,
     events_of,
     results_of,
-    time_or_end,
     timed_between,
     written_by,
 )
-from ha_report.cluster.model.core import Event, OcfRc
-from ha_report.cluster.nodes.remote_nodes import remote_nodes
+from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.time_tolerances import (
-    LONGEST_COLLECTION,
     NEW_MEMBERSHIP,
     ONE_COLLECTION,
     ROUND_TRIP,
     ROUNDING,
-    SETTLED,
 )
-from ha_report.history.last_state import cluster_nodes, has_stopped_cluster
-from ha_report.history.log_times import collected_since_us, has_older_events, merge_spans
+from ha_report.history.coverage.operations import (
+    absence_spans,
+    blind_spans,
+    cut_off_without_log,
+    nodes_with_blind_spans,
+)
+from ha_report.history.coverage.spans import SpanUs, merge_spans
+from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import (
     INACTIVE_STATES,
     POSSIBLY_ACTIVE_STATES,
-    Membership,
     State,
     TimedResourcePeriod,
     has_begin,
     has_exact_begin,
 )
-from ha_report.history.nodes.absences import absence_at, absences_of, is_view_of_minority
+from ha_report.history.nodes.absences import absence_at
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import ClusterStatus, recorded_operation_times, statuses
 from ha_report.history.time_bounds import last_of
 
-SpanUs = tuple[int, int]
-
-_DC_ONLY_KINDS = ("dc-takeover", "transition-calculated", "transition-ended", "action-requested")
-# In these states of the controller its node is the DC, or none is.
-_DC_OR_ELECTION_STATES = (
-    "S_ELECTION",
-    "S_INTEGRATION",
-    "S_FINALIZE_JOIN",
-    "S_POLICY_ENGINE",
-    "S_TRANSITION_ENGINE",
-    "S_IDLE",
-)
 _OPERATION_KINDS = ("operation-requested", "operation-started", "operation-result")
 
 
@@ -72,14 +57,14 @@ def unobserved_until(data: ClusterData, resource: str, begin_us: int, end_us: in
     """Return the latest time in a period at which a resource may have started unobserved; None if there is none."""
     ends = []
     recorded_stops = []  # these prove a visit to a node, however short the period
-    for node in _nodes_with_log_gaps(data):
+    for node in nodes_with_blind_spans(data):
         idle_us = _idle_since(data, resource, node, begin_us)
         limit_us = min(end_us, idle_us)
-        if begin_us < idle_us - ROUNDING <= end_us and _log_gaps(data, node).touches(limit_us, limit_us):
+        if begin_us < idle_us - ROUNDING <= end_us and blind_spans(data, node).touches(limit_us, limit_us):
             recorded_stops.append(limit_us)
-        for first_us, last_us in _log_gaps(data, node).overlapping(begin_us, limit_us):
+        for first_us, last_us in blind_spans(data, node).overlapping(begin_us, limit_us):
             # If the node was lost, the resource needed no time to move back.
-            is_lost = last_us < limit_us and _absence_spans(data, node).touches(last_us, last_us)
+            is_lost = last_us < limit_us and absence_spans(data, node).touches(last_us, last_us)
             needed_us = ROUNDING if is_lost else ROUND_TRIP
             if min(last_us, limit_us) - max(first_us, begin_us) > needed_us:
                 absence = absence_at(data, node, last_us) if is_lost else None
@@ -92,31 +77,17 @@ def unobserved_until(data: ClusterData, resource: str, begin_us: int, end_us: in
 
 def unobserved_times(data: ClusterData, resource: str, node: str, begin_us: int, end_us: int) -> list[SpanUs]:
     """Return the parts of a period in which a resource on a node may have been restarted unobserved."""
-    splits = _cut_off_without_log(data, node).overlapping(begin_us, end_us)
+    splits = cut_off_without_log(data, node).overlapping(begin_us, end_us)
     cut_off = [(first_us, last_us + NEW_MEMBERSHIP) for first_us, last_us in splits]  # both DCs act until one resigns
-    if not cut_off and node not in _nodes_with_log_gaps(data):
+    if not cut_off and node not in nodes_with_blind_spans(data):
         return []
     cib = _last_cib(data)
     action = cib.snapshot.last_actions.get((resource, node)) if cib else None
     if action and action.operation != "stop":
         end_us = min(end_us, recorded_operation_times(data)[action.source].latest_us or end_us)
-    gaps = merge_spans([*_log_gaps(data, node).overlapping(begin_us, end_us), *cut_off])
+    gaps = merge_spans([*blind_spans(data, node).overlapping(begin_us, end_us), *cut_off])
     times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in gaps)
     return [span for span in times if span[1] - span[0] > ROUND_TRIP]
-
-
-def unlogged_spans(data: ClusterData, begin_us: int, end_us: int) -> list[SpanUs]:
-    """Return the times around a period in which no log would show the operations of some node."""
-    nodes = _nodes_with_log_gaps(data)
-    gaps = merge_spans(span for node in nodes for span in _log_gaps(data, node).overlapping(begin_us, end_us))
-    return [span for span in gaps if span[1] - span[0] > ROUND_TRIP]
-
-
-def are_unlogged_nodes_stopped(data: ClusterData) -> bool:
-    """Say whether some nodes have no log for the end of the files, and a collector found the cluster stopped on each."""
-    end_us = data.window_us[1] or END_OF_TIME
-    unlogged = [node for node in _nodes_with_log_gaps(data) if _log_gaps(data, node).touches(end_us, end_us)]
-    return bool(unlogged) and all(has_stopped_cluster(data, node) for node in unlogged)
 
 
 def may_have_run_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
@@ -164,7 +135,7 @@ def _unknown_until(data: ClusterData, resource: str, node: str, begin_us: int, e
     history = history_of(data)
     periods = history.periods.get(resource, {}).get(node, ())
     index = bisect_right(periods, begin_us, key=lambda period: period.begin_us or END_OF_TIME)
-    if (index and periods[index - 1].state != State.UNKNOWN) or _absence_spans(data, node).touches(begin_us, begin_us):
+    if (index and periods[index - 1].state != State.UNKNOWN) or absence_spans(data, node).touches(begin_us, begin_us):
         return None
     settled = next(
         (periods[candidate] for candidate in range(index, len(periods)) if periods[candidate].state != State.UNKNOWN),
@@ -172,7 +143,7 @@ def _unknown_until(data: ClusterData, resource: str, node: str, begin_us: int, e
     )
     if settled is None:
         return end_us
-    would_show_stop = not _log_gaps(data, node).touches(begin_us, settled.begin_us or end_us)
+    would_show_stop = not blind_spans(data, node).touches(begin_us, settled.begin_us or end_us)
     was_stopped = settled.operation == "start" or (settled.state in INACTIVE_STATES and settled.operation != "stop")
     if settled.state == State.POSSIBLY_RUNNING:
         return settled.end_us or end_us
@@ -190,7 +161,7 @@ def _idle_since(data: ClusterData, resource: str, node: str, begin_us: int) -> i
         return action.time_us + ROUNDING if action.operation == "stop" else END_OF_TIME
     later = between(events_about(data, [resource], "resource-cleaned", "fail-count"), begin_us, END_OF_TIME)
     was_cleaned = any(event.kind == "resource-cleaned" or event.node == node for event in later)
-    if was_cleaned or _absence_spans(data, node).touches(begin_us, END_OF_TIME):
+    if was_cleaned or absence_spans(data, node).touches(begin_us, END_OF_TIME):
         return END_OF_TIME
     return START_OF_TIME
 
@@ -265,121 +236,3 @@ def _operation_times(data: ClusterData, node: str) -> Iterator[SpanUs]:
             yield requested.pop(key, time_us), time_us
         else:
             requested[key] = time_us
-
-
-@per_cluster
-def _nodes_with_log_gaps(data: ClusterData) -> list[str]:
-    """Return the nodes that the logs do not cover all the time."""
-    begin_us, end_us = data.window_us
-    end_us = max([end_us or END_OF_TIME, *(status.order_us for status in statuses(data)[-1:])])
-    return [node for node in cluster_nodes(data) if _log_gaps(data, node).touches(begin_us or START_OF_TIME, end_us)]
-
-
-@per_cluster
-def _full_nodes(data: ClusterData) -> list[str]:
-    """Return the nodes that run a controller, which also logs the operations of remote nodes."""
-    return [node for node in cluster_nodes(data) if node not in remote_nodes(data)]
-
-
-@per_cluster
-def _log_gaps(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
-    """Return the times in which no log would show a start on a node."""
-    if node in remote_nodes(data):  # any node can hold its connection
-        hosts = (
-            span for host in _full_nodes(data) for span in _log_gaps(data, host).overlapping(START_OF_TIME, END_OF_TIME)
-        )
-        return TimeIndex(merge_spans(hosts), lambda span: span)
-    away = _absence_spans(data, node).overlapping(START_OF_TIME, END_OF_TIME)
-    observed = merge_spans(
-        [
-            (START_OF_TIME, START_OF_TIME),
-            *_logged_spans(data, node),
-            *_spans_with_logged_dc(data),
-            *away,
-            (END_OF_TIME, END_OF_TIME),
-        ]
-    )
-    cut_off = (
-        (absence.noticed_us or START_OF_TIME, (absence.end and absence.end.latest_us) or END_OF_TIME)
-        for absence in absences_of(data, node)
-        if is_view_of_minority(data, absence)
-    )
-    gaps = [*((before[1], after[0]) for before, after in pairwise(observed)), *cut_off]
-    splits = _cut_off_without_log(data, node).overlapping(START_OF_TIME, END_OF_TIME)
-    # In a split with equal sides, the node is cut off but not absent.
-    gaps += (span for span in splits if not _absence_spans(data, node).touches(span[0], span[0]))
-    return TimeIndex(merge_spans(gaps), lambda span: span)
-
-
-@per_cluster
-def _cut_off_without_log(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
-    """Return when a node whose log is missing was cut off, and so followed a DC of its own."""
-    history = history_of(data)
-    times = (
-        (period.begin_us, period.end_us or END_OF_TIME)
-        for period in history.nodes.get(node, ())
-        if period.state == Membership.CUT_OFF and period.begin_us and not history.times.covers(node, period.begin_us)
-    )
-    return TimeIndex(times, lambda span: span)
-
-
-@per_cluster
-def _absence_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
-    spans = []
-    for absence in absences_of(data, node):
-        begin_us = absence.begin.latest_us or END_OF_TIME
-        end_us = absence.end.earliest_us if absence.end else END_OF_TIME
-        if end_us is not None and begin_us <= end_us and not is_view_of_minority(data, absence):
-            spans.append((begin_us, end_us))
-    return TimeIndex(spans, lambda span: span)
-
-
-@per_cluster
-def _logged_spans(data: ClusterData, node: str) -> list[SpanUs]:
-    """Return the spans of a node's log.  An idle node logs nothing, so a log collected with a status is open-ended."""
-    spans = history_of(data).times.spans_of(node)
-    times = [(first_us - LONGEST_COLLECTION, last_us + LONGEST_COLLECTION) for first_us, last_us in spans]
-    if times and (collected_us := collected_since_us(data)) and spans[0][0] >= collected_us and has_older_events(data):
-        times[0] = max(times[0][0], collected_us - SETTLED), times[0][1]  # it was cut there, and not idle
-    status_files = {snapshot.file for snapshot in data.snapshots}
-    if times and any(file.node == node and file.path in status_files for file in data.inputs):
-        times[-1] = times[-1][0], END_OF_TIME
-    return merge_spans(times)
-
-
-@per_cluster
-def _spans_with_logged_dc(data: ClusterData) -> list[SpanUs]:
-    """Return the times in which the DC was a node whose log is available."""
-    spans: list[SpanUs] = []
-    for node in _full_nodes(data):
-        logged = TimeIndex(_logged_spans(data, node), lambda span: span)
-        for begin_us, end_us in _dc_or_election_times(data, node):
-            spans += ((max(begin_us, first), min(end_us, last)) for first, last in logged.overlapping(begin_us, end_us))
-    return merge_spans(spans, ROUND_TRIP)
-
-
-def _dc_or_election_times(data: ClusterData, node: str) -> Iterator[SpanUs]:
-    """Yield when a node was the DC by its own log, or took part in an election."""
-    events = between(
-        written_by(data, node, ("controller-state", "dc-set", *_DC_ONLY_KINDS)), START_OF_TIME, END_OF_TIME - 1
-    )
-    changes = [(time_or_end(event), _shows_dc_or_election(event)) for event in events]
-    for absence in absences_of(data, node):
-        left_us = absence.noticed_us if absence.observers else absence.begin.earliest_us
-        changes.append((left_us or END_OF_TIME, False))
-    was_dc_at_start = events and events[0].kind != "dc-takeover" and events[0].value != "S_ELECTION" and changes[0][1]
-    since_us = START_OF_TIME if was_dc_at_start else None
-    for time_us, is_in_charge in sorted(changes, key=itemgetter(0)):
-        if is_in_charge and since_us is None:
-            since_us = time_us
-        elif not is_in_charge and since_us is not None:
-            yield since_us, time_us
-            since_us = None
-    if since_us is not None:
-        yield (since_us, END_OF_TIME)
-
-
-def _shows_dc_or_election(event: Event) -> bool:
-    if event.kind == "dc-set":
-        return event.node == event.writer
-    return event.kind != "controller-state" or event.value in _DC_OR_ELECTION_STATES

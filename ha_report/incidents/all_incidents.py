@@ -18,11 +18,12 @@ from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.specifics import Operation, StopCause
+from ha_report.history.coverage.operations import long_gaps
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.operations.model import Failure
 from ha_report.history.time_bounds import Bounds, first_of, last_of, within
 from ha_report.history.transitions import decision_to_stop
-from ha_report.incidents.before_the_logs import is_before_logs, is_bygone, split_at_crash
+from ha_report.incidents.before_the_logs import is_outside_logs, split_at_crash
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.linked_sets import representatives
@@ -52,7 +53,7 @@ def incidents_of(data: ClusterData) -> list[Incident]:
     if data.whole:
         shown = (each for each in incidents_of(data.whole) if is_in_window(data, each))
         return [each._replace(number=number) for number, each in enumerate(shown, 1)]
-    unplanned = (group for group in _groups(data) if not (_is_planned(data, group) or _is_bygone(data, group)))
+    unplanned = (group for group in _groups(data) if not (_is_planned(data, group) or is_outside_logs(data, group)))
     return [_incident(data, group, number, _request(data, group)) for number, group in enumerate(unplanned, 1)]
 
 
@@ -69,7 +70,7 @@ def planned_work_of(data: ClusterData) -> list[Incident]:
         ]
     work = []
     for group in _groups(data):
-        if not _is_planned(data, group):
+        if not _is_planned(data, group) or is_outside_logs(data, group):
             continue
         if request := _request(data, group):
             by_request.setdefault(firsts.get(request, request), []).extend(group)
@@ -188,7 +189,7 @@ def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
 
 
 def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
-    """Link a failed start to the one before it, unless the resource was seen running in between."""
+    """Link a failed start to the one before it, unless the resource ran in between, or may have done so unseen."""
     latest: dict[str | None, int] = {}
     for position, piece in enumerate(pieces):
         if piece.trouble is None or piece.trouble.operation is not Operation.START:
@@ -196,8 +197,9 @@ def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterat
         resource = piece.trouble.resource
         before, latest[resource] = latest.get(resource), position
         if before is not None and 0 <= piece.begin_us - pieces[before].end_us <= RECURRENCE_PAUSE:
-            runs = facts_during(data, (pieces[before].end_us, piece.begin_us), FactKind.RAN)
-            if all(run.resource != resource for run in runs):
+            pause = pieces[before].end_us, piece.begin_us
+            has_run = any(run.resource == resource for run in facts_during(data, pause, FactKind.RAN))
+            if not has_run and not long_gaps(data, *pause):
                 yield before, position
 
 
@@ -221,7 +223,7 @@ def _links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterato
     for position, piece in enumerate(pieces):
         if _is_intended(piece):
             continue
-        if piece.trouble or any(fact.id in effects for fact in piece.shared):
+        if piece.trouble or any(fact.id in effects or fact.kind is FactKind.UNSEEN for fact in piece.shared):
             troubled.add(position)
         for subject in piece.subjects:
             before = latest.setdefault(subject, position)
@@ -267,9 +269,15 @@ def _is_intended(piece: TroublePiece) -> bool:
 def _request(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
     """Return what made the cluster stop the first service, if no trouble did."""
     stop = _first_stop(group)
-    if stop is None:
+    if stop is None or _began_unseen(group):
         return None
     return request_before(data, stop) or return_before(data, stop)
+
+
+def _began_unseen(group: Sequence[TroublePiece]) -> bool:
+    """Say whether a service may have been down already, so that a request may as well have been its repair."""
+    outage = group[0].outage
+    return outage is not None and outage.seen_from_us is not None and not _is_intended(group[0])
 
 
 def _first_stop(group: Sequence[TroublePiece]) -> Fact | None:
@@ -295,19 +303,12 @@ def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
     """Say whether a request explains a group.  One that leaves a service down without disabling it is an incident."""
     if _is_intended(group[0]):
         return True
-    if any(piece.trouble or piece.lasts for piece in group):
+    if any(piece.trouble or piece.lasts for piece in group) or _began_unseen(group):
         return False
     request = _request(data, group)
     if request is None and group[0].shared[0].stop_cause is not StopCause.REQUEST:
         return False
     return not _was_stranded(data, _incident(data, group, None, request))
-
-
-def _is_bygone(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
-    """Say whether a group was over before the logs of its bundle begin."""
-    outages = (piece for piece in group if piece.outage)
-    troubles = [piece.trouble for piece in group if piece.trouble]
-    return is_bygone(data, troubles) and all(is_before_logs(data, piece.end_us) for piece in outages)
 
 
 def _was_stranded(data: ClusterData, work: Incident) -> bool:
@@ -356,6 +357,7 @@ def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | No
         facts |= {move.id: move for fact in outage.facts for move in facts_following(data, fact, *TRANSFERS)}
     lasts = any(piece.lasts for piece in group)
     ends = [piece.end_us for piece in group if piece.end_us != END_OF_TIME]
+    ends += [outage.end.latest_us for outage in outages if outage.seen_until_us and outage.end and outage.end.latest_us]
     return Incident(
         number=number,
         begin=_begin(group),

@@ -1,4 +1,4 @@
-"""Recognises troubles from before the logs of a bundle, which only a list such as the fencing history still shows."""
+"""Recognises troubles from outside the logs of a bundle, which only a list such as the fencing history still shows."""
 
 from collections.abc import Sequence
 
@@ -8,7 +8,8 @@ from ha_report.cluster.time_tolerances import LONGEST_BOOT, ROUNDING
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.log_times import collected_since_us
+from ha_report.history.coverage.collected_period import collected_since_us, cut_off_at_us
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.trouble_pieces import TroublePiece
 
@@ -23,12 +24,33 @@ def is_before_logs(data: ClusterData, time_us: int | None) -> bool:
     return time_us < begin_us - ROUNDING
 
 
+def _is_after_cut(data: ClusterData, time_us: int | None) -> bool:
+    """Say whether a time is known to be later than the period that somebody chose for the logs."""
+    end_us = cut_off_at_us(data)
+    return end_us is not None and time_us is not None and end_us < time_us < END_OF_TIME
+
+
 def is_bygone(data: ClusterData, troubles: Sequence[Fact]) -> bool:
-    """Say whether troubles are from before the logs of a bundle, and nothing that came of them reaches into these."""
+    """Say whether troubles are from outside the logs of a bundle, and nothing that came of them is in these or lasts."""
+    if troubles and all(_is_after_cut(data, trouble.time_us) for trouble in troubles):
+        return not any(fact.lasts for fact in with_effects(data, troubles))
     if not troubles or not all(is_before_logs(data, trouble.time_us) for trouble in troubles):
         return False
     effects = with_effects(data, troubles)
     return not any(_reaches_logs(data, fact) or _led_to_logged_boot(data, fact) for fact in effects)
+
+
+def is_outside_logs(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
+    """Say whether a group was over before the logs of its bundle begin, or came and went after they were cut off.
+
+    In any other gap, a CIB's stops and starts make no incident, but a recorded failure or fencing does.
+    """
+    if _is_after_cut(data, group[0].begin_us):
+        return not any(fact.lasts for piece in group for fact in (piece.trouble, *piece.shared) if fact)
+    troubles = [piece.trouble for piece in group if piece.trouble]
+    if not troubles:
+        return coverage_of(data).is_in_gap(group[0].begin_us, max(piece.end_us for piece in group))
+    return is_bygone(data, troubles) and all(is_before_logs(data, piece.end_us) for piece in group if piece.outage)
 
 
 def split_at_crash(data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:

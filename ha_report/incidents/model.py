@@ -4,11 +4,12 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.clocks.steps import STEADY, Stopwatch
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.facts.model import Fact, order_of
 from ha_report.facts.specifics import StopCause
-from ha_report.history.time_bounds import Bounds
+from ha_report.history.coverage.spans import merge_spans
+from ha_report.history.time_bounds import Bounds, first_of
 
 
 class ServiceOutage(NamedTuple):
@@ -22,6 +23,9 @@ class ServiceOutage(NamedTuple):
     elapsed: Bounds  # the same, but one that is not over counts as ending with the files
     includes_planned_stop: bool = False  # see `with_planned_stop()`
     stopwatch: Stopwatch = STEADY  # measures any part of it
+    # If it may have begun or ended in a long gap of the logs: from and until when these show it.
+    seen_from_us: int | None = None
+    seen_until_us: int | None = None
 
 
 class Incident(NamedTuple):
@@ -58,6 +62,13 @@ class Incident(NamedTuple):
         return begin_us or END_OF_TIME, self.end_us or END_OF_TIME
 
     @property
+    def widest_begin(self) -> Bounds:
+        """Its beginning, allowing for an outage that may have begun in a gap of the logs."""
+        unseen_us = [outage.begin.earliest_us for outage in self.outages if outage.seen_from_us]
+        earliest_us = first_of(self.begin.earliest_us, *unseen_us) if all(unseen_us) else None
+        return self.begin._replace(earliest_us=earliest_us)
+
+    @property
     def main_outage(self) -> ServiceOutage | None:
         """The longest outage."""
         return max(self.outages, key=lambda outage: (outage.end is None, likely_length_us(outage.length)), default=None)
@@ -66,7 +77,10 @@ class Incident(NamedTuple):
     def downtimes(self) -> dict[str, Bounds]:
         """The total downtime of each service that was down."""
         by_service = grouped(outermost(self.outages), lambda outage: outage.service)
-        return {service: total_length(each.length for each in outages) for service, outages in by_service.items()}
+        return {
+            service: without_overlaps(total_length(each.length for each in outages), outages)
+            for service, outages in by_service.items()
+        }
 
     def downtime_so_far(self, service: str) -> Bounds:
         """Return the total downtime of a service up to the end of the files."""
@@ -113,6 +127,17 @@ def total_length(lengths: Iterable[Bounds]) -> Bounds:
         else:
             most_us += length.latest_us
     return Bounds(least_us, most_us if is_bounded else None)
+
+
+def without_overlaps(total: Bounds, outages: Sequence[ServiceOutage]) -> Bounds:
+    """Return the total of a service's outages so that a gap in the logs counts once, however many reach into it."""
+    if total.latest_us is None or not any(outage.seen_until_us for outage in outages):
+        return total
+    spans = merge_spans(
+        (outage.begin.earliest_us or START_OF_TIME, (outage.end and outage.end.latest_us) or END_OF_TIME)
+        for outage in outages
+    )
+    return total._replace(latest_us=min(total.latest_us, sum(end_us - begin_us for begin_us, end_us in spans)))
 
 
 def likely_length_us(length: Bounds) -> int:

@@ -13,7 +13,7 @@ from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
-from ha_report.history.log_times import merge_spans
+from ha_report.history.coverage.spans import merge_spans
 from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.time_bounds import Bounds, first_of, last_of
 from ha_report.incidents.course_model import PhaseKind

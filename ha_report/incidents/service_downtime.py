@@ -13,17 +13,19 @@ from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_runs import last_healthy_us
 from ha_report.facts.planned_stops import planned_stop_before
+from ha_report.facts.seen_spans import seen_span
 from ha_report.facts.specifics import Operation, StopCause
+from ha_report.facts.unseen_before_loss import was_on_lost_node
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, first_of, within
-from ha_report.history.transitions import origin_of
 from ha_report.history.unobserved_runs import is_observed
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.leftover_parts import is_stop_of_leftover
 from ha_report.incidents.model import Incident, ServiceOutage, is_deletion, total_length
 from ha_report.incidents.side_resources import is_beside_service
-from ha_report.incidents.trouble_pieces import much_later_loss, onset_us
+from ha_report.incidents.trouble_pieces import is_sign_of_outage, much_later_loss, onset_us
 from ha_report.incidents.unproven_recoveries import with_unproven_recoveries
+from ha_report.incidents.unseen_bounds import with_unseen_bounds
 from ha_report.placement.intended_stops import stopped_as_configured
 
 
@@ -37,8 +39,9 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
             by_service.setdefault((service.name, fact.is_intended, is_deletion(fact)), []).append(fact)
     outages: list[ServiceOutage] = []
     for (name, *_), facts in by_service.items():
-        own = [_service_outage(data, name, part, spanning_outage(part)) for part in _joined(interruptions(facts))]
-        outages += with_unproven_recoveries(data, own)
+        parts = _joined(data, interruptions(facts, lambda fact: seen_span(data, fact)[1]))
+        own = [_service_outage(data, name, part, spanning_outage(part)) for part in parts]
+        outages += (with_unseen_bounds(data, outage) for outage in with_unproven_recoveries(data, own))
     return sorted(outages, key=lambda outage: order_of(outage.facts[0]))
 
 
@@ -62,11 +65,12 @@ def _outages_by_fact(data: ClusterData) -> dict[str, ServiceOutage]:
     return {fact.id: outage for outage in service_outages(data) for fact in outage.facts}
 
 
-def _joined(parts: Sequence[list[Fact]]) -> list[list[Fact]]:
+def _joined(data: ClusterData, parts: Sequence[list[Fact]]) -> list[list[Fact]]:
     """Join an interruption with the next if that may have begun first, as when an address moves during a demotion."""
     joined: list[list[Fact]] = []
     for part in parts:
-        facts, begin_us = part, onset_us(spanning_outage(part).begin)
+        facts = part
+        begin_us = max(onset_us(spanning_outage(part).begin), min(seen_span(data, fact)[0] for fact in part))
         while joined and begin_us < onset_us(spanning_outage(joined[-1]).begin):
             facts = joined.pop() + facts
         joined.append(facts)
@@ -76,7 +80,7 @@ def _joined(parts: Sequence[list[Fact]]) -> list[list[Fact]]:
 def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
     """Say whether an outage counts: a mere gap in the logs does not, nor does the time before the first start."""
     if outage.kind is FactKind.UNSEEN:
-        return outage.follows is not None
+        return is_sign_of_outage(data, outage)
     if outage.lasts and not outage.is_intended:
         return outage.resource not in stopped_as_configured(data) and not _may_be_meant_to_rest(data, outage)
     if _failed_start_after_unseen_stop(data, outage):
@@ -190,10 +194,7 @@ def _loss_after_last_record(data: ClusterData, facts: Sequence[Fact]) -> Bounds 
 def _loss_after_unseen_run(data: ClusterData, outage: Fact) -> Bounds | None:
     """Return when a node was lost, if the scheduler says that it ran a resource whose start no log shows."""
     loss = much_later_loss(data, outage)
-    if loss is None:
-        return None
-    plans = between(events_about(data, [str(outage.resource)], "action-planned"), order_of(loss), outage.span[1])
-    return loss.begin if any(origin_of(plan) == loss.node for plan in plans) else None
+    return loss.begin if loss and was_on_lost_node(data, outage, loss) else None
 
 
 def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:

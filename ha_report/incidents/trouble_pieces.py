@@ -13,11 +13,13 @@ from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, fact
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
 from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
-from ha_report.facts.specifics import Stall, StallSign
+from ha_report.facts.seen_spans import seen_span
+from ha_report.facts.specifics import Operation, Stall, StallSign
+from ha_report.history.coverage.operations import long_gaps
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.fencing import fencings
-from ha_report.history.time_bounds import Bounds
-from ha_report.incidents.client_services import family_of
+from ha_report.history.time_bounds import Bounds, last_of
+from ha_report.incidents.client_services import family_of, service_of
 from ha_report.incidents.model import ServiceOutage, is_deletion
 
 MEMBERSHIP = None  # the subject of all troubles of nodes, their links and their fencing
@@ -59,8 +61,8 @@ def outage_piece(data: ClusterData, outage: ServiceOutage) -> TroublePiece:
     end = first.begin if is_deletion(first) else outage.end
     end_us = end.time_us if end else None
     return TroublePiece(
-        begin_us=order_of(loss) if loss else onset_us(outage.begin),
-        end_us=end_us or END_OF_TIME,
+        begin_us=order_of(loss) if loss else last_of(onset_us(outage.begin), outage.seen_from_us),
+        end_us=outage.seen_until_us or end_us or END_OF_TIME,
         subjects=frozenset({family_of(data, outage.service)}),
         shared=outage.facts,
         outage=outage,
@@ -109,8 +111,17 @@ def _subjects_of(data: ClusterData, fact: Fact) -> frozenset[str | None]:
 @per_cluster
 def _outages_of(data: ClusterData, resource: str) -> TimeIndex[Fact]:
     outages = facts_of_resource(data, resource, *OUTAGES)
-    counted = (fact for fact in outages if fact.follows or fact.kind is not FactKind.UNSEEN)
-    return TimeIndex(counted, lambda fact: fact.span)
+    counted = (fact for fact in outages if fact.kind is not FactKind.UNSEEN or is_sign_of_outage(data, fact))
+    return TimeIndex(counted, lambda fact: seen_span(data, fact))
+
+
+def is_sign_of_outage(data: ClusterData, doubt: Fact) -> bool:
+    """Say whether an UNSEEN fact is more than a gap in the logs: it began with a trouble, or its service then failed."""
+    if doubt.follows or doubt.lasts:
+        return doubt.follows is not None
+    failures = facts_during(data, (order_of(doubt), seen_span(data, doubt)[1]), FactKind.FAILED)
+    failed = (str(fact.resource) for fact in failures if fact.operation in (Operation.START, Operation.STOP))
+    return service_of(data, str(doubt.resource)) in (service_of(data, name) for name in failed)
 
 
 def _is_trouble(fact: Fact) -> bool:
@@ -127,6 +138,8 @@ def _is_trouble(fact: Fact) -> bool:
 def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]) -> TroublePiece:
     """Return the piece for a trouble of nodes.  It shares the subjects of what failed on them at that time."""
     begin_us = onset_us(fact.begin)
+    if fact.kind in _FENCINGS and long_gaps(data, begin_us, order_of(fact)):
+        begin_us = order_of(fact)  # its request is in no file
     end_us = fact.span[1] if fact.kind in _UNSETTLING else order_of(fact)
     around = begin_us - SETTLED, order_of(fact) + SETTLED
     shared = [*with_effects(data, [fact]), *facts_during(data, around, FactKind.STALLED)]

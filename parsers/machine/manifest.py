@@ -1,4 +1,4 @@
-"""Reads the collection results in manifest.json of ha-report's bundles (bundle-files.md)."""
+"""Reads the collection results in manifest.json of ha-report's bundles (bundle-files.md), and cut.json."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -6,12 +6,16 @@ from typing import Any
 
 from ha_report.cluster.model.configuration import CollectedNode, MachineFacts
 from ha_report.cluster.model.core import Source
+from ha_report.files.cut_record import parse_cut
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
     """Return each node's clock offset and timed-out commands; no facts if the manifest is damaged."""
+    text = "\n".join(lines)
+    if cut := parse_cut(text):
+        return MachineFacts(log_cuts=(cut,))
     try:
-        nodes = json.loads("\n".join(lines))["nodes"]
+        nodes = json.loads(text)["nodes"]
         return MachineFacts(nodes=tuple(_node(node, lines, file) for node in nodes))
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
         return MachineFacts()

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES
 from ha_report.common.times import SECOND, utc
+from ha_report.history.coverage.collected_period import covered_period
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
-from ha_report.incidents.unseen_time import covered_period
 from ha_report.views.incident_list.availability import availability_of
 
 SLACK_S = 3

@@ -393,3 +393,4 @@ class MachineFacts(NamedTuple):
     undecoded: tuple[Source, ...] = ()
     packet_filters: tuple[PacketFilter, ...] = ()
     without_systemd: tuple[Source, ...] = ()  # where systemctl says that another init runs the machine
+    log_cuts: tuple[tuple[int | None, int | None], ...] = ()  # from and to when `share` kept the logs beside this file

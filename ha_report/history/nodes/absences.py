@@ -21,6 +21,7 @@ from ha_report.cluster.time_tolerances import (
     ONE_MOMENT,
     ROUNDING,
 )
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import Membership, NodePeriod
 from ha_report.history.nodes.away_periods import (
     AwayPeriods,
@@ -303,8 +304,11 @@ def _begin_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Boun
             member_us = _in_contact_until(data, absence, alive_us)
             return within(member_us, first_of(dead_us, first.begin_us, _restart_us(absence)))
         seen = last_sign_of_life(data, absence.node, silent_us) if absence.onset is Onset.LOST else None
-        has_own_log = history_of(data).times.has_log(absence.node)  # which may go on after it was cut off
-        seen_us = None if has_own_log or seen is None else seen.time_us
+        has_own_log = coverage_of(data).has_log(absence.node)  # which may go on after it was cut off
+        may_be_cut_off = has_own_log and not leave_message(data, departure)
+        seen_us = seen and seen.time_us
+        if seen_us and may_be_cut_off:  # but not for longer than the others need to notice that
+            seen_us = min(seen_us, silent_us - longest_detection_us(data))
         return within(last_of(in_ring_until(data, departure), seen_us, departure.since_us or None), silent_us)
     if first.is_exact and first.state in (Membership.SHUT_DOWN, Membership.LEFT, Membership.LOST, Membership.CUT_OFF):
         return at(first.begin_us)
@@ -362,6 +366,8 @@ def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds
     away_us = last_of(*(period.begin_us for period in absence.periods if period.state != Membership.UNKNOWN))
     if after is None:
         return None if last.state != Membership.UNKNOWN else Bounds(away_us, None)
+    if after.state == Membership.UNKNOWN:
+        return Bounds(away_us, None)
     if after.begin_us is None or not after.is_exact or last.state == Membership.UNKNOWN:
         return within(away_us, _prompt_return_us(data, last, after) or after.begin_us)
     if is_only_in_fencing_history(data, run):  # it may have been back long before another node reported it

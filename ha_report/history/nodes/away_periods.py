@@ -7,10 +7,11 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_of
-from ha_report.cluster.grouping import Row
+from ha_report.cluster.grouping import Row, in_runs
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import ROUNDING
-from ha_report.history.model import Membership, NodePeriod
+from ha_report.cluster.time_tolerances import ROUNDING, SETTLED
+from ha_report.history.coverage.sources import coverage_of
+from ha_report.history.model import Membership, NodePeriod, begin_order
 from ha_report.history.nodes.partitions import Partition, partitions
 from ha_report.history.nodes.signs_of_life import last_event_logged_by
 from ha_report.history.periods import history_of
@@ -39,11 +40,27 @@ def away_periods(data: ClusterData, node: str) -> Iterator[AwayPeriods]:
             if periods[run[0]].is_exact or _is_in_own_log(data, periods[run[0]]):
                 joined_us = periods[run[0]].begin_us or joined_us
             continue
-        first = next((index for index in run if _begins_absence(data, periods, index)), None)
-        if first is not None:
-            after = periods[run[-1] + 1] if run[-1] + 1 < len(periods) else None
+        for part in in_runs(run, lambda earlier, index: not _follows_gap(data, periods[earlier[-1]], periods[index])):
+            first = next((index for index in part if _begins_absence(data, periods, index)), None)
+            if first is None:
+                continue
+            away = tuple(periods[first : part[-1] + 1])
+            after = periods[part[-1] + 1] if part[-1] + 1 < len(periods) else None
             before = periods[first - 1] if first else None
-            yield AwayPeriods(before, tuple(periods[first : run[-1] + 1]), after, joined_us)
+            if first == part[0] != run[0]:
+                before = None
+            if part[-1] != run[-1]:  # nothing shows whether it came back
+                unseen_us = begin_order(away[-1]) + SETTLED
+                after = NodePeriod(node, Membership.UNKNOWN, unseen_us, None, is_exact=False, source=None)
+            yield AwayPeriods(before, away, after, joined_us)
+
+
+def _follows_gap(data: ClusterData, last: NodePeriod, period: NodePeriod) -> bool:
+    """Say whether an absent node was lost or fenced after a time in which it may have rejoined unseen."""
+    if last.begin_us is None or period.begin_us is None or not period.is_exact:
+        return False
+    is_departure = period.state in (Membership.FENCED, Membership.LOST, Membership.SHUT_DOWN)
+    return is_departure and coverage_of(data).has_long_gap(last.begin_us, period.begin_us)
 
 
 def _is_in_own_log(data: ClusterData, period: NodePeriod) -> bool:
@@ -85,7 +102,9 @@ def is_only_in_fencing_history(data: ClusterData, run: AwayPeriods) -> bool:
     """Say whether nothing shows a node as away but a fencing at a time that no log covers."""
     first, *later = run.periods
     history = history_of(data)
-    if first.state != Membership.FENCED or any(history.times.covers(node, first.begin_us) for node in history.nodes):
+    if first.state != Membership.FENCED or any(
+        coverage_of(data).is_logged(node, first.begin_us) for node in history.nodes
+    ):
         return False
     return all(map(_is_merely_unseen, later))
 

@@ -8,7 +8,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
-from ha_report.history.log_times import LogTimes
+from ha_report.history.coverage.sources import Coverage
 from ha_report.history.nodes.departures import Departure
 from ha_report.history.nodes.partitions import departures_of_absent
 
@@ -18,12 +18,14 @@ class _LoneStart(NamedTuple):
     span: tuple[int, int]
 
 
-def is_alone(data: ClusterData, times: LogTimes, node: str, time_us: int) -> bool:
+def is_alone(data: ClusterData, coverage: Coverage, node: str, time_us: int) -> bool:
     """Say whether a node was alone at a time, by its own log and that of a node that would have seen it join."""
     starts = (start for start in _lone_starts(data).overlapping(time_us, time_us) if start.departure.node == node)
     witnesses = {report.writer for start in starts for report in start.departure.reports if report.writer}
     # The logs of one collection end a little apart.
-    return any(times.covers(each, time_us) or times.covers(each, time_us - ONE_COLLECTION) for each in witnesses)
+    return any(
+        coverage.is_logged(each, time_us) or coverage.is_logged(each, time_us - ONE_COLLECTION) for each in witnesses
+    )
 
 
 @per_cluster

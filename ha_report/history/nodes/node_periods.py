@@ -9,7 +9,7 @@ from operator import itemgetter
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import SCHEDULER_INPUT, Source
 from ha_report.cluster.time_tolerances import ROUNDING, SHUTDOWN_DELAY, STATUS_AGE
-from ha_report.history.log_times import LogTimes
+from ha_report.history.coverage.sources import Coverage
 from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, begin_order
 from ha_report.history.nodes.node_sightings import (
     IN_STATUS,
@@ -27,10 +27,10 @@ from ha_report.history.time_bounds import last_of
 _ENDED_BY_ANY_ACTIVITY = {Membership.OFFLINE, Membership.BOOTED}  # any sign of the cluster ends these states
 
 
-def node_periods(data: ClusterData, times: LogTimes) -> dict[str, list[NodePeriod]]:
+def node_periods(data: ClusterData, coverage: Coverage) -> dict[str, list[NodePeriod]]:
     """Return the states of each node in order of time."""
-    recorder = _NodeRecorder(times)
-    for sighting in sorted(node_sightings(data, times), key=itemgetter(0, 1)):
+    recorder = _NodeRecorder(coverage)
+    for sighting in sorted(node_sightings(data, coverage), key=itemgetter(0, 1)):
         recorder.add(sighting)
     return dict(recorder.periods)
 
@@ -38,9 +38,9 @@ def node_periods(data: ClusterData, times: LogTimes) -> dict[str, list[NodePerio
 class _NodeRecorder:
     """Begins and ends the periods of nodes."""
 
-    def __init__(self, times: LogTimes) -> None:
+    def __init__(self, coverage: Coverage) -> None:
         self.periods: dict[str, list[NodePeriod]] = defaultdict(list)
-        self._times = times
+        self._coverage = coverage
         self._last_seen: dict[str, int | None] = {}
         self._up_until: dict[str, int] = {}  # since the last boot
 
@@ -54,13 +54,18 @@ class _NodeRecorder:
             self._up_until[sighting.node] = sighting.boot.until_us
         elif periods and periods[-1].state == Membership.BOOTED and state == Membership.FENCED:
             is_up = sighting.order_us < self._up_until[sighting.node]  # sbd reports a result only after msgwait
-            if is_up:
+            if is_up and not self._coverage.has_long_gap(begin_order(periods[-1]), sighting.order_us):
                 state = Membership.BOOTED
-        if not periods or state != periods[-1].state:
+        if not periods or state != periods[-1].state or self._is_fenced_anew(periods[-1], sighting):
             self._begin_period(sighting._replace(state=state))
             if state == Membership.STARTING and len(periods) > 1:
                 self._mark_unobserved_unknown(sighting)
         self._last_seen[sighting.node] = sighting.time_us
+
+    def _is_fenced_anew(self, last: NodePeriod, sighting: Sighting) -> bool:
+        """Say whether a fenced node is fenced again after a gap in the logs, in which it has probably been back."""
+        is_repeat = last.state is sighting.state is Membership.FENCED
+        return is_repeat and self._coverage.has_long_gap(begin_order(last), sighting.order_us)
 
     def _begin_period(self, sighting: Sighting) -> None:
         periods = self.periods[sighting.node]
@@ -91,11 +96,11 @@ class _NodeRecorder:
     def _mark_unobserved_unknown(self, start: Sighting) -> None:
         """Make the nodes without a log unknown when a node starts again, if no other log shows what they did meanwhile."""
         non_members = {node: periods[-1] for node, periods in self.periods.items() if node != start.node}
-        logged = {node for node in non_members if self._times.covers(node, start.order_us)}
+        logged = {node for node in non_members if self._coverage.is_logged(node, start.order_us)}
         if start.time_us is not None and all(non_members[node].state != Membership.ONLINE for node in logged):
             for node, last in non_members.items():
                 is_seen = last.state == Membership.BOOTED and self._up_until[node] > start.order_us
-                if last.state != Membership.UNKNOWN and not (is_seen or self._times.has_log(node)):
+                if last.state != Membership.UNKNOWN and not (is_seen or self._coverage.has_log(node)):
                     self._begin_period(start._replace(node=node, state=Membership.UNKNOWN, source=None))
 
 

@@ -23,7 +23,8 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.membership_changes import LOST_STATES
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, LOSS_REPORTED, NEW_MEMBERSHIP, ROUNDING
-from ha_report.history.log_times import CONTROLLER_EVENTS, LogTimes
+from ha_report.history.coverage.sources import CONTROLLER_EVENTS, Coverage
+from ha_report.history.log_times import corrected_time
 from ha_report.history.model import AWAY_STATES, Membership
 from ha_report.history.nodes.boots import Boot, boots_by_node, without_pacemaker_since
 from ha_report.history.nodes.daemon_deaths import corosync_deaths
@@ -68,10 +69,10 @@ class Sighting(NamedTuple):
     boot: Boot | None = None
 
 
-def node_sightings(data: ClusterData, times: LogTimes) -> list[Sighting]:
+def node_sightings(data: ClusterData, coverage: Coverage) -> list[Sighting]:
     """Return all observations of the cluster's nodes, except unnamed nodes and Heartbeat's ping hosts."""
-    sightings = [*_from_own_logs(data, times), *_from_peer_logs(data), *_from_statuses(data, times)]
-    sightings = [sighting for sighting in sightings if not _is_unseen_by_others(data, times, sighting)]
+    sightings = [*_from_own_logs(data), *_from_peer_logs(data), *_from_statuses(data, coverage)]
+    sightings = [sighting for sighting in sightings if not _is_unseen_by_others(data, coverage, sighting)]
     sightings += _from_corosync_deaths(data)
     sightings += _from_any_line(data, {sighting.node for sighting in sightings})
     sightings += _from_larger_sides(data, {sighting.node for sighting in sightings})
@@ -80,7 +81,7 @@ def node_sightings(data: ClusterData, times: LogTimes) -> list[Sighting]:
     }
     # A fencing target need not be a cluster node.
     sightings += (
-        observed for observed in (*_from_fencing(data, times), *_from_fencers(data)) if observed.node in known_names
+        observed for observed in (*_from_fencing(data, coverage), *_from_fencers(data)) if observed.node in known_names
     )
     sightings += (
         Sighting(boot.time_us, LOGGED, boot.time_us, node=node, state=Membership.BOOTED, source=boot.source, boot=boot)
@@ -99,9 +100,9 @@ def node_sightings(data: ClusterData, times: LogTimes) -> list[Sighting]:
     ]
 
 
-def _is_unseen_by_others(data: ClusterData, times: LogTimes, sighting: Sighting) -> bool:
+def _is_unseen_by_others(data: ClusterData, coverage: Coverage, sighting: Sighting) -> bool:
     """Say whether only a node itself takes it for a member: it has rejoined when the others see it."""
-    return sighting.state is Membership.ONLINE and is_alone(data, times, sighting.node, sighting.order_us)
+    return sighting.state is Membership.ONLINE and is_alone(data, coverage, sighting.node, sighting.order_us)
 
 
 def _sighting_from(event: Event, node: str, state: Membership, basis: int, time_us: int | None) -> Sighting:
@@ -110,7 +111,7 @@ def _sighting_from(event: Event, node: str, state: Membership, basis: int, time_
     )
 
 
-def _from_own_logs(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
+def _from_own_logs(data: ClusterData) -> Iterator[Sighting]:
     """Yield the states that each node's own log shows; lines without a time count as the oldest."""
     states = {
         "stack-started": (Membership.STARTING, LOGGED),
@@ -124,7 +125,7 @@ def _from_own_logs(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
             state, basis = states.get(event.kind, (Membership.ONLINE, WRITES_LOG))
             if event.kind == "controller-state" and "-> S_IDLE" in event.text:  # only the DC gets there
                 basis = MEMBER
-            yield _sighting_from(event, event.writer, state, basis, times.time_of(event)[0])
+            yield _sighting_from(event, event.writer, state, basis, corrected_time(data, event)[0])
     latest = {event.writer: event for event in events_of(data, "membership", "stack-started")}
     for node, event in latest.items():
         if node and event.kind == "membership":  # where there is only corosync's log
@@ -192,14 +193,14 @@ def _result_after_loss(data: ClusterData, departure: Departure) -> Event | None:
     return next((result for result in results if result.rc == OcfRc.OK and result.writer not in reporters), None)
 
 
-def _from_fencing(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
+def _from_fencing(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
     for event in timed_events_of(data, "node-unclean"):
         if event.node and not _is_from_former_dc(data, event):
             no_quorum = between(events_of(data, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
             is_partial_view = any(logged.writer == event.writer for logged in no_quorum) or _has_not_seen_peer(
                 data, event
             )
-            if is_partial_view and times.covers(event.node, event.time_us):
+            if is_partial_view and coverage.is_logged(event.node, event.time_us):
                 continue  # the node's own log knows better than a partition without quorum, or a node that has just started
             yield _sighting_from(event, event.node, Membership.UNCLEAN, LOGGED, event.time_us)
     for fencing in fencings(data):
@@ -250,7 +251,7 @@ def _is_result_after_restart(data: ClusterData, fencing: Fencing) -> bool:
     return is_logged and bool(logged_by(data, node, end_us - NEW_MEMBERSHIP, end_us, "stack-started"))
 
 
-def _from_statuses(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
+def _from_statuses(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
     for status in statuses(data):
         members = {node for node, text in status.node_states.items() if text.startswith(ACTIVE_NODE_STATES)}
         cut_off = _cut_off_among(data, members, status.order_us)
@@ -260,7 +261,7 @@ def _from_statuses(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
             state = Membership.CUT_OFF if node in cut_off else _membership_of(text)
             # The node's own log shows that better than a scheduler input, or a status from before the first election.
             is_early = status.snapshot.input_name or (state == Membership.UNCLEAN and not members)
-            is_joining = state != Membership.ONLINE and is_early and times.covers(node, status.order_us)
+            is_joining = state != Membership.ONLINE and is_early and coverage.is_logged(node, status.order_us)
             if state and not is_joining:
                 yield Sighting(status.order_us, IN_STATUS, status.time_us, node=node, state=state, source=status.source)
 

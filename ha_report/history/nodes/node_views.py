@@ -10,7 +10,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.configured_tolerances import loss_detection_us
-from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_by
+from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about, logged_by
 from ha_report.cluster.model.configuration import MembersSeen, StackFacts
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Snapshot
 from ha_report.cluster.time_order import is_after, latest_rows
@@ -73,6 +73,24 @@ def last_views(data: ClusterData) -> tuple[View, ...]:
 def joining_nodes(data: ClusterData) -> frozenset[str]:
     """Return the nodes that had only just started when they printed their last status, and had done nothing alone."""
     return frozenset(view.node for view in last_views(data) if _is_joining(data, view))
+
+
+@per_cluster
+def unjoined_nodes(data: ClusterData) -> frozenset[str]:
+    """Return the nodes that have just started and see only themselves, while another node's status shows them offline."""
+    starting = (view for view in last_views(data) if view.node in joining_nodes(data))
+    return frozenset(
+        view.node
+        for view in starting
+        if any(other.contradicts(view) for other in last_views(data) if other is not view)
+        and not _has_joined(data, view)
+    )
+
+
+def _has_joined(data: ClusterData, view: View) -> bool:
+    """Say whether another node logged a node as a member after its last status."""
+    states = logged_about(data, view.node, view.snapshot.time_us or END_OF_TIME, END_OF_TIME - 1, "node-state")
+    return any(event.value == "member" and event.writer != view.node for event in states)
 
 
 def settled_views(data: ClusterData) -> list[View]:

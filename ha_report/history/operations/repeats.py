@@ -10,6 +10,7 @@ from functools import cache
 from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import (
     TimeIndex,
     any_between,
@@ -20,8 +21,10 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, OcfRc, base_name
+from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_tolerances import ONE_MOMENT, RECURRENCE_PAUSE, RESTART_LOOP, ROUNDING, SETTLED
 from ha_report.common.times import microseconds
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.logs.lines.message_form import without_varying_numbers
 
 MIN_SERIES = 3  # failures
@@ -35,14 +38,18 @@ def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation
     first_us, second_us = microseconds(first.time), microseconds(second.time)
     if first.operation == "start" and _was_repaired(data, (first_us, first), (second_us, second)):
         return False
+    if coverage_of(data).has_long_gap(first_us, second_us):
+        return False
     starts = _lasting_starts(data, base_name(first.resource))
     return second_us - first_us <= RECURRENCE_PAUSE and not any_between(starts, first_us, second_us - SETTLED)
 
 
 def _was_repaired(data: ClusterData, first: _TimedFailure, second: _TimedFailure) -> bool:
-    """Say whether a failed start was cleaned up, and the resource then started, or got as far as another error."""
+    """Say whether a failed start was cleaned up, and the resource may then have run, or got to another error."""
     (first_us, earlier), (second_us, later) = first, second
     resource = base_name(earlier.resource)
+    if later.status != TIMED_OUT and _may_have_run_elsewhere(data, first_us, second_us):
+        return True
     if not any_between(_clean_ups(data, resource), first_us, second_us):
         return False
     if any_between(_good_starts(data, resource), first_us, second_us):
@@ -50,6 +57,14 @@ def _was_repaired(data: ClusterData, first: _TimedFailure, second: _TimedFailure
     errors = _agent_errors(data, resource)
     before, after = _first_error(errors, earlier, first_us), _first_error(errors, later, second_us)
     return bool(before and after) and without_varying_numbers(before) != without_varying_numbers(after)
+
+
+def _may_have_run_elsewhere(data: ClusterData, begin_us: int, end_us: int) -> bool:
+    """Say whether a bundle lacks the log of a node for long enough to hide a recovery there."""
+    if not data.collected or end_us - begin_us <= SETTLED:
+        return False
+    nodes = (node for node in known_nodes(data) if node not in remote_nodes(data))
+    return not all(coverage_of(data).covers(node, begin_us, end_us) for node in nodes)
 
 
 @per_cluster

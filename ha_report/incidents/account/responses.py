@@ -15,7 +15,7 @@ from ha_report.facts.specifics import StopCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.commands import clearing_command
-from ha_report.incidents.account.model import AccountLink, LinkRole, end_link, in_vain, link_of
+from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.incidents.service_downtime import with_planned_stop
@@ -112,6 +112,8 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
     link = link_of(LinkRole.RESPONSE, displayed_time(arrival), statement, [arrival._replace(resource=outage.service)])
     if any(fact.kind is not FactKind.UNSEEN for fact in outage.facts):
         link = link._replace(downtime=with_planned_stop(data, outage).length)
+    if outage.seen_until_us:  # the service may have been back, on any node, long before
+        return link._replace(tie=Tie.TIME)
     is_whole_group = arrivals[0].resource not in {fact.resource for fact in outage.facts}
     names = [outage.service] if is_whole_group else [str(fact.resource) for fact in arrivals]
     return link._replace(brief=response_summary(arrival, list(dict.fromkeys(names))))

@@ -11,6 +11,7 @@ from collectors.redaction.compressed_files import write
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.cluster.model.core import OUTSIDE_WINDOW
 from ha_report.files.compression import is_compressed
+from ha_report.files.cut_record import LogCut, record_cut
 from ha_report.logs.reader.input_logs import input_logs, line_times_of
 from ha_report.logs.reader.input_texts import text_of
 from ha_report.logs.reader.line_times import MAX_CONTINUATION_LINES, LineTimes
@@ -45,6 +46,8 @@ def copy_period(data: ClusterData, choice: FileChoice, period: Window, folder: P
             link.symlink_to(os.path.relpath(folder / targets[file.same_as], link.parent))
     dropped = [file.target for file in choice.files if (file.same_as or file.name) not in targets]
     note_changes(folder, {folder / target for target in (*dropped, *choice.unshared_targets)}, period)
+    if period != ALL_TIMES:
+        record_cut(folder, LogCut(*period))
     return [file for file in choice.files if file.name in logs or file.name in outside]
 
 

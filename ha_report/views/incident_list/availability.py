@@ -11,7 +11,7 @@ from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import service_of, services_of
-from ha_report.incidents.model import Incident, ServiceOutage, total_length
+from ha_report.incidents.model import Incident, ServiceOutage, total_length, without_overlaps
 from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import service_outages, services_without_downtime
 from ha_report.incidents.shared_downtime import own_downtime, shared_downtime_us
@@ -58,7 +58,10 @@ def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceA
 
 def _lengths_in_rows(data: ClusterData, incidents: Sequence[Incident]) -> dict[str, list[Bounds]]:
     by_service = grouped((outage for incident in incidents for outage in incident.outages), lambda each: each.service)
-    return {service: [own_downtime(data, outage) for outage in outages] for service, outages in by_service.items()}
+    return {
+        service: [without_overlaps(total_length(own_downtime(data, outage) for outage in outages), outages)]
+        for service, outages in by_service.items()
+    }
 
 
 def _unseen_times(data: ClusterData, period: tuple[int, int]) -> dict[str, int]:

@@ -84,7 +84,7 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
     by_service = map(ServiceDowntime._make, downtimes.items())
     return IncidentEntry(
         number=incident.number,
-        begin=incident.begin,
+        begin=incident.widest_begin,
         end_us=incident.end_us,
         lasts=incident.lasts,
         downtimes=tuple(sorted(by_service, key=lambda each: not main or each.service != main.service)),

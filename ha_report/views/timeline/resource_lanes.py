@@ -21,6 +21,7 @@ from ha_report.facts.corrected_runs import corrected_run_intervals
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.facts.specifics import StopCause
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause, State, begin_order
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods
@@ -247,7 +248,7 @@ def _state_outside_runs(data: ClusterData, name: str, node: str, time_us: int) -
     if index == len(periods):
         return State.UNKNOWN
     following = periods[index]
-    if not is_same_or_later(history.times.covered_until(node, time_us), begin_order(following)):
+    if not is_same_or_later(coverage_of(data).logged_until(node, time_us), begin_order(following)):
         return State.UNKNOWN
     if following.operation == "start":
         return State.STOPPED

@@ -10,7 +10,7 @@ from tests.lab.truth.judge import Grade, Verdict
 from tests.lab.truth.of_resources import PROMOTED
 from tests.lab.truth.recording import Action, Recording
 from tests.lab.truth.spans import Moment, clock
-from tests.lab.truth.timeline import Intervals
+from tests.lab.truth.timeline import Intervals, Timeline
 from tests.lab.truth.world import World
 
 CLIENT_SERVICES = ("g_shop", "batch", "db-clone")
@@ -44,6 +44,17 @@ def bystander_down(said: str, period: Moment, world: World) -> Verdict:
     return Verdict(Grade.FALSE, said, "nothing was done to it, and no node was away")
 
 
+def time_down(world: World, service: str) -> Timeline:
+    has_role = service == "db-clone" and world.recording.chosen["promotable"]
+    return world.down(service, PROMOTED if has_role else "")
+
+
+def periods_of_incidents(recording: Recording) -> list[Moment]:
+    """Return the time from each incident to the next.  Planned work may follow the collection."""
+    begins = [action.moment.earliest for action in recording.did("incident")]
+    return list(map(Moment, begins, [*begins[1:], recording.collected.latest]))
+
+
 def downtimes(reported: Incident, period: Moment, world: World) -> Iterator[Verdict]:
     for stranger in reported.downtimes.keys() - set(CLIENT_SERVICES):
         said = f"incident {reported.number}: {stranger} was down"
@@ -52,8 +63,7 @@ def downtimes(reported: Incident, period: Moment, world: World) -> Iterator[Verd
         else:
             yield Verdict(Grade.FALSE, said, "there is no such service")
     for service in CLIENT_SERVICES:
-        has_role = service == "db-clone" and world.recording.chosen["promotable"]
-        down = world.down(service, PROMOTED if has_role else "")
+        down = time_down(world, service)
         outages = lengths(down.possibly, period)
         real = Moment(sum(lengths(down.surely, period)), sum(outages))
         recorded = f"it was down for {real.earliest:.1f} to {real.latest:.1f} s"
@@ -83,7 +93,6 @@ def judge_incidents(reported: Sequence[Incident], recording: Recording) -> Itera
         return
     yield Verdict(Grade.TRUE, said)
     world = World(recording)
-    periods = map(Moment, begins, [*begins[1:], recording.collected.latest])  # planned work may follow the collection
-    for incident, action, period in zip(reported, real, periods, strict=True):
+    for incident, action, period in zip(reported, real, periods_of_incidents(recording), strict=True):
         yield first_trouble(incident, action, world)
         yield from downtimes(incident, period, world)

@@ -4,19 +4,27 @@ import json
 
 import pytest
 
-from tests.lab.truth.forms import Form, seed_of, unpack
+from tests.lab.truth.forms import BUNDLE, Form, seed_of, unpack
 from tests.lab.truth.judge import judge
 from tests.lab.truth.plan import FIRST_BUSY, FIRST_HISTORY, HISTORY, STORIES, draw
 from tests.lab.truth.questions import Occasion, notes_of, questions_of
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.store import STORED
-from tests.lab.truth.trial import facts_and_incidents, verdicts_on, verdicts_on_accounts, verdicts_on_status
+from tests.lab.truth.trial import (
+    facts_and_incidents,
+    verdicts_on,
+    verdicts_on_accounts,
+    verdicts_on_rows,
+    verdicts_on_status,
+)
 from tests.support.long_cases import first_is_quick
+from tests.support.sample import turns_of
 
 pytestmark = [pytest.mark.cases, pytest.mark.bulk]
 
 RUNS = sorted(STORED.iterdir(), key=seed_of)
 HISTORIES = [run for run in RUNS if seed_of(run) >= FIRST_HISTORY]
+TURNS = turns_of({run.name: (run / BUNDLE).stat().st_size for run in HISTORIES})
 
 
 def test_the_runs_cover_all_that_a_seed_draws():
@@ -68,3 +76,11 @@ def test_the_accounts_match_what_was_done_in_every_form(run):
 def test_status_reports_the_present_on_every_occasion(run):
     assert {Occasion(notes_of(question)["occasion"]) for question in questions_of(run)} == set(Occasion)
     assert [f"{name}: {verdict}" for name, verdict in verdicts_on_status(run) if verdict.is_failure] == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("run", [pytest.param(run, id=run.name, marks=TURNS[run.name].mark) for run in HISTORIES])
+def test_no_row_of_the_list_is_false_in_any_part_of_the_bundle(run):
+    verdicts = list(verdicts_on_rows(run))
+    assert {form.split()[0] for form, _ in verdicts} >= {"whole", "without", "head", "share"}
+    assert [f"{form}: {verdict}" for form, verdict in verdicts if verdict.is_failure] == []

@@ -16,10 +16,14 @@ from ha_report.views.incident_list.entries import incident_entries, planned_entr
 from reports.exports.report_json import fact_entry
 from tests.incidents.agreement import LEAD_IN_S
 from tests.incidents.bundle_forms import COMPLETE_FORMS, SKEW_S, forms_of
+from tests.incidents.hindsight.parts import parts_of
+from tests.incidents.hindsight.rows import listing_in
+from tests.incidents.hindsight.views import LAWS
 from tests.lab.truth.forms import LOGS, Form, unpack
 from tests.lab.truth.judge import Verdict, judge
 from tests.lab.truth.of_accounts import Account, AccountJudge, Coverage, Link
 from tests.lab.truth.of_incidents import judge_incidents
+from tests.lab.truth.of_rows import judge_rows, recorded_reference
 from tests.lab.truth.of_status import judge_status
 from tests.lab.truth.questions import notes_of, questions_of
 from tests.lab.truth.recording import Recording
@@ -69,6 +73,20 @@ def verdicts_on_accounts(run: Path) -> Iterator[tuple[str, Verdict]]:
             yield from ((name, verdict) for verdict in account_judge.verdicts(accounts_in(folder)))
 
 
+def verdicts_on_rows(run: Path, laws: tuple[str, ...] = LAWS, cuts: int = 2) -> Iterator[tuple[str, Verdict]]:
+    """Judge the rows of `list` in a history: of the whole bundle, without each node, with cut logs, and after `share`."""
+    world = World(Recording(run))
+    if not world.recording.did("incident"):
+        return
+    reference = recorded_reference(world)
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = unpack(run, Form.WHOLE, Path(scratch))
+        whole = listing_in(folder, with_causes=False)
+        yield from (("whole", verdict) for verdict in judge_rows(whole, reference))
+        for part in (each for each in parts_of(folder, whole, cuts) if each.name.startswith(laws)):
+            yield from ((part.name, verdict) for verdict in judge_rows(part.read(with_causes=False), reference))
+
+
 def verdicts_on_status(run: Path) -> Iterator[tuple[str, Verdict]]:
     """Judge what `status` answers to each question of a history, which is named."""
     world = World(Recording(run))
@@ -78,9 +96,10 @@ def verdicts_on_status(run: Path) -> Iterator[tuple[str, Verdict]]:
 
 
 def all_verdicts(run: Path, forms: list[Form]) -> Iterator[tuple[str, Verdict]]:
-    """Yield each verdict with the name of its form.  The accounts and `status` are judged along with the whole bundle."""
+    """Yield each verdict with the name of its form.  Accounts, `list` and `status` are judged with the whole bundle."""
     for form in forms:
         yield from ((form.value, verdict) for verdict in verdicts_on(run, form))
     if Form.WHOLE in forms:
         yield from ((f"account, {name}", verdict) for name, verdict in verdicts_on_accounts(run))
+        yield from ((f"list, {name}", verdict) for name, verdict in verdicts_on_rows(run))
         yield from verdicts_on_status(run)

@@ -19,8 +19,8 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import fact_of_fencing, lasting_absence
 from ha_report.facts.model import ids_of
+from ha_report.history.coverage.collected_period import known_since_us
 from ha_report.history.last_state import is_node_up
-from ha_report.history.log_times import known_since_us
 from ha_report.history.nodes.fencing import Fencing, fencings
 from ha_report.history.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.history.remaining_effects import outside_cluster

@@ -1,0 +1,78 @@
+"""The part of an outage that the logs saw.  Only that ties it to other facts; the rest merely widens its bounds.
+
+In a long gap of the logs, the cluster may have recovered and failed again.
+"""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.specifics import StopCause
+from ha_report.history.coverage.operations import long_gaps, nodes_with_blind_spans
+from ha_report.history.coverage.sources import coverage_of
+from ha_report.history.coverage.spans import SpanUs
+from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.time_bounds import Bounds
+
+
+def seen_span(data: ClusterData, outage: Fact) -> SpanUs:
+    """Return the span of an outage without the long gaps in which it may have begun or ended."""
+    until_us = seen_until_us(data, outage)
+    # What follows so soon belongs to the same incident, whether or not the resource ran in between.
+    return seen_from_us(data, outage) or outage.span[0], until_us + SETTLED if until_us else outage.span[1]
+
+
+def seen_from_us(data: ClusterData, outage: Fact) -> int | None:
+    """Return the end of the last long gap in which an outage may have begun; None if there is none."""
+    first_us, last_us = outage.span[0], outage.begin.latest_us
+    if last_us is None or last_us - first_us <= SETTLED:
+        return None
+    if outage.lasts and not _is_present_apart(data, outage.resource):
+        return None
+    if outage.node and outage.stop_cause is not StopCause.LOST_NODE:
+        # Only the node itself logs its good monitors.
+        is_unlogged = coverage_of(data).has_any_log and not coverage_of(data).covers(outage.node, first_us, last_us)
+        failure = fact_with_id(data, outage.follows) if outage.follows else outage
+        return min(last_us, order_of(failure)) if is_unlogged and outage.begin.earliest_us else None
+    gaps = long_gaps(data, first_us, last_us)
+    return gaps[-1][1] if gaps else None
+
+
+def seen_until_us(data: ClusterData, outage: Fact) -> int | None:
+    """Return the beginning of the first long gap in which an outage may have ended; None if there is none."""
+    if outage.end is None or not nodes_with_blind_spans(data):
+        return None
+    certain_us = None if outage.kind is FactKind.UNSEEN else outage.end.earliest_us
+    started_us = outage.end.earliest_us if (outage.resource, outage.end) in _starts(data) else None
+    gaps = long_gaps(data, certain_us or order_of(outage), started_us or outage.span[1])
+    if not gaps or (_leads_to_present(data, outage) and not _is_present_apart(data, outage.resource)):
+        return None
+    return gaps[0][0]
+
+
+@per_cluster
+def _starts(data: ClusterData) -> set[tuple[str | None, Bounds]]:
+    return {(run.resource, run.begin) for run in facts_of(data, FactKind.RAN, FactKind.PROMOTED) if run.was_started}
+
+
+def _leads_to_present(data: ClusterData, outage: Fact) -> bool:
+    """Say whether no known run separates an outage from one that lasts."""
+    last = facts_of_resource(data, str(outage.resource), FactKind.DOWN)[-1:]
+    return any(fact.lasts and fact.span[0] <= order_of(outage) for fact in last)
+
+
+@per_cluster
+def _is_present_apart(data: ClusterData, resource: str | None) -> bool:
+    """Say whether a resource that is down now may be so for another reason than the one for which it last stopped.
+
+    The record of a failure bridges a gap.  Without a failure, the logs of the other nodes do.
+    """
+    doubts = facts_of_resource(data, str(resource), FactKind.UNSEEN)
+    if not doubts or not _leads_to_present(data, doubts[-1]):
+        return False
+    stop = doubts[-1]
+    failures = [failure for failure, fact in failed_facts(data).items() if fact.id == stop.follows]
+    if failures:
+        return is_cleaned_up(data, failures[0])
+    return coverage_of(data).has_long_gap(order_of(stop), stop.span[1])

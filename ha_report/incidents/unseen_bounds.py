@@ -1,0 +1,110 @@
+"""Widens the bounds of a service's outage over the adjoining time in which one of its parts may have been down unseen."""
+
+from collections.abc import Iterator
+from itertools import takewhile
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_about
+from ha_report.cluster.time_tolerances import LASTING_STATE, SERVICE_STARTUP, SETTLED
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.seen_spans import seen_from_us, seen_until_us
+from ha_report.facts.specifics import StopCause
+from ha_report.history.coverage.operations import blind_spans, long_gaps, nodes_with_blind_spans, unlogged_spans
+from ha_report.history.coverage.sources import coverage_of
+from ha_report.history.coverage.spans import SpanUs, merge_spans
+from ha_report.history.statuses import statuses
+from ha_report.history.time_bounds import Bounds, last_of
+from ha_report.history.transitions import decision_to_stop
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.model import ServiceOutage
+
+
+def with_unseen_bounds(data: ClusterData, outage: ServiceOutage) -> ServiceOutage:
+    """Return an outage with bounds that allow for the gaps in the logs, and with the part of it that these show."""
+    first = outage.facts[0]
+    service = service_of(data, str(first.resource))
+    if service is None or first.time_us is None or not coverage_of(data).has_any_log:
+        return outage
+    from_us = min(seen_from_us(data, fact) or fact.span[0] for fact in outage.facts)
+    until_us = max(seen_until_us(data, fact) or fact.span[1] for fact in outage.facts)
+    if nodes_with_blind_spans(data) and not first.is_intended:
+        parts, seen = tuple(service.resources), (first.time_us, until_us)
+        if doubts := [*_doubts(data, parts).overlapping(*seen), *_unseen_beginnings(data, first, parts, until_us)]:
+            if from_us == START_OF_TIME and any(span[0] == START_OF_TIME for span in doubts):
+                from_us = first.time_us
+            outage = _widened(outage, min(span[0] for span in doubts), max(span[1] for span in doubts))
+    if from_us - (outage.begin.earliest_us or START_OF_TIME) > SETTLED:
+        outage = outage._replace(seen_from_us=from_us)
+    if outage.end and long_gaps(data, until_us, outage.end.latest_us or END_OF_TIME):
+        outage = outage._replace(seen_until_us=until_us, end=outage.end._replace(earliest_us=until_us))
+    return outage
+
+
+def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], until_us: int) -> Iterator[SpanUs]:
+    """Yield the gaps in which an outage had already begun, or may have, although no fact shows a part stopping then."""
+    stopped_us = order_of(first)
+    for name in parts:
+        yield from _starts_without_stop(data, name).overlapping(stopped_us, until_us + SERVICE_STARTUP)
+    if first.node and first.follows is None and decision_to_stop(data, first.resource, stopped_us) is None:
+        # The logs begin in the middle of a transition, or only a CIB records the stop.
+        gaps = blind_spans(data, first.node).overlapping(stopped_us - LASTING_STATE, stopped_us)
+        yield from ((begin_us, stopped_us) for begin_us, end_us in gaps if end_us - begin_us > SETTLED)
+
+
+@per_cluster
+def _starts_without_stop(data: ClusterData, name: str) -> TimeIndex[SpanUs]:
+    """Return the time from the last sign of a run to each start whose stop is in no file, indexed by the start."""
+    runs = [] if name in multi_node_resources(data) else facts_of_resource(data, name, FactKind.RAN)
+    stops = facts_of_resource(data, name, FactKind.DOWN, FactKind.UNSEEN)
+    explained = {fact.end for fact in stops if fact.begin.earliest_us}
+    spans = []
+    for before, run in zip([None, *runs], runs, strict=False):
+        if run.was_started and run.time_us and run.begin not in explained:
+            ran_us = before.end.earliest_us if before and before.end else None
+            spans.append((last_of(_configured_after_us(data, name), ran_us), run.time_us))
+    return TimeIndex((span for span in spans if unlogged_spans(data, *span)), lambda span: (span[1], span[1]))
+
+
+def _widened(outage: ServiceOutage, first_us: int, last_us: int) -> ServiceOutage:
+    begin, end = outage.begin, outage.end
+    ran_until_then = any(fact.stop_cause is StopCause.LOST_NODE for fact in outage.facts)
+    if begin.earliest_us and first_us < begin.earliest_us and not ran_until_then:
+        begin = begin._replace(earliest_us=None if first_us == START_OF_TIME else first_us)
+    if end and end.latest_us and last_us > end.latest_us:
+        end = end._replace(latest_us=None if last_us == END_OF_TIME else last_us)
+    if (begin, end) == (outage.begin, outage.end):
+        return outage
+    most_us = None
+    if begin.earliest_us and end and end.latest_us:
+        most_us = outage.stopwatch.most_us(begin.earliest_us, end.latest_us)
+    length = Bounds(outage.length.earliest_us, most_us)
+    return outage._replace(begin=begin, end=end, length=length, elapsed=length)
+
+
+@per_cluster
+def _doubts(data: ClusterData, parts: tuple[str, ...]) -> TimeIndex[SpanUs]:
+    """Return the times between a stop and a start of any part, where logs are missing."""
+    spans = (span for name in parts for span in _times_without_run(data, name))
+    return TimeIndex(merge_spans(span for span in spans if unlogged_spans(data, *span)), lambda span: span)
+
+
+def _times_without_run(data: ClusterData, name: str) -> Iterator[SpanUs]:
+    for fact in facts_of_resource(data, name, FactKind.UNSEEN, FactKind.DOWN):
+        is_unexplained_stop = fact.begin.earliest_us and fact.node is None and not fact.lasts
+        if fact.time_us and not fact.is_intended and (fact.kind is FactKind.UNSEEN or is_unexplained_stop):
+            yield fact.begin.earliest_us or min(_configured_after_us(data, name), fact.time_us), fact.span[1]
+
+
+@per_cluster
+def _configured_after_us(data: ClusterData, name: str) -> int:
+    """Return until when the files show that a resource did not exist yet; START_OF_TIME if they do not."""
+    cibs = (status for status in statuses(data) if status.is_cib and status.snapshot.revision)
+    without = takewhile(lambda status: name not in status.snapshot.agents, cibs)
+    added = events_about(data, [name], "resource-added")[:1]
+    times_us = [*(status.time_us for status in without), *(event.time_us for event in added)]
+    known_us = min(
+        (order_of(fact) for fact in facts_of_resource(data, name, FactKind.RAN, FactKind.FAILED)), default=END_OF_TIME
+    )
+    return max((time_us for time_us in times_us if time_us and time_us <= known_us), default=START_OF_TIME)

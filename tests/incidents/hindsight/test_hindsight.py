@@ -1,0 +1,81 @@
+"""An incident is told alike whenever, and from however much of the period, it is looked at."""
+
+import math
+
+import pytest
+
+from tests.incidents.hindsight.retelling import differences, vaguer_aspects
+from tests.incidents.hindsight.row_judge import falsehoods, reference_of
+from tests.incidents.hindsight.rows import Fault, Listing, Outage, Row, Start
+from tests.incidents.hindsight.views import SERIES, later_views, longest_bundle, partial_views
+from tests.lab.truth.spans import Moment, Span
+from tests.support.known_failures import listed_in
+from tests.support.paths import SHARED
+
+KNOWN = [line.split(" | ") for line in listed_in("known_hindsight.txt")]
+
+
+def series(name):
+    """CI takes the smallest series."""
+    marks = [pytest.mark.cases, pytest.mark.long]
+    if SERIES[name].is_relative_to(SHARED):
+        marks.append(pytest.mark.field)
+    if name != "standbys":
+        marks.append(pytest.mark.sweeps)
+    return pytest.param(name, marks=marks)
+
+
+@pytest.mark.parametrize("name", [*map(series, SERIES)])
+def test_no_view_of_a_series_contradicts_another(name):
+    views = [*later_views(SERIES[name]), *partial_views(longest_bundle(SERIES[name]))]
+    assert {view.name.split()[0] for view in views} >= {"without", "head", "tail", "share"}
+    faults = {(view.name, fault.aspect): f"{row}: {fault.reason}" for view in views for row, fault in view.faults}
+    assert faults.keys() == {(view, aspect) for listed, view, aspect in KNOWN if listed == name}, faults
+
+
+def row(begin, end, service="shop", least=None, **changes):
+    length = Moment(end - begin if least is None else least, end - begin)
+    outage = Outage(service, Span(Moment(begin, begin), Moment(begin + length.earliest, end)), length)
+    fault, cause = Fault("failed", service, "red"), ("start-failed", "port-taken")
+    return Row(1, outage.span.begin, end, (outage,), {service: length}, (begin,), "blue", fault, cause)._replace(
+        **changes
+    )
+
+
+def listing(*rows):
+    return Listing(Moment(0, 1000), list(rows), [Start("shop", "blue", Moment(180, 180))])
+
+
+@pytest.mark.parametrize(
+    ("claimed", "aspects"),
+    [
+        (row(100, 180), set()),
+        (row(100, math.inf, least=0, recovery_node=None), set()),
+        (row(100, 101), {"downtime"}),
+        (row(100, 300), {"downtime"}),
+        (row(100, 180, "mail"), {"service"}),
+        (row(150, 400, least=30), {"beginning"}),
+        (row(100, 180, recovery_node="red"), {"recovery"}),
+        (row(100, 180, number=None), {"planned"}),
+        (row(100, 180, trouble_times=(100, 600)), {"joined"}),
+    ],
+)
+def test_the_judge_finds_each_kind_of_false_row_and_passes_the_unknown(claimed, aspects):
+    reference = reference_of(listing(row(100, 180), row(600, 620)))
+    assert {fault.aspect for fault in falsehoods(claimed, reference)} == aspects
+
+
+@pytest.mark.parametrize(
+    ("retold", "aspects", "vaguer"),
+    [
+        (row(600, 620), ["lost"], []),
+        (row(100, 180, number=None), ["planned"], []),
+        (row(100, 110), ["downtime"], []),
+        (row(100, 180, fault=Fault("absent", None, "red")), ["fault"], []),
+        (row(100, 180, cause=("start-failed", "disk-full")), ["cause"], []),
+        (row(100, 400, least=1, cause=None), [], ["cause", "downtime"]),
+    ],
+)
+def test_the_judge_tells_another_story_from_a_vaguer_one(retold, aspects, vaguer):
+    assert [fault.aspect for fault in differences(row(100, 180), listing(retold))] == aspects
+    assert list(vaguer_aspects(row(100, 180), listing(retold))) == vaguer

@@ -1,0 +1,85 @@
+"""No state is carried across a gap in the logs, and a cut archive claims nothing beyond its cut."""
+
+import pytest
+from click.testing import CliRunner
+
+from collectors.archives.unpack import unpack
+from ha_report.commands.share import share
+from ha_report.common.times import SECOND
+from ha_report.files.cut_record import FILE_NAME, LogCut, parse_cut, record_cut
+from ha_report.history.coverage.sources import coverage_of
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.views.incident_list.entries import incident_entries
+from tests.incidents.hindsight.parts import real_names
+from tests.incidents.hindsight.row_judge import falsehoods, reference_of
+from tests.incidents.hindsight.rows import listing_in
+from tests.incidents.pacemaker_lines import idle, result
+from tests.incidents.small_cluster import cluster
+from tests.lab.truth.forms import Form
+from tests.lab.truth.forms import unpack as unpack_run
+from tests.lab.truth.store import STORED
+from tests.support.each_row import for_each
+from tests.support.timed_logs import at, logs
+
+HOUR_S = 3600
+
+
+def leaves_blue(second):
+    """shop cannot start on blue, so the group goes to red, whose log is missing."""
+    return [result(second, "start", "error"), result(second + 1, "stop"), result(second + 2, "stop", name="disk")]
+
+
+def test_a_part_that_is_out_of_sight_widens_the_downtime_of_its_group(tmp_path):
+    lines = [result(99, "stop"), *leaves_blue(100), result(103, "start", name="disk"), result(180, "start")]
+    with cluster(tmp_path, *lines) as data:
+        [entry] = incident_entries(data, [])
+    assert dict(entry.downtimes) == {"store": (SECOND, 81 * SECOND)}
+    assert not entry.response
+
+
+def test_failures_on_both_sides_of_a_gap_are_two_incidents(tmp_path):
+    back = result(400, "start", "error", name="disk"), result(401, "stop", name="disk")
+    recovery = result(410, "start", name="disk"), result(411, "start")
+    with cluster(tmp_path, result(99, "stop"), *leaves_blue(100), *back, *recovery) as data:
+        assert [[fact.resource for fact in each.troubles] for each in incidents_of(data)] == [["shop"], ["disk"]]
+
+
+@pytest.mark.parametrize(("older", "is_covered"), [("messages.1", True), ("messages.2.gz", False)])
+def test_the_silence_between_rotated_files_is_covered_unless_one_is_missing(tmp_path, older, is_covered):
+    with logs(tmp_path, {older: [idle(0)], "messages": [idle(HOUR_S)]}) as data:
+        assert coverage_of(data).covers("blue", at(0), at(HOUR_S)) is is_covered
+
+
+@pytest.mark.parametrize(("shift_s", "covered"), [(0, (50, 300)), (2 * HOUR_S, (100, 200)), (-2 * HOUR_S, (100, 200))])
+def test_a_recorded_cut_bounds_the_coverage_even_if_it_was_made_in_another_zone(tmp_path, shift_s, covered):
+    record_cut(tmp_path, LogCut(at(50 + shift_s), at(300 + shift_s)))
+    with logs(tmp_path, {"blue/messages": [idle(100), idle(200)]}) as data:
+        assert coverage_of(data).covered_spans("blue") == [tuple(map(at, covered))]
+
+
+def test_a_second_cut_never_widens_the_first(tmp_path):
+    record_cut(tmp_path, LogCut(at(50), at(300)))
+    record_cut(tmp_path, LogCut(at(100), None))
+    assert parse_cut((tmp_path / FILE_NAME).read_text()) == (at(100), at(300))
+
+
+@for_each(["", "[]", '{"schema": "ha-report-cut/1"}', '{"schema": "ha-report-cut/1", "from": 1, "to": "noon"}'])
+def test_a_damaged_record_is_no_cut(text):
+    assert parse_cut(text) is None
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("records", [(), (FILE_NAME,), (FILE_NAME, "manifest.json")], ids=["new", "0.7", "0.7, loose"])
+def test_the_archive_of_an_incident_tells_it_as_the_original_does_and_invents_nothing(tmp_path, records):
+    bundle = unpack_run(STORED / "history-10612", Form.WHOLE, tmp_path)
+    CliRunner().invoke(share, [str(bundle), "--incident", "1", "--timezone", "UTC", "-o", str(tmp_path / "out")])
+    unpack(tmp_path / "out.tar.gz", tmp_path / "archive")
+    archive = tmp_path / "archive/out"
+    cut_us = parse_cut((archive / FILE_NAME).read_text()).end_us
+    for name in records:
+        (archive / name).unlink(missing_ok=True)
+    whole, shared = listing_in(bundle), listing_in(archive, real_names(tmp_path / "out.map.json"))
+    assert shared.rows[0] == whole.rows[0]
+    assert [fault for row in shared.rows for fault in falsehoods(row, reference_of(whole))] == []
+    if not records:
+        assert max(row.begin.latest for row in shared.rows) <= cut_us / SECOND < whole.rows[-1].begin.latest
