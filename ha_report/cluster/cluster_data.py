@@ -221,6 +221,11 @@ class ClusterData:
         return min(times, default=self.window_us[0])
 
     @property
+    def current_snapshots(self) -> list[Snapshot]:
+        """The snapshots that no later bundle has outdated."""
+        return [snapshot for snapshot in self.snapshots if snapshot.file not in self.series.outdated]
+
+    @property
     def facts_of_all_times(self) -> list[FileFacts]:
         """The facts with those that a later bundle has outdated, which an output may still quote."""
         return [*self.series.outdated_facts, *self.facts]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -11,6 +12,7 @@ from ha_report.cluster.line_map import with_moved_lines
 
 if TYPE_CHECKING:
     from ha_report.cluster.cluster_data import ClusterData, FileFacts
+    from ha_report.cluster.model.core import Snapshot
 
 T = TypeVar("T")
 Copies = dict[str, tuple[str, int]]  # by file: the file that has all its lines, and how many more precede them there
@@ -34,9 +36,16 @@ class Series:
     """The bundles before the latest; empty if there is only one."""
 
     earlier: list[EarlierBundle] = field(default_factory=list)  # in order of time
-    outdated: set[str] = field(default_factory=set)  # their files, which say nothing about the present
+    positions: dict[str, int] = field(default_factory=dict)  # by file: how many bundles precede its own
+    outdated: set[str] = field(default_factory=set)  # the files that say nothing about the present
     outdated_facts: list[FileFacts] = field(default_factory=list)
     copies: Copies = field(default_factory=dict)
+
+    def position_of(self, snapshot: Snapshot) -> int:
+        """Return how many bundles precede a snapshot.  A collected CIB has no time by which to order it."""
+        if snapshot.time_us and (snapshot.input_name or snapshot.file not in self.positions):
+            return bisect_left(self.earlier, snapshot.time_us, key=lambda bundle: bundle.time_us)
+        return self.positions.get(snapshot.file, len(self.earlier))
 
     def citing_kept_files(self, value: T) -> T:
         """Return a result on an earlier bundle, with the lines of skipped copies cited from the files that were kept."""

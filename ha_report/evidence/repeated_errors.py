@@ -53,7 +53,7 @@ def repeated_error(data: ClusterData, run: RunInterval, is_fault: Callable[[LogM
 
 def collected_us(data: ClusterData) -> int | None:
     """Return when a collector took the status.  It reads the services' logs right after, and slow items much later."""
-    statuses = (status for status in data.snapshots if status.format != "cib" and status.file in data.collected)
+    statuses = (status for status in data.current_snapshots if status.format != "cib" and status.file in data.collected)
     return max((status.time_us for status in statuses if status.time_us), default=None)
 
 

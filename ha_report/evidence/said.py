@@ -143,7 +143,7 @@ def undated_log_ends(data: ClusterData, trouble: Trouble) -> list[LogMessage]:
 
 def _undated_ends(data: ClusterData, voice: Voice, placed_us: int) -> Iterator[LogMessage]:
     excerpts = [log.open() for log in log_reader(data).logs.values() if log.name.endswith(SERVICE_LOGS_FILE)]
-    for log in excerpts:
+    for log in (each for each in excerpts if each.file.name not in data.series.outdated):
         for numbers, path in log.sections:
             if path is None or not voice.has_log(path):
                 continue

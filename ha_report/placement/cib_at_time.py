@@ -100,7 +100,7 @@ def state_at(data: ClusterData, time_us: int) -> StateFile | None:
 
 
 def _collected_cibs(data: ClusterData) -> Iterator[StateFile]:
-    for snapshot in data.snapshots:
+    for snapshot in data.current_snapshots:
         if snapshot.format == "cib" and snapshot.time_us is None and snapshot.file in data.cibs:
             root = data.cibs[snapshot.file]()
             if root is not None:

@@ -43,6 +43,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     refine_times(readings)
     readings = on_one_clock(readings)
     snapshots = sorted(readings.snapshots, key=_snapshot_sort_key)
+    snapshots.sort(key=readings.series.position_of)
     for snapshot in snapshots:
         snapshot.nodes, snapshot.leftovers = split_off_leftovers(snapshot.nodes)
     snapshots = [without_states(snapshot) if has_not_joined(snapshot) else snapshot for snapshot in snapshots]

@@ -29,6 +29,7 @@ from ha_report.reading.open_sources import (
     refusal_messages,
     source_display_name,
 )
+from ha_report.reading.saved_status import complete_saved_statuses
 from ha_report.reading.source_names import distinct_names
 from parsers.logs.collector_noise import drop_crm_report_events, drop_events_before_window
 from parsers.logs.parallel import OnRead, ignore_progress
@@ -113,6 +114,7 @@ def read_cluster_data(
             problems += source.problems
         manifests = list(_manifests(readings))
         readings.manifests = {file.removesuffix(bundle_format.MANIFEST): manifest for file, manifest, _ in manifests}
+        complete_saved_statuses(readings)
         drop_events_before_window(readings, [manifest.begin for _, manifest, _ in manifests])
         readings.caveats += _uncollected_caveats(manifests, readings)
         problems += _record_absent_files(manifests, readings)

@@ -62,7 +62,7 @@ def _with_final_state(data: ClusterData, node: NodeState) -> NodeState:
 
 def last_status_files(data: ClusterData) -> frozenset[str]:
     """Return the outputs of crm_mon that show the last state: a bundle has several, of all nodes."""
-    statuses = [snapshot for snapshot in data.snapshots if snapshot.nodes and snapshot.format != "cib"]
+    statuses = [snapshot for snapshot in data.current_snapshots if snapshot.nodes and snapshot.format != "cib"]
     latest = latest_rows(statuses, ONE_COLLECTION) or statuses
     return frozenset(snapshot.file for snapshot in latest)
 

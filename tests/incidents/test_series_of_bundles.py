@@ -7,19 +7,20 @@ import pytest
 
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.engine import findings_of
-from ha_report.facts.all_facts import facts_of
+from ha_report.facts.all_facts import fact_with_id, facts_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import course_of
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.reading.read_sources import read_cluster_data
-from ha_report.results.finding import Basis
+from ha_report.results.finding import Basis, Topic
 from tests.support.paths import SHARED
 
 pytestmark = [pytest.mark.field, pytest.mark.cases]
 
 SLACK = 5 * SECOND
+HOLDS = (FactKind.BANNED, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.HELD)
 # The numbers of the bundles, in the order in which they were collected.  standbys/12 and busy/20 are of other clusters.
 PARTS = ["third-night 02 05", "night 04 06"]
 WHOLE = [
@@ -46,6 +47,9 @@ class Told(NamedTuple):
     end_us: int
     subjects: frozenset
     causes: dict  # their titles; the first is that of the fault
+    holds: frozenset = (
+        frozenset()
+    )  # the bans, standbys and so on in its account; they have a finding only while they last
 
     def meets(self, other):
         overlaps = self.begin_us - SLACK <= other.end_us and other.begin_us <= self.end_us + SLACK
@@ -67,11 +71,14 @@ def cause_of(finding):
 def told(data, incident, findings):
     account = account_of(data, incident, findings, course_of(data, incident))
     explaining = [account.fault.finding, *(finding for _, finding in account.explained_links)]
+    facts = (fact_with_id(data, fact_id) for link in account.links for fact_id in link.statement.facts)
+    faults = (finding for finding in explaining if finding and finding.claim.topic is not Topic.HELD_BACK)
     return Told(
         begin_us=incident.span[0],
         end_us=min(incident.span[1], data.window_us[1]),
         subjects=frozenset(fact.resource or fact.node for fact in incident.facts),
-        causes={cause_of(finding): str(finding.title) for finding in explaining if finding},
+        causes={cause_of(finding): str(finding.title) for finding in faults},
+        holds=frozenset((fact.kind, fact.node) for fact in facts if fact.kind in HOLDS),
     )
 
 
@@ -113,6 +120,8 @@ def differences(views, whole):
         causes = {cause: title for each in twins for cause, title in each.causes.items()}
         if not twins:
             yield f"lost: {own}"
+        elif own.holds and not own.causes and not any(each.holds & own.holds for each in twins):
+            yield f"no longer held back by the same: {own}\n    became {twins}"
         for cause, title in own.causes.items():
             if twins and cause.basis is not Basis.NONE and not any(keeps(each, cause) for each in causes):
                 yield f"{cause} {title}\n    became {causes}"

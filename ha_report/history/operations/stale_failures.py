@@ -46,7 +46,7 @@ def stale_failures(data: ClusterData) -> Iterator[StaleFailure]:
 
 def _old_status_lines(data: ClusterData) -> Iterator[tuple[Source, int]]:
     """Yield the line and the time of each old operation in the last outputs of crm_mon, of all nodes."""
-    statuses = (status for status in data.snapshots if status.format.startswith("crm_mon"))
+    statuses = (status for status in data.current_snapshots if status.format.startswith("crm_mon"))
     for status_us, status in with_times(latest_rows(statuses, ONE_COLLECTION)):
         for failed_us, record in with_times(status.operations):
             if status_us - failed_us >= CAUSE_TO_EFFECT:

@@ -69,11 +69,16 @@ def parse_records(lines: Iterable[str], file: str, shift_us: int = 0) -> Iterato
 def records_of(data: ClusterData, node: str | None) -> list[RecorderLine]:
     """Return the lines of a node in order of time; those of one look stay together."""
     records: list[RecorderLine] = []
+    known: set[tuple[int, str, str]] = set()  # several bundles can have the same lines
     for file in data.recorder_files:
         if file.node == node:
             text = text_of(data, file.path)
             lines = (line for page in text.pages for line in text.lines(page.numbers))
-            records += parse_records(lines, file.path, data.clock_shifts.get(node or "", 0))
+            parsed = parse_records(lines, file.path, data.clock_shifts.get(node or "", 0))
+            new = [record for record in parsed if record[:3] not in known]
+            if data.series.earlier:
+                known.update(record[:3] for record in new)
+            records += new
     return sorted(records, key=_TIME)
 
 

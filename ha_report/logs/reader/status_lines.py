@@ -10,7 +10,7 @@ from ha_report.logs.reader.positions import first_lines
 
 def status_line_of(data: ClusterData, name: str, *words: str) -> tuple[Evidence, ...]:
     """Return the first line with the word `name` and all `words`, from the latest crm_mon output that has one."""
-    crm_mon_outputs = [snapshot for snapshot in data.snapshots if snapshot.format != "cib"]
+    crm_mon_outputs = [snapshot for snapshot in data.current_snapshots if snapshot.format != "cib"]
     return _latest_matching_lines(data, crm_mon_outputs, name, lambda text: all(word in text for word in words))[:1]
 
 

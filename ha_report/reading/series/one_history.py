@@ -46,6 +46,7 @@ def _merged(readings: Readings, bundles: Sequence[Bundle]) -> Readings:
     merged = _skipping(readings, {file: f"{CONTAINED_IN} {kept}" for file, (kept, _) in copies.items()})
     merged.series = Series(
         earlier=[EarlierBundle(each.time_us, partial(build, [each.name], each.readings)) for each in bundles[:-1]],
+        positions=positions,
         outdated=set(outdated_files(bundles)),
         copies=copies,
     )

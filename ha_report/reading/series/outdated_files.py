@@ -28,6 +28,10 @@ def set_aside(readings: Readings) -> None:
     readings.series.outdated_facts = [file for file in readings.facts if file.file in outdated]
     readings.facts = list(_lasting_facts(readings.facts, outdated))
     readings.events = [event for event in readings.events if event.time_us or event.file not in outdated]
+    # A CIB is dated by its collection.  Any other output without a time would count as the last.
+    readings.snapshots = [
+        each for each in readings.snapshots if each.time_us or each.format == "cib" or each.file not in outdated
+    ]
     dated = {snapshot.file for snapshot in readings.snapshots} | {event.file for event in readings.events}
     for entry in readings.inputs:
         has_history = is_known_log(entry) or entry.format in ("system-jobs", "system-recorder")
