@@ -62,7 +62,7 @@ def _is_fully_tested(inquiry: Inquiry) -> bool:
 
 @per_cluster
 def _has_supporting_files(data: ClusterData, node: str) -> bool:
-    inputs = grouped(data.inputs, lambda file: "/".join(file.path.split("/")[-2:]))
+    inputs = grouped(data.current_inputs, lambda file: "/".join(file.path.split("/")[-2:]))
     files = [file for name in _SUPPORTING_FILES for file in inputs.get(f"{node}/{name}", [])[-1:]]
     return sum(not (file.is_cut_off or file.skipped) for file in files) == len(_SUPPORTING_FILES)
 

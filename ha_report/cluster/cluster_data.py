@@ -221,6 +221,11 @@ class ClusterData:
         return min(times, default=self.window_us[0])
 
     @property
+    def current_inputs(self) -> list[InputFile]:
+        """The inputs that no later bundle has outdated."""
+        return [entry for entry in self.inputs if entry.path not in self.series.outdated]
+
+    @property
     def current_snapshots(self) -> list[Snapshot]:
         """The snapshots that no later bundle has outdated."""
         return [snapshot for snapshot in self.snapshots if snapshot.file not in self.series.outdated]

@@ -47,6 +47,10 @@ class Series:
             return bisect_left(self.earlier, snapshot.time_us, key=lambda bundle: bundle.time_us)
         return self.positions.get(snapshot.file, len(self.earlier))
 
+    def with_copies(self, files: set[str]) -> set[str]:
+        """Return some files together with those that were skipped in their favour."""
+        return files | {copy for copy, (kept, _) in self.copies.items() if kept in files}
+
     def citing_kept_files(self, value: T) -> T:
         """Return a result on an earlier bundle, with the lines of skipped copies cited from the files that were kept."""
         return with_moved_lines(value, self.copies) if self.copies else value

@@ -63,7 +63,7 @@ def diagnosis_of(
     claims = _ClaimGraph(focused)
     claims.run_rules()
     claims.drop_redundant()
-    claims.take_earlier_causes()
+    claims.take_earlier_causes(postponed)
     claims.share_cures()
     claims.explain_the_rest()
     claims.limit_to_window(whole)
@@ -118,14 +118,15 @@ class _ClaimGraph:
         ):
             self._kept = others
 
-    def take_earlier_causes(self) -> None:
+    def take_earlier_causes(self, postponed: frozenset[str]) -> None:
         """Given several bundles, let each trouble have the cause that the bundle of its time shows."""
         if not self._data.series.earlier:
             return
         from ha_report.diagnosis.claims.earlier_causes import with_earlier_cause  # noqa: PLC0415 - rarely needed
 
         for number, finding in self._kept.items():
-            self._kept[number] = self._all[number] = with_earlier_cause(self._data, finding, _claims_on_troubles)
+            if not postponed.issuperset(finding.claim.facts):
+                self._kept[number] = self._all[number] = with_earlier_cause(self._data, finding, _claims_on_troubles)
 
     def share_cures(self) -> None:
         """Give each claim that waits for a failure the cure of the claim that explains it."""

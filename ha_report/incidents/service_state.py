@@ -93,7 +93,8 @@ def _end_of_files_us(data: ClusterData) -> int | None:
 
 def _confirmed_us(data: ClusterData) -> int | None:
     """Return the time of the newest status, or of the last change of a resource or node that the logs show after it."""
-    status_times = [status.time_us for status in statuses(data) if not status.is_cib]
+    current = (status for status in statuses(data) if status.snapshot.file not in data.series.outdated)
+    status_times = [status.time_us for status in current if not status.is_cib]
     if not status_times or None in status_times:
         return None
     history = history_of(data)

@@ -2,6 +2,7 @@
 
 import re
 import shutil
+import tarfile
 from contextlib import contextmanager
 from datetime import datetime, timedelta
 
@@ -104,6 +105,17 @@ def test_a_line_of_a_skipped_copy_is_cited_from_the_log_that_was_kept(during, af
     assert "after/bundle/node02/journal.log:196" in printed("show", during, after)
 
 
+@pytest.mark.long
+def test_share_cuts_a_skipped_copy_like_any_other_log(during, after, tmp_path):
+    for bundle in (during, after):
+        edit(bundle, "node02/journal.log", r"\A", "2026-12-20T01:00:00.000000+0000 node02 app[7]: long ago\n")
+    printed("share", during, after, "--incident", "1", "-o", tmp_path / "out")
+    with tarfile.open(tmp_path / "out.tar.gz") as tar:
+        logs = [tar.extractfile(member).read() for member in tar if member.name.endswith("journal.log")]
+    assert len(logs) == 4
+    assert not any(b"long ago" in log for log in logs)
+
+
 def test_a_scheduler_input_counts_once_unless_its_name_was_reused(during, after):
     cib = (during / "node01/cib.xml").read_text()
     for bundle, number, time in ((during, 1, 260), (after, 1, 260), (during, 2, 270), (after, 2, 800)):
@@ -139,6 +151,7 @@ def test_a_saved_cib_tells_the_present(during, after):
     assert "3 of 3 resources running, as of 2026-12-28 04:41:48" in both
     assert CAUSE in both
     assert "--cleanup" not in both
+    assert "SELinux" not in both
 
 
 @pytest.mark.parametrize(

@@ -11,13 +11,14 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact
 from ha_report.knowledge.confidence import rank_of
 from ha_report.results.finding import Aspect, Basis, EarlierDecision, Finding, Part, Topic
+from ha_report.results.step import StepKind
 
 ClaimsOf = Callable[[ClusterData], Sequence[Finding]]
 _CONSEQUENCES = (Aspect.IMPACT, Aspect.MEANING)  # the whole history knows them better
 
 
 def with_earlier_cause(data: ClusterData, finding: Finding, claims_of: ClaimsOf) -> Finding:
-    """Return the claim with the best cause that any bundle gives its trouble.  Its facts and steps stay."""
+    """Return the claim with the best cause that any bundle gives its trouble.  Its facts and repairs stay."""
     if not (finding.claim.facts and finding.claim.reasoning.trouble_id) or finding.claim.topic is Topic.HELD_BACK:
         return finding
     fact = fact_with_id(data, finding.claim.facts[0])
@@ -73,6 +74,7 @@ def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: 
     if earlier.basis is Basis.CONFIRMED:
         time = format_date_time(data.series.earlier[position].time_us)
         parts.append(Part(Aspect.CAUSE, Phrase("This is from the bundle of {time}.", time=time)))
+    is_solved = earlier.is_cause_certain and finding.claim.over_us is not None
     cited = data.series.citing_kept_files
     return finding._replace(
         rule=earlier.rule,
@@ -82,6 +84,7 @@ def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: 
         open_question=earlier.open_question,
         symptom=earlier.symptom,
         references=earlier.references,
+        steps=tuple(step for step in finding.steps if not (is_solved and step.kind is StepKind.SEARCH)),
         evidence=cited(earlier.evidence),
         parts=(*map(cited, parts), *(part for part in finding.parts if part.aspect in _CONSEQUENCES)),
         claim=finding.claim._replace(depth=earlier.claim.depth, reasoning=reasoning),

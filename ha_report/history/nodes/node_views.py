@@ -56,8 +56,12 @@ class View(NamedTuple):
 def last_views(data: ClusterData) -> tuple[View, ...]:
     """Return the latest status output of each node within the last hour; outputs of no known node count as the DC's."""
     nodes = {file.path: file.node for file in data.inputs}
-    outputs = [snapshot for snapshot in data.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes]
-    outputs = outputs or [cib for cib in data.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state]
+    outputs = [
+        snapshot for snapshot in data.current_snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes
+    ]
+    outputs = outputs or [
+        cib for cib in data.current_snapshots if not (cib.time_us or cib.input_name) and cib.shows_state
+    ]
     # Lists of nodes that were copied without the heading have no time: then all count as simultaneous.
     last = latest_rows(outputs, COLLECTION_BY_HAND) or outputs
     files = Counter(snapshot.file for snapshot in last)

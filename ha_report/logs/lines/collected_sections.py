@@ -10,7 +10,7 @@ _HEADING, _MAX_LINES = "==> ", 5000
 def collected_sections(data: ClusterData, node: str, name: str) -> dict[str, list[Evidence]]:
     """Return the lines below each heading of the file with that name."""
     sections: dict[str, list[Evidence]] = {}
-    for file in (entry.path for entry in data.inputs if entry.node == node and entry.path.endswith(f"/{name}")):
+    for file in (entry.path for entry in data.current_inputs if entry.node == node and entry.path.endswith(f"/{name}")):
         lines: list[Evidence] = []
         for line in data.quotes.line_range(file, 1, _MAX_LINES):
             if line.text.startswith(_HEADING):
@@ -22,6 +22,6 @@ def collected_sections(data: ClusterData, node: str, name: str) -> dict[str, lis
 
 def collected_lines(data: ClusterData, node: str, name: str) -> list[Evidence]:
     """Return the first lines of a node's files with that name."""
-    named = (entry for entry in data.inputs if entry.path.endswith(f"/{name}"))
+    named = (entry for entry in data.current_inputs if entry.path.endswith(f"/{name}"))
     files = (entry.path for entry in named if entry.node == node or f"/{entry.path}".endswith(f"/{node}/{name}"))
     return [line for file in files for line in data.quotes.line_range(file, 1, _MAX_LINES)]

@@ -27,6 +27,7 @@ def copy_period(data: ClusterData, choice: FileChoice, period: Window, folder: P
     """Write the files into a new directory; return those that it does not have in full."""
     folder.mkdir(mode=0o700)
     logs, outside = (_logs(data), _files_outside(data, period)) if period != ALL_TIMES else (set(), set())
+    logs, outside = data.series.with_copies(logs), data.series.with_copies(outside)
     targets: dict[str, PurePosixPath] = {}
     for file in choice.files:
         if file.name in outside or file.same_as:
