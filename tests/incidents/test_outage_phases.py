@@ -5,6 +5,7 @@ from ha_report.incidents.course import course_of
 from ha_report.incidents.model import total_length
 from ha_report.incidents.outage_phases import phases_of
 from ha_report.placement.cib_at_time import scheduler_inputs
+from tests.commands.sharing import run
 from tests.support.all_cases import FOLDERS, each_case
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
@@ -34,6 +35,7 @@ def test_the_wait_for_a_watchdog_is_named(tmp_path):
     with data_of(tmp_path) as data:
         reasons = course_of(data, incidents_of(data)[0]).reasons
     assert any("40 s for the watchdog to reset red" in reason.text for reason in reasons)
+    assert "red was fenced by blue, after a wait of 40 s for the watchdog" in run("show", tmp_path).output
 
 
 def test_the_input_of_a_node_that_has_yet_to_join_is_not_the_state_of_the_cluster():

@@ -3,14 +3,15 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import START_OF_TIME
+from ha_report.cluster.event_lookups import START_OF_TIME, logged_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
-from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.phrases import abbreviated_list, duration_text, listed
+from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
-from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.specifics import StopCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds
@@ -21,6 +22,7 @@ from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.wording.response_summaries import response_summary
 from ha_report.wording.statements import (
+    Statement,
     describe_recurrence,
     describe_start,
     displayed_time,
@@ -74,10 +76,21 @@ def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
 
     for facts in grouped(filter(is_worth_a_link, incident.troubles), lambda fact: fact.node).values():
         if len(facts) == 1:
-            yield link_of(LinkRole.RESPONSE, facts[0].begin, describe_start(facts, None), facts)
+            yield link_of(LinkRole.RESPONSE, facts[0].begin, _fencing_statement(data, incident, facts[0]), facts)
         else:
             statement = describe_recurrence(facts, time_formatter(data))
             yield link_of(LinkRole.RESPONSE, facts[0].begin, statement, facts)._replace(states_time=True)
+
+
+def _fencing_statement(data: ClusterData, incident: Incident, fencing: Fact) -> Statement:
+    """Describe a fencing, with the time for which the fencer says that it waited for the node's watchdog."""
+    statement = describe_start([fencing], None)
+    waits = logged_about(data, fencing.node, incident.span[0], order_of(fencing), "fencing-by-watchdog")
+    if fencing.kind is not FactKind.FENCED or not waits:
+        return statement
+    length = duration_text((order_of(fencing) - waits[-1].time_us) / SECOND)
+    text = Phrase("{what}, after a wait of {length} for the watchdog", what=statement.text, length=length)
+    return statement._replace(text=text, sources=(*statement.sources, *distinct_sources(waits[-1])))
 
 
 def _quorum_links(incident: Incident) -> Iterator[AccountLink]:
