@@ -10,7 +10,7 @@ from ha_report.cluster.time_tolerances import ONE_COLLECTION, ROUNDING
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.validity.changes import changes_to
 from ha_report.history.failure_onset import failure_times_us, onset_of
-from ha_report.history.operations.repeats import recovery_after
+from ha_report.history.operations.failed_and_healthy_periods import last_good_run
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.run_intervals import next_start
 from ha_report.history.time_bounds import is_later
@@ -101,8 +101,8 @@ def _had_recovered(data: ClusterData, trouble: Trouble) -> bool:
     failed_us = _last_failed_us(data, trouble)
     if trouble.failure is None or failed_us is None:
         return False
-    recovered_us = recovery_after(data, trouble.resource, failed_us)
-    return recovered_us is not None and recovered_us < gathered_us(data, trouble.node)
+    run = last_good_run(data, trouble.resource, None, gathered_us(data, trouble.node))
+    return run is not None and run.begin_us > failed_us
 
 
 @per_cluster
