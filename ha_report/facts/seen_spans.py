@@ -14,6 +14,7 @@ from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.coverage.spans import SpanUs
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.time_bounds import Bounds
+from ha_report.history.unobserved_runs import long_gaps_of
 
 
 def seen_span(data: ClusterData, outage: Fact) -> SpanUs:
@@ -45,7 +46,7 @@ def seen_until_us(data: ClusterData, outage: Fact) -> int | None:
         return None
     certain_us = None if outage.kind is FactKind.UNSEEN else outage.end.earliest_us
     started_us = outage.end.earliest_us if (outage.resource, outage.end) in _starts(data) else None
-    gaps = long_gaps(data, certain_us or order_of(outage), started_us or outage.span[1])
+    gaps = long_gaps_of(data, str(outage.resource), certain_us or order_of(outage), started_us or outage.span[1])
     if not gaps or (_leads_to_present(data, outage) and not _is_present_apart(data, outage.resource)):
         return None
     return gaps[0][0]

@@ -15,6 +15,7 @@ from ha_report.cluster.model.core import Event, base_name
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.coverage.sources import coverage_of
 
 STOPPING_ACTIONS = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
 _PROMOTED_ROLES = ("Promoted", "Master")
@@ -74,6 +75,8 @@ def decision_to_stop(data: ClusterData, resource: str | None, time_us: int | Non
         if result.operation == "start" and result.time_us:
             since_us = result.time_us
     decisions = _decisions(data)[resource].overlapping(since_us, time_us)
+    if decisions and coverage_of(data).has_long_gap(decisions[-1].plan.time_us, time_us):
+        return None
     twins = [each for each in decisions if each.plan.time_us >= decisions[-1].plan.time_us - ROUNDING]
     return max(twins, key=lambda each: len(each.aborts), default=None)
 

@@ -1,7 +1,7 @@
 """Finds when a resource may have run unobserved, because the logs that would show it are missing."""
 
 from bisect import bisect_right
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from operator import itemgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -17,20 +17,22 @@ from ha_report.cluster.event_lookups import (
     timed_between,
     written_by,
 )
-from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.time_tolerances import (
     NEW_MEMBERSHIP,
     ONE_COLLECTION,
     ROUND_TRIP,
     ROUNDING,
+    SETTLED,
 )
 from ha_report.history.coverage.operations import (
     absence_spans,
     blind_spans,
     cut_off_without_log,
+    long_gaps,
     nodes_with_blind_spans,
 )
-from ha_report.history.coverage.spans import SpanUs, merge_spans
+from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import (
     INACTIVE_STATES,
@@ -88,6 +90,20 @@ def unobserved_times(data: ClusterData, resource: str, node: str, begin_us: int,
     gaps = merge_spans([*blind_spans(data, node).overlapping(begin_us, end_us), *cut_off])
     times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in gaps)
     return [span for span in times if span[1] - span[0] > ROUND_TRIP]
+
+
+def long_gaps_of(data: ClusterData, resource: str, begin_us: int, end_us: int) -> list[SpanUs]:
+    """Return the long gaps of a period, less the time for which a log shows an operation of the resource under way."""
+    gaps = long_gaps(data, begin_us, end_us)
+    if not gaps or resource in multi_node_resources(data):
+        return gaps
+    busy = _own_operations(data, resource).overlapping(begin_us, end_us)
+    return [gap for gap in subtract_spans(gaps, busy) if gap[1] - gap[0] > SETTLED]
+
+
+@per_cluster
+def _own_operations(data: ClusterData, resource: str) -> TimeIndex[SpanUs]:
+    return TimeIndex(_operation_times(events_about(data, [resource], *_OPERATION_KINDS)), lambda span: span)
 
 
 def may_have_run_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
@@ -222,14 +238,16 @@ def _undone_starts(data: ClusterData, node: str) -> list[tuple[int, int]]:
 
 @per_cluster
 def _operation_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
-    return TimeIndex(merge_spans(_operation_times(data, node), ROUND_TRIP), lambda span: span)
+    return TimeIndex(
+        merge_spans(_operation_times(written_by(data, node, _OPERATION_KINDS)), ROUND_TRIP), lambda span: span
+    )
 
 
-def _operation_times(data: ClusterData, node: str) -> Iterator[SpanUs]:
-    """Yield when a node started, stopped, promoted or demoted something."""
-    requested: dict[tuple[str | None, str | None], int] = {}
-    for event in timed_between(written_by(data, node, _OPERATION_KINDS), START_OF_TIME, END_OF_TIME - 1):
-        key, time_us = (event.base_resource, event.operation), event.time_us
+def _operation_times(events: Sequence[Event]) -> Iterator[SpanUs]:
+    """Yield the time from the request to the result of each start, stop, promotion and demotion."""
+    requested: dict[tuple[str | None, ...], int] = {}
+    for event in timed_between(events, START_OF_TIME, END_OF_TIME - 1):
+        key, time_us = (event.writer, event.base_resource, event.operation), event.time_us
         if event.operation in ("monitor", "probe"):
             continue
         if event.kind == "operation-result":

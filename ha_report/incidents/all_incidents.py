@@ -18,11 +18,11 @@ from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.specifics import Operation, StopCause
-from ha_report.history.coverage.operations import long_gaps
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.operations.model import Failure
 from ha_report.history.time_bounds import Bounds, first_of, last_of, within
 from ha_report.history.transitions import decision_to_stop
+from ha_report.history.unobserved_runs import long_gaps_of
 from ha_report.incidents.before_the_logs import is_outside_logs, split_at_crash
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course_model import PhaseKind
@@ -199,7 +199,7 @@ def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterat
         if before is not None and 0 <= piece.begin_us - pieces[before].end_us <= RECURRENCE_PAUSE:
             pause = pieces[before].end_us, piece.begin_us
             has_run = any(run.resource == resource for run in facts_during(data, pause, FactKind.RAN))
-            if not has_run and not long_gaps(data, *pause):
+            if not has_run and not long_gaps_of(data, str(resource), *pause):
                 yield before, position
 
 

@@ -27,6 +27,12 @@ class ServiceOutage(NamedTuple):
     seen_from_us: int | None = None
     seen_until_us: int | None = None
 
+    @property
+    def may_have_begun_unnoticed(self) -> bool:
+        """Whether it follows a gap in the logs, or a running service was found dead."""
+        first = self.facts[0]
+        return self.seen_from_us is not None or (first.node is not None and first.stop_cause is StopCause.FAILURE)
+
 
 class Incident(NamedTuple):
     """A trouble after a settled time with all that followed from it, or planned work."""
@@ -63,8 +69,8 @@ class Incident(NamedTuple):
 
     @property
     def widest_begin(self) -> Bounds:
-        """Its beginning, allowing for an outage that may have begun in a gap of the logs."""
-        unseen_us = [outage.begin.earliest_us for outage in self.outages if outage.seen_from_us]
+        """Its beginning, allowing for an outage that may have begun long before it was noticed."""
+        unseen_us = [outage.begin.earliest_us for outage in self.outages if outage.may_have_begun_unnoticed]
         earliest_us = first_of(self.begin.earliest_us, *unseen_us) if all(unseen_us) else None
         return self.begin._replace(earliest_us=earliest_us)
 
