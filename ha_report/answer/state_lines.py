@@ -13,7 +13,7 @@ from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_COLLECTION
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND, TimeWord
 from ha_report.common.translation import Phrase
-from ha_report.facts.all_facts import facts_of, facts_of_node, facts_of_resource, facts_of_services
+from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_node, facts_of_resource, facts_of_services
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import Operation, StopCause
@@ -21,7 +21,7 @@ from ha_report.history.final_status import Members, NodeOutage, last_status
 from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.recent_failures import InDoubt
 from ha_report.history.service_state_model import Outage, ServiceState
-from ha_report.history.time_bounds import Bounds
+from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.trouble_pieces import much_later_loss
@@ -194,6 +194,8 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     if has_no_history and is_from_last_status:
         return None
     begin = Bounds(first.span[0], first.time_us)  # an open lower bound is worded as "or earlier"
+    if first.begin.latest_us is None and first.stop_cause is StopCause.LOST_NODE and first.follows:
+        begin = begin._replace(latest_us=last_of(first.time_us, fact_with_id(data, first.follows).time_us))
     return min(_failures_before(data, facts, first), default=begin)
 
 

@@ -76,8 +76,13 @@ class Incident(NamedTuple):
 
     @property
     def main_outage(self) -> ServiceOutage | None:
-        """The longest outage."""
-        return max(self.outages, key=lambda outage: (outage.end is None, likely_length_us(outage.length)), default=None)
+        """The longest outage.  A gap in the logs does not make one longer."""
+
+        def length_us(outage: ServiceOutage) -> int:
+            spans_gap = outage.seen_from_us or outage.seen_until_us
+            return (outage.length.earliest_us or 0) if spans_gap else likely_length_us(outage.length)
+
+        return max(self.outages, key=lambda outage: (outage.end is None, length_us(outage)), default=None)
 
     @property
     def downtimes(self) -> dict[str, Bounds]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
@@ -95,10 +95,12 @@ class Tree:
                 source = later._sources.get(element) or self._sources.get(element)
                 yield change._replace(sources=(source,) if source else ())
 
-    def apply(self, edits: Iterable[Edit]) -> Iterator[Change]:
+    def apply(self, edits: Sequence[Edit]) -> Iterator[Change]:
         """Make the edits of one diff, and yield what they change, without times."""
         old: dict[_Key, _ObjectView | None] = {}
         lines: dict[_Key, Source] = {}
+        for edit in edits:
+            self._learn_restated(edit)
         for edit in edits:
             for key, view in self._apply_edit(edit).items():
                 old.setdefault(key, view)
@@ -112,6 +114,13 @@ class Tree:
                 cites_first_line = change.effect == DELETED or change.kind != SETTING
                 source = lines[key] if cites_first_line else self._sources.get(element, lines[key])
                 yield change._replace(sources=(source,))
+
+    def _learn_restated(self, edit: Edit) -> None:
+        """Take unknown attributes as unchanged if a diff sets even the id: a push of the whole CIB can restate them all."""
+        if "id" in edit.old and edit.path and len(edit.path) <= _MAX_DEPTH:
+            target = self._get_or_create(edit.path)
+            if target in self._partial:
+                target.attrib = edit.element.attrib | target.attrib
 
     def _apply_edit(self, edit: Edit) -> dict[_Key, _ObjectView | None]:
         """Make an edit, and return the objects that it touches as they were before."""
