@@ -72,7 +72,7 @@ def test_the_cause_is_that_of_its_time_and_the_steps_are_those_of_the_end(during
     assert "This is from the bundle of 2026-12-28 04:31:48" in both
     assert "during/bundle/node02/paths.txt:3" in both
     assert "$ chown" not in both
-    assert both.partition("To restore")[2] == printed("show", after).partition("To restore")[2] != ""
+    assert re.search("To restore .* To fix", both)[0] in printed("show", after)
 
 
 def test_a_fault_that_is_still_there_keeps_its_repair(during, after):
@@ -109,6 +109,8 @@ def test_a_line_of_a_skipped_copy_is_cited_from_the_log_that_was_kept(during, af
 def test_share_cuts_a_skipped_copy_like_any_other_log(during, after, tmp_path):
     for bundle in (during, after):
         edit(bundle, "node02/journal.log", r"\A", "2026-12-20T01:00:00.000000+0000 node02 app[7]: long ago\n")
+    write_manifest(during, "04:31:48")
+    write_manifest(after, "04:41:48")
     printed("share", during, after, "--incident", "1", "-o", tmp_path / "out")
     with tarfile.open(tmp_path / "out.tar.gz") as tar:
         logs = [tar.extractfile(member).read() for member in tar if member.name.endswith("journal.log")]

@@ -42,7 +42,8 @@ def bundles_in(readings: Readings, sources: Iterable[str]) -> list[Bundle]:
     bundles = []
     for prefix, inputs in grouped(readings.inputs, lambda entry: _longest_prefix(entry.path, prefixes)).items():
         collected = [entry for entry in inputs if entry.path in readings.collected and not entry.skipped]
-        nodes = {short_host_name(entry.node) for entry in collected if entry.node}
+        # An sos report is of one node, though the crm_report in it may have files of all.
+        nodes = {short_host_name(each.node) for each in collected if each.node and "/sos_commands/" not in each.path}
         time_us = max(filter(None, (statuses.get(entry.path) for entry in collected)), default=None)
         if prefix in readings.manifests and (nodes or any(entry.path in statuses for entry in inputs)):
             manifest = readings.manifests[prefix]
