@@ -39,7 +39,8 @@ def last_status(data: ClusterData) -> ClusterStatus | None:
     If the cluster is split, the side with quorum is preferred.
     """
     candidates = tuple(status for status in statuses(data) if not status.snapshot.is_cut_off) or statuses(data)
-    crm_mon_outputs = [status for status in candidates if status.snapshot.nodes and not status.is_cib]
+    current = (status for status in candidates if status.snapshot.file not in data.series.outdated)
+    crm_mon_outputs = [status for status in current if status.snapshot.nodes and not status.is_cib]
     dated = [status for status in crm_mon_outputs if status.time_us is not None]
     if dated and dated[-1].snapshot.cluster.quorum is False:
         return next((status for status in reversed(dated) if _is_quorate_side(status, dated[-1])), dated[-1])

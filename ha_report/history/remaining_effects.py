@@ -92,6 +92,8 @@ def _failures_in_last_status(data: ClusterData, node: str | None) -> tuple[int, 
     status = next(
         (candidate for candidate in reversed(statuses(data)) if candidate.snapshot.format == "crm_mon-xml"), None
     )
+    if data.series.earlier and (last := last_status(data)) and last.is_cib and not last.snapshot.is_cut_off:
+        status = last  # the latest bundle has only a CIB
     if node is None or status is None or status.time_us is None:
         return 0, frozenset()
     if status.snapshot.is_cut_off or status.node_states.get(node) != "online":

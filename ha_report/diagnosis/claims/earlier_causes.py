@@ -11,7 +11,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact
 from ha_report.knowledge.confidence import rank_of
 from ha_report.results.finding import Aspect, Basis, EarlierDecision, Finding, Part, Topic
-from ha_report.results.step import Step, StepKind
+from ha_report.results.step import StepKind
 
 ClaimsOf = Callable[[ClusterData], Sequence[Finding]]
 _CONSEQUENCES = (Aspect.IMPACT, Aspect.MEANING)  # the whole history knows them better
@@ -65,10 +65,6 @@ def _is_better(earlier: Finding, finding: Finding) -> bool:
     return bool(finding.claim.failures) and finding.claim.over_us is not None
 
 
-def _only_looks(step: Step) -> bool:
-    return step.kind is StepKind.SEARCH or bool(step.commands and not step.actions)
-
-
 def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: Finding) -> Finding:
     reasoning = earlier.claim.reasoning._replace(
         trouble_id=finding.claim.reasoning.trouble_id,
@@ -88,7 +84,7 @@ def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: 
         open_question=earlier.open_question,
         symptom=earlier.symptom,
         references=earlier.references,
-        steps=tuple(step for step in finding.steps if not (is_solved and _only_looks(step))),
+        steps=tuple(step for step in finding.steps if not (is_solved and step.kind is StepKind.SEARCH)),
         evidence=cited(earlier.evidence),
         parts=(*map(cited, parts), *(part for part in finding.parts if part.aspect in _CONSEQUENCES)),
         claim=finding.claim._replace(depth=earlier.claim.depth, reasoning=reasoning),
