@@ -22,7 +22,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.tools_and_versions import is_pacemaker_1_0, package_version, runs_pacemaker
 from ha_report.history.last_state import current_away_periods, has_node_list, has_stopped_cluster, is_node_up
 from ha_report.history.model import Membership
-from ha_report.history.nodes.node_views import last_views, separate_memberships
+from ha_report.history.nodes.node_views import last_views, separate_memberships, unjoined_nodes
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known, partitions
 from ha_report.knowledge.actions import Action, Place, Tool, Verb
 from ha_report.plan.procedures import started_nodes
@@ -75,7 +75,11 @@ def _vote_command(data: ClusterData) -> str | None:
 
 def _may_be_split(data: ClusterData, present: Sequence[str], findings: Sequence[Finding]) -> bool:
     """Say whether anything shows that nodes run apart, or that a fault here keeps them from being heard."""
-    if separate_memberships(data) or any(partition.end_us is None for partition in partitions(data)):
+    if (
+        unjoined_nodes(data)
+        or separate_memberships(data)
+        or any(partition.end_us is None for partition in partitions(data))
+    ):
         return True
     if any(view.node in present and not set(present) <= set(view.members) for view in last_views(data)):
         return True

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.support.outputs import printed
+from tests.support.paths import SHARED
 
 WAITING = (
     "May  4 09:59:02 red corosync[7]:  [VOTEQ ] Waiting for all cluster members. Current votes: 1 expected_votes: 2\n"
@@ -60,4 +61,12 @@ def test_the_commands_are_commented_out_and_follow_the_check(tmp_path, text, com
 def test_the_step_is_withheld(tmp_path, texts):
     output = shown(tmp_path, *texts)
     assert "red" in output or "web" in output
+    assert "can run alone" not in output
+
+
+@pytest.mark.field
+def test_a_node_that_is_starting_is_waited_for():
+    output = " ".join(printed("show", SHARED / "field/small/split-green-after-restart/in").split())
+    assert "only just started on beta" in output
+    assert "Power beta on" not in output
     assert "can run alone" not in output

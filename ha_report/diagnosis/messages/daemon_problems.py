@@ -38,6 +38,7 @@ _NO_DIGITS = str.maketrans("", "", "0123456789")
 _SERVANT = lazy_compile(r"\s*(/\S+?):\s")
 _LOW_LEVEL = lazy_compile(r"\b(?:info|debug|trace)\b")
 _DLM_WAIT_SYMPTOMS = ("dlm-fencing-failed", "dlm-space-waits")  # messages of dlm_controld
+_NOT_CONNECTED_SYMPTOM = "remote-not-connected"
 _MAX_PROBLEMS = 20  # problems of one kind on one node; a crafted log names thousands of nodes
 
 
@@ -291,3 +292,11 @@ def _joined_cluster_after(data: ClusterData, start: TimedEvent) -> bool:
     reports = events_of(data, "membership", "node-state", "controller-state")
     joined = between(reports, start.time_us, start.time_us + STACK_START_OR_STOP)
     return any(event.writer == start.writer for event in joined)
+
+
+def later_connection(data: ClusterData, problem: DaemonProblem) -> Event | None:
+    """Return the line in which a remote node that lacked the cluster's connection accepts it."""
+    if problem.symptom.id != _NOT_CONNECTED_SYMPTOM or problem.last_us is None:
+        return None
+    connections = written_by(data, problem.node, ("remote-connected",))
+    return next(iter(between(connections, problem.last_us + 1, END_OF_TIME - 1)), None)

@@ -7,8 +7,8 @@ Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on la
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import END_OF_TIME, between, quotes, written_by
-from ha_report.cluster.model.core import Event, Evidence, base_name
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Evidence, base_name
 from ha_report.cluster.time_order import is_after, known_times
 from ha_report.cluster.time_tolerances import ONE_BURST, ONE_COLLECTION
 from ha_report.common.phrases import duration_text
@@ -27,7 +27,7 @@ from ha_report.diagnosis.findings.trouble_context import (
     fault_of_node,
     lasting_outages,
 )
-from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems
+from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems, later_connection
 from ha_report.diagnosis.messages.deciding_line import concurrent_error
 from ha_report.diagnosis.messages.pasted_lines import named_resources
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains
@@ -56,7 +56,6 @@ from ha_report.results.step import Purpose, Step
 _MAX_QUOTED = 4  # lines of each problem
 _FEWEST_REPORTS = 3  # of a problem that counts as repeated
 _MEMBERSHIP_DAEMONS = ("corosync", "pacemakerd", "heartbeat")  # a node is a member only while these run
-_NOT_CONNECTED_SYMPTOM = "remote-not-connected"
 _SBD_LATENCY_SYMPTOM = "sbd-disk-late"
 
 
@@ -73,7 +72,7 @@ def daemon_error(data: ClusterData) -> Iterator[Finding]:
         if problem.symptom.down != FAULT and is_during_set_up(problem.last_us, set_up_us):
             frame = FindingFrame(lambda clause: Phrase("During setup: {title}", title=clause))
             yield _finding(data, problem, frame)._replace(severity="notice", steps=(), checks=())
-        elif connection := _later_connection(data, problem):
+        elif connection := later_connection(data, problem):
             details = Phrase("The cluster connected later, so the command can be run again.")
             finding = _finding(data, problem, FindingFrame(), connection.time_us, details=details)
             yield finding._replace(evidence=(*finding.evidence, *quotes(data, [connection])), steps=())
@@ -99,14 +98,6 @@ def _has_exited_since(data: ClusterData, problem: DaemonProblem) -> bool:
     exits = (each for each in daemon_problems(data) if (each.node, each.symptom.down) == (problem.node, DAEMON_DOWN))
     later = (each for each in exits if (each.last_us or 0) >= (problem.last_us or 0))
     return any(not (each.restarted or membership_after(data, each.node, each.last_us)) for each in later)
-
-
-def _later_connection(data: ClusterData, problem: DaemonProblem) -> Event | None:
-    """Return the line in which a remote node that lacked the cluster's connection accepts it."""
-    if problem.symptom.id != _NOT_CONNECTED_SYMPTOM or problem.last_us is None:
-        return None
-    connections = written_by(data, problem.node, ("remote-connected",))
-    return next(iter(between(connections, problem.last_us + 1, END_OF_TIME - 1)), None)
 
 
 def _finding_by_membership(data: ClusterData, problem: DaemonProblem) -> Finding:

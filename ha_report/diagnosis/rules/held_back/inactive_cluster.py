@@ -24,8 +24,9 @@ from ha_report.cluster.time_order import untimed_first
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
+from ha_report.diagnosis.advice import QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
+from ha_report.diagnosis.advice.missing_votes import steps_to_regain_quorum, steps_to_start_other_nodes
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import no_quorum_clause, offline_clause, standby_clause
@@ -35,7 +36,7 @@ from ha_report.diagnosis.rules.held_back.start_refused import not_started_findin
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.model import FactKind
-from ha_report.history.last_state import cluster_nodes, current_away_periods, has_stopped_cluster, is_node_up
+from ha_report.history.last_state import current_away_periods, has_stopped_cluster, is_node_up
 from ha_report.history.model import Membership, NodePeriod
 from ha_report.history.nodes.node_views import last_views
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known
@@ -48,7 +49,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSI
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.results.finding import Claim, ClaimScope, Finding
-from ha_report.results.step import Step, Steps
+from ha_report.results.step import Step
 
 _MAX_VOTERS = 3  # missing voters named in a title
 # Without quorum a node starts nothing, so a result of an operation shows that it had quorum again.
@@ -148,14 +149,14 @@ def no_quorum_findings(data: ClusterData, stopped: list[str], failed: list[str])
         cause = Phrase(
             "At startup, corosync has no quorum until it has seen all nodes once (wait_for_all, which two_node: 1 turns on)."
         )
-        remedy = _steps_to_start_other_nodes(data, missing)
+        remedy = steps_to_start_other_nodes(data, missing)
         others = listed(missing) or Phrase("the other nodes")
         why = Phrase("the cluster is waiting until it has seen {nodes}", nodes=others)
     else:
         votes, offline = _inquorate_status(data), [node for node in missing if is_node_up(data, node) is False]
         cause, remedy = (
             Phrase.joined(_missing_vote_sentences(offline, votes)),
-            tuple(_steps_to_regain_quorum(data, missing, votes)),
+            tuple(steps_to_regain_quorum(data, missing, votes)),
         )
         why, device = _missing_votes_clause(data), _quorum_device_reasons(data)
         cause = Phrase.joined([cause, *(link.text + "." for link in device)])
@@ -229,26 +230,6 @@ def _missing_vote_sentences(offline: list[str], votes: StackFacts | None) -> Ite
     if votes:
         words = {"expected": votes.expected_votes, "total": votes.total_votes}
         yield Phrase("corosync expects {expected} votes but has {total}; it needs more than half.", **words)
-
-
-def _steps_to_regain_quorum(data: ClusterData, missing: list[str], votes: StackFacts | None) -> Iterator[Step]:
-    if missing:
-        yield from _steps_to_bring_up(data, missing)
-    else:
-        yield Step(Phrase("Power the missing nodes on, or repair the network to them."))
-    if votes and votes.device_votes is None and (votes.expected_votes or 0) > len(cluster_nodes(data)):
-        yield Step(
-            Phrase(
-                "If corosync also counts nodes that no longer exist, remove them from the cluster with its tools, and from"
-                " corosync.conf on all nodes."
-            )
-        )
-
-
-def _steps_to_bring_up(data: ClusterData, nodes: list[str]) -> Iterator[Step]:
-    if silent := [node for node in nodes if not outside_cluster(data, node)]:
-        yield Step(Phrase("Power {nodes} on, or repair the cluster network.", nodes=listed(silent)))
-    yield Step.run(Phrase("Start the cluster on {nodes}:", nodes=listed(nodes)), start_cluster(data).on(nodes))
 
 
 def _quorum_loss_events(data: ClusterData) -> list[Event]:
@@ -339,31 +320,6 @@ def _has_wait_ended(data: ClusterData, waiting: Event) -> bool:
     return False
 
 
-def _steps_to_start_other_nodes(data: ClusterData, missing: Sequence[str]) -> Steps:
-    """Return the steps to end the wait."""
-    if missing and all(steps := [tuple(rejoin(data, node)) for node in missing]):
-        return tuple(step for node_steps in steps for step in node_steps)
-    return (
-        Step.run(
-            Phrase("Start the cluster on {nodes}:", nodes=listed(missing) or Phrase("the other nodes")),
-            start_cluster(data).on(missing or Place.UNKNOWN),
-        ),
-        Step.search(
-            Phrase(
-                "If the cluster is already running there, the nodes cannot reach each other. On each node, check"
-                " which links are down:"
-            ),
-            LINKS.on(Place.EACH_NODE),
-        ),
-        Step.caution(
-            Phrase(
-                'Do not end the wait with "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1" unless the missing nodes'
-                " cannot come back, and you have made sure that they are powered off."
-            )
-        ),
-    )
-
-
 def _waiting_node_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield a finding for each node about which the files show only that corosync is waiting for the others."""
     last = {event.writer: event for event in _waiting_events(data) if event.writer}
@@ -387,7 +343,7 @@ def _waiting_node_findings(data: ClusterData) -> Iterator[Finding]:
         draft = Finding(
             claim=Claim(scope=ClaimScope(includes_quorum=True)),
             evidence=quotes(data, [event]),
-            steps=_steps_to_start_other_nodes(data, ()),
+            steps=steps_to_start_other_nodes(data, ()),
             checks=(Step.run(Phrase("Check that the cluster is quorate:"), QUORUM),),
             references=("votequorum(5): wait_for_all",),
         )

@@ -1,0 +1,76 @@
+"""Steps that bring back the nodes whose votes a partition lacks."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice import LINKS, start_cluster
+from ha_report.diagnosis.advice.absent_nodes import rejoin
+from ha_report.history.last_state import cluster_nodes
+from ha_report.history.nodes.node_views import unjoined_nodes
+from ha_report.history.remaining_effects import outside_cluster
+from ha_report.knowledge.actions import Place
+from ha_report.results.step import Step, Steps
+
+
+def steps_to_regain_quorum(data: ClusterData, missing: list[str], votes: StackFacts | None) -> Iterator[Step]:
+    """Yield the steps for a partition that has no majority."""
+    if missing:
+        yield from _steps_to_bring_up(data, missing)
+    else:
+        yield Step(Phrase("Power the missing nodes on, or repair the network to them."))
+    if votes and votes.device_votes is None and (votes.expected_votes or 0) > len(cluster_nodes(data)):
+        yield Step(
+            Phrase(
+                "If corosync also counts nodes that no longer exist, remove them from the cluster with its tools, and from"
+                " corosync.conf on all nodes."
+            )
+        )
+
+
+def _steps_to_bring_up(data: ClusterData, nodes: list[str]) -> Iterator[Step]:
+    if starting := [node for node in nodes if node in unjoined_nodes(data)]:
+        yield from _steps_for_starting_nodes(starting)
+    if not (nodes := [node for node in nodes if node not in starting]):
+        return
+    if silent := [node for node in nodes if not outside_cluster(data, node)]:
+        yield Step(Phrase("Power {nodes} on, or repair the cluster network.", nodes=listed(silent)))
+    yield Step.run(Phrase("Start the cluster on {nodes}:", nodes=listed(nodes)), start_cluster(data).on(nodes))
+
+
+def steps_to_start_other_nodes(data: ClusterData, missing: Sequence[str]) -> Steps:
+    """Return the steps to end the wait."""
+    if missing and unjoined_nodes(data).issuperset(missing):
+        return _steps_for_starting_nodes(missing)
+    if missing and all(steps := [tuple(rejoin(data, node)) for node in missing]):
+        return tuple(step for node_steps in steps for step in node_steps)
+    return (
+        Step.run(
+            Phrase("Start the cluster on {nodes}:", nodes=listed(missing) or Phrase("the other nodes")),
+            start_cluster(data).on(missing or Place.UNKNOWN),
+        ),
+        Step.search(
+            Phrase(
+                "If the cluster is already running there, the nodes cannot reach each other. On each node, check"
+                " which links are down:"
+            ),
+            LINKS.on(Place.EACH_NODE),
+        ),
+        Step.caution(
+            Phrase(
+                'Do not end the wait with "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1" unless the missing nodes'
+                " cannot come back, and you have made sure that they are powered off."
+            )
+        ),
+    )
+
+
+def _steps_for_starting_nodes(nodes: Sequence[str]) -> Steps:
+    sentence = Phrase(
+        "The cluster has only just started on {nodes}. Wait a minute, and if the nodes still do not see each other,"
+        " check the links and the firewall between them:",
+        nodes=listed(nodes),
+    )
+    return (Step.run(sentence, LINKS.on(Place.EACH_NODE)),)
