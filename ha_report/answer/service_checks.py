@@ -29,13 +29,18 @@ def ailing_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
 def all_clear_basis(data: ClusterData) -> str:
     """Return what "Nothing is down" rests on."""
     answered = dict.fromkeys(resource for (resource, _), look in database_looks(data).items() if look.has_answered)
-    unmanaged = (base_name(row.id) for row in data.resources if row.runs and row.managed is False)
     sources = Phrase("Pacemaker's monitors")
-    if names := list(dict.fromkeys(service_name(data, name) for name in unmanaged if is_user_service(data, name))):
+    if names := unmanaged_service_names(data):
         sources = Phrase("Pacemaker's monitors (which may not cover {names})", names=list_text(names))
     if answered:
         sources = Phrase("{monitors} and a status query to {names}", monitors=sources, names=list_text(list(answered)))
     return Phrase("according to {sources}; no client was tried", sources=sources)
+
+
+def unmanaged_service_names(data: ClusterData) -> list[str]:
+    """Return the services that are shown as running, but that the cluster leaves alone."""
+    unmanaged = (base_name(row.id) for row in data.resources if row.runs and row.managed is False and not row.failed)
+    return list(dict.fromkeys(service_name(data, name) for name in unmanaged if is_user_service(data, name)))
 
 
 def unasked_lines(data: ClusterData) -> Iterator[StateLine]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.answer.outage_names import named_outages
-from ha_report.answer.service_checks import ailing_lines
+from ha_report.answer.service_checks import ailing_lines, unmanaged_service_names
 from ha_report.answer.state_lines import IN_DOUBT, LABELS, UNKNOWN_STATE, nodes_text, nothing_down_text
 from ha_report.commands.status_queries import LiveState
 from ha_report.common.translation import Phrase
@@ -62,6 +62,8 @@ def _parts(live: LiveState, state: ServiceState) -> Iterator[StateLine]:
         (Phrase("Degraded"), [clone.name for clone in state.degraded]),
         (IN_DOUBT, [service.name for service in state.in_doubt]),
     ]
+    if not state.outages:
+        services.append((Phrase("Not managed"), unmanaged_service_names(live.data)))
     if not (state.ailing or any(names for _, names in services)):
         yield StateLine("good", nothing_down_text(state, is_sure=False), None)
     for label, names in (*services, *_nodes_in_trouble(live, state)):

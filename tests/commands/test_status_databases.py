@@ -51,5 +51,5 @@ def test_a_bad_answer_leads_even_if_no_logs_can_be_had(status, monkeypatch):
 def test_the_nodes_are_asked_about_an_unmanaged_service(status, monkeypatch):
     meta = '<meta_attributes id="m"><nvpair id="n" name="maintenance" value="true"/></meta_attributes>'
     monkeypatch.setattr(fake_node_module, "CIB", CIB.replace("/></resources>", f">{meta}</primitive></resources>"))
-    status()
+    assert status().stdout.startswith("Not managed: web;")
     assert Path("sent").exists()

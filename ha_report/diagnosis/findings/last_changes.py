@@ -70,6 +70,9 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
         members = {member for name in resources for member in members_in(data, name)}
         related = [change for change in recent if members & {*change.resources} and _fits_fault(finding, change)]
         related = [change for change in related if not _is_harmless(data, finding, trouble, change)]
+    told = {(line.file, line.line) for part in finding.parts if part.is_trigger for line in part.proof}
+    if finding.claim.topic is Topic.HELD_BACK:
+        related = [change for change in related if told.isdisjoint(change.sources)]
     groups = grouped(related, attrgetter("kind", "effect", "subject", "name", "user", "command")).values()
     last = sorted(groups, key=lambda group: group[-1].time_us)[-_MAX_REPORTED:]
     return finding._replace(parts=(*finding.parts, *(_change_part(data, group, end_us) for group in last)))
@@ -78,6 +81,8 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
 def _can_follow_change(finding: Finding, trouble: Trouble) -> bool:
     claim = finding.claim
     if claim.depth is Depth.ADVICE or claim.topic is Topic.OLD_RECORD:
+        return False
+    if claim.at_end.is_pending and finding.is_cause_settled:
         return False
     if claim.topic is Topic.HELD_BACK:  # its chain of reasons may have the change, and none costs quorum
         return not (claim.scope.includes_quorum or any(part.aspect is Aspect.CHANGED for part in finding.parts))

@@ -16,12 +16,12 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_b
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import ResourceState, Source, base_name
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on, with_unit_name
-from ha_report.cluster.time_tolerances import ONE_COLLECTION, ROUNDING
+from ha_report.cluster.time_tolerances import LONGEST_OPERATION, ONE_COLLECTION, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.model import RUNNING_STATES, Observation, PeriodCause, State
 from ha_report.history.nodes.last_look import is_current, process_lines
 from ha_report.history.statuses import statuses
-from ha_report.history.time_bounds import is_later
+from ha_report.history.time_bounds import is_later, last_of
 from ha_report.history.unwatched_periods import has_unwatched_periods, unwatched_periods
 from ha_report.logs.reader.merged_logs import log_reader
 
@@ -37,6 +37,7 @@ _PROGRAMS = {
     "pgsql": _POSTGRESQL, "pgsqlms": _POSTGRESQL, "postgresql": _POSTGRESQL, "named": "named", "squid": "squid", "haproxy": "haproxy",
     "redis": _REDIS, "galera": _MYSQL,
 }  # fmt: skip
+_UNIT_RUNS = {"Stopping": False, "Started": True, "Finished": True}  # after such a message of systemd
 _STOP_OR_START = {
     _POSTGRESQL: lazy_compile(r"received \w+ shutdown request|(?P<start>database system is ready to accept)"),
     _MYSQL: lazy_compile(r": Normal shutdown|(?P<start>: ready for connections)"),
@@ -160,16 +161,16 @@ class _Instance:
         stops = [Sighting(end.time_us, runs=False, source=Source(end.file, end.line)) for end in own]
         if not stops:
             return []
-        messages = log_reader(data).messages(
-            Window(stops[0].time_us, end_us), [node], own_logs=lambda _: False, near_words=("started ", "finished ")
-        )
-        starts = (
-            Sighting(message.time_us, runs=True, source=message.source)
-            for message in messages
-            if message.program == "systemd"
-            if with_unit_name(data, node, message.text).startswith((f"Started {unit}", f"Finished {unit}"))
-        )
-        return sorted([*stops, *starts], key=time_or_end)
+        since_us = last_of(begin_us, time_or_end(stops[0]) - LONGEST_OPERATION)
+        words = [f"{verb.lower()} " for verb in _UNIT_RUNS]
+        jobs = []
+        for message in log_reader(data).messages(
+            Window(since_us, end_us), [node], own_logs=lambda _: False, near_words=words
+        ):
+            verb, _, rest = with_unit_name(data, node, message.text).partition(" ")
+            if message.program == "systemd" and verb in _UNIT_RUNS and rest.startswith(unit):
+                jobs.append(Sighting(message.time_us, _UNIT_RUNS[verb], message.source))
+        return sorted([*jobs, *stops], key=lambda each: (time_or_end(each), each.source.line))
 
     def _of_server(self, period: Window) -> list[Sighting]:
         """Read a database's own log.  Those of several servers of one kind cannot be told apart."""

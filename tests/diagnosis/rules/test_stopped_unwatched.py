@@ -49,3 +49,11 @@ def test_the_state_of_the_unit_overrules_a_log_that_lacks_its_start(tmp_path):
 def test_a_server_is_judged_by_its_process(tmp_path, program, is_down):
     cluster = GreenCluster(tmp_path, state=UNMANAGED, group="maintenance=true").having(**processes(("Ss", program)))
     assert cluster.says().startswith("Down now") == is_down
+
+
+def test_a_slow_stop_counts_from_its_beginning(tmp_path):
+    stopping = logged("10:01:10", "systemd[1]: Stopping Cluster Controlled db...")
+    assert (
+        "since 10:01:10"
+        in GreenCluster(tmp_path, "systemd:db", UNMANAGED, stopping + STOP, group="maintenance=true").says()
+    )

@@ -47,14 +47,15 @@ def unwatched_stop_findings(data: ClusterData) -> Iterator[Finding]:
 
 def _steps(data: ClusterData, stop: UnwatchedStop, holds: Sequence[Hold]) -> Iterator[Step]:
     sentence = Phrase(
-        "Once the work on {resource} is finished, hand it back to the cluster, which then finds it stopped and recovers it:",
+        "Once the work on {resource} is finished, hand it back to the cluster, which then recovers it,"
+        " and restarts whatever depends on it:",
         resource=stop.resource,
     )
     commands = [command for hold in holds for command in hold.commands]
     configured = resource_of(data, stop.resource)
     if configured and not any(each.name == "monitor" and each.interval_ms for each in configured.operations):
         commands.append(reprobe_command(data, stop.resource, stop.node))
-    yield Step.run(sentence, *commands)
+    yield Step.run(sentence, *(command.with_effect("interrupts") for command in commands))
 
 
 def _stopping_command(data: ClusterData, stop: UnwatchedStop) -> Change | None:
