@@ -4,6 +4,7 @@ from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import FALSE, TRUE
+from ha_report.history.coverage.spans import merge_spans
 from ha_report.history.mode_switches import (
     changes_of_setting,
     cluster_maintenance,
@@ -34,12 +35,7 @@ def unwatched_periods(data: ClusterData, resource: str, node: str) -> list[Windo
         for period in switched
     ]
     spans += [(span.begin_us, span.end_us) for span in _of_nodes(data).get(node, ())]
-    joined: list[tuple[int, int]] = []
-    for begin_us, end_us in sorted(spans):
-        if joined and begin_us <= joined[-1][1]:
-            joined[-1] = joined[-1][0], max(joined[-1][1], end_us)
-        elif begin_us < END_OF_TIME:
-            joined.append((begin_us, end_us))
+    joined = merge_spans(span for span in spans if span[0] < END_OF_TIME)
     return [Window(begin_us or None, None if end_us == END_OF_TIME else end_us) for begin_us, end_us in joined]
 
 

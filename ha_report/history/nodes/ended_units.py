@@ -108,7 +108,9 @@ def unmonitored_exit(data: ClusterData, resource: str, node: str | None, failed_
     }:
         return None
     earlier = timed_between(lines, START_OF_TIME, soon_us)
-    ends = logged_by(data, node, earlier[-1].time_us if earlier else START_OF_TIME, failed_us, "unit-failed")
+    ends = logged_by(
+        data, node, earlier[-1].time_us if earlier else START_OF_TIME, failed_us, "unit-failed", "unit-stopped"
+    )
     return next((end for end in reversed(ends) if unit_name(f"systemd:{end.value}") == unit), None)
 
 
