@@ -33,6 +33,7 @@ WHOLE = [
 
 
 class Cause(NamedTuple):
+    topic: Topic
     rule: str
     resource: str | None
     symptom: str | None
@@ -65,7 +66,8 @@ class View(NamedTuple):
 
 
 def cause_of(finding):
-    return Cause(finding.rule, finding.resource, finding.symptom, finding.claim.reasoning.faulty_object, finding.basis)
+    faulty = finding.claim.reasoning.faulty_object
+    return Cause(finding.claim.topic, finding.rule, finding.resource, finding.symptom, faulty, finding.basis)
 
 
 def told(data, incident, findings):
@@ -109,9 +111,10 @@ def own_incidents(views):
 
 
 def keeps(later, own):
-    """Say whether a cause is the same, or one with better proof for the same resource."""
+    """Say whether a cause is the same, or one with better proof for the same subject."""
     order = list(Basis).index
-    return later == own or (later.resource == own.resource and order(later.basis) < order(own.basis))
+    has_same_subject = later.topic is own.topic and own.resource in (None, later.resource)
+    return later == own or (has_same_subject and order(later.basis) < order(own.basis))
 
 
 def differences(views, whole):
