@@ -3,6 +3,7 @@
 unsealing the vault with 0f1e2d3c4b5a6978        running shopctl -k tulips4ever
 """
 
+import re
 from collections.abc import Iterator
 from functools import lru_cache
 
@@ -15,18 +16,26 @@ from ha_report.files.masked_values import MASKED, REPLACED_DIGEST_PREFIX
 
 _HINTS = (
     *"pass pw secret token cred key auth login logon licen psk chap community bearer cookie session unlock unseal".split(),
-    *"crypt hmac signature salt seed otp phrase kennwort hook".split(),
+    *"crypt hmac signature signing snmp salt seed otp phrase kennwort hook".split(),
     *("logging in", "log in", "logged in"),
 )
 _find_hints = text_finder(_HINTS)
+_find_labels = text_finder(("pass", "kennwort", "secret", "pin ", "auth "))
 _NO_HINT = lazy_compile(
-    r"(?:(?:transition|operation|op|public|host|kernel|reservation).?key|bypass|compass|rdseed|/[\w.-]*|\blib\w*)\Z"
+    r"(?:(?:transition|operation|op|public|host|kernel|reservation).?key|bypass|compass|rdseed|/[\w.-]*(?<!login)|\blib\w*)\Z"
 )
 _NEXT_WORDS = lazy_compile(r"(?!file|ring|board|ed |ive)[\w.-]{0,64}((?:[^\s<]{0,200} {1,16}){0,6}[^\s<]{0,1000})")
 _QUOTED = lazy_compile(r"""(?<![^ ])["'](\S{8,100})["'] (?:[a-z]{1,12} ){0,5}\Z""")
 _ARGUMENT = lazy_compile(
-    r"""(?: --?[A-Za-z][a-z-]{0,30}[ =]|(?:export|\+) \w{1,40}=|(?:user\d{1,9}|admin|root)[:/%])["']?([^\s"'-]\S{7,400})"""
+    r"""(?: --?[A-Za-z][a-z-]{0,30}[ =]|(?:export|\+) \w{1,40}=|(?:user\d{1,9}|admin|root)[:/%]| admin |[?&][a-z]{1,20}=)["']?([^\s"'-]\S{7,400})"""
 )
+# A plain word or a number counts only right after a certain label, and at the end of its clause.
+_LABELLED = lazy_compile(
+    r"(?:(?i:passwor[dt]|passphrase|kennwort|secret|\bpin)(?: for \S{1,64})?(?: (?:is|was|now|set|reset|changed|to)){0,3}"
+    r"""|\b(?:PASS|AUTH)(?: \w{1,40})?):? ["']?([A-Za-z][a-z]{6,40}|\d{6,20})(?:["']|\.?\s*\]?$)""",
+    re.MULTILINE,
+)
+_LIKE_A_MESSAGE = lazy_compile(r".*(?:ed|ing|ble|ions?|ly|[ae]nts?|ory|ary|ity|ive|ure|ect|ete|ous|ies)")
 _URL_PATH = lazy_compile(r"""https?://[^\s/]{1,300}/([^\s"'<>]{8,1000})""")
 _WORD = lazy_compile(r"""(?:&amp;|[^\s"'`=:,;/\\|()\[\]{}<>])+""")
 _NOT_WORDS = lazy_compile(
@@ -54,12 +63,23 @@ def hinted_words_in(text: str) -> set[str]:
         for word in _words_of(path)
         if len(word) >= _MIN_KEY_LENGTH and not _PHRASE.fullmatch(word)
     )
-    return set(filter(_may_be_key, words))
+    return {*filter(_may_be_key, words), *_labelled_words(text)}
+
+
+def _labelled_words(text: str) -> Iterator[str]:
+    for _, begin, _ in _find_labels(_in_lower_case(text)):
+        match = _LABELLED.match(text, begin)
+        if match and not is_keyword(match[1]) and not _LIKE_A_MESSAGE.fullmatch(match[1]):
+            yield match[1]
+
+
+def _in_lower_case(text: str) -> str:
+    return text.encode("latin-1").lower().decode("latin-1")
 
 
 def _passages_at_hints(text: str) -> Iterator[str]:
     """Yield the words after each hint, and one in quotes before it."""
-    lower = text.encode("latin-1").lower().decode("latin-1")
+    lower = _in_lower_case(text)
     for _, begin, end in _find_hints(lower):
         if not _NO_HINT.search(lower, max(0, begin - _LONGEST_QUALIFIER), end):
             matches = _NEXT_WORDS.match(text, end), _QUOTED.search(text, max(0, begin - _LONGEST_LEAD), begin)

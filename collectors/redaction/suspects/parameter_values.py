@@ -39,6 +39,11 @@ _MOUNT_OPTION = lazy_compile(
     r"|resvport|serverino|user_xattr|(?:usr|grp|prj|[ugp])?quota|subtree_check|(?:root|all)_squash|crossmnt|remount-ro|ordered|krb5[ip]?|ntlm\w*)"
 )
 _PLAIN_PATH = lazy_compile(r"(?:[A-Z]:|/[a-z]{1,20}\d{0,2})(?:[/\\._-][A-Z]?[a-z]{1,20}\d{0,2})+[/\\]?")
+_QUERY_VALUE = lazy_compile(r"[?&][\w.-]{1,64}=([^&\s]+)")
+_SQL_STRING = lazy_compile(r"'([^']+)'")
+_NAMES_LOGIN = lazy_compile(r"(?i).*(?:conn|account|user|log[io]n|access|admin|db).*")
+_LOGIN = lazy_compile(r"^[\w.-]{1,64}[:/%]([^\s:/@]+)(?:@\S+)?$")
+_OTHER_WORD_FOR_SECRET = lazy_compile(r"pa?s*wo?r?d?|mdp|parol[ae]?|senha|clave|geheim\w*|haslo|heslo")
 _LONG_KEY = lazy_compile(r"[0-9a-fA-F-]{20,}")
 _LONGEST_VALUE = 8192
 
@@ -54,6 +59,8 @@ class Standing(Enum):
 def is_near_secret(name: str) -> bool:
     """Return whether a name suggests a secret, even with a typo."""
     words = words_of(name)
+    if words and _OTHER_WORD_FOR_SECRET.fullmatch(words[-1]):
+        return True
     is_misspelt = any(not is_keyword(word) and not _NEAR_SECRET.isdisjoint(deletion_variants(word)) for word in words)
     return bool(words) and (suggests_secret(name) or (is_misspelt and setting_kind(name) is SettingKind.UNKNOWN))
 
@@ -76,6 +83,10 @@ def suspect_parts(name: str, value: str, standing: Standing, known: KnownNames) 
         parts = [value] if standing is Standing.UNKNOWN and _LONG_KEY.fullmatch(value) else []
     else:
         parts = [*possible_keys_in(value)] if standing is Standing.UNKNOWN or " " in value else []
+    parts += _QUERY_VALUE.findall(value) if "://" in value else []
+    parts += _SQL_STRING.findall(value) if name.endswith(("sql", "query")) else []
+    if standing is Standing.UNKNOWN and _NAMES_LOGIN.fullmatch(name):
+        parts += _LOGIN.findall(value)
     pieces = (piece.strip(" :@,") for part in parts for piece in _REPLACED.sub("\n", part).split("\n"))
     return [piece for piece in pieces if not _is_harmless(piece, SettingKind.UNKNOWN, known)]
 

@@ -21,9 +21,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import MASKED
 from ha_report.files.sudo_arguments import Span
 
-_CANDIDATE = lazy_compile(
-    r"[a-z].{0,8}[A-Z]|[A-Z].{0,8}[a-z]|(?<![A-Za-z\d])(?=[A-Za-z\d]{12})[\da-fA-F]*[g-zG-Z]|[!$&^]"
-)
+_CANDIDATE = lazy_compile(r"[a-z].{0,8}[A-Z]|[A-Z].{0,8}[a-z]|\d[g-zG-SU-Y]|[g-zG-Z]\d{1,8}[A-Za-z]|[!$&^]")
 # Masks, quotes, tags, and the escapes of XML, JSON, rsyslog and terminals.
 _BREAK = lazy_compile(
     rf"{MASKED.pattern}|&(?:quot|apos|#x?\w{{1,6}});|(?:\x1b|#033|\\u001b)\[[\d;]{{0,12}}[mK]|#01[125]"

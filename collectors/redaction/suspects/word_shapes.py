@@ -22,11 +22,12 @@ _RARE_SIGNS = SYMBOLS + ";<=>)]}|`\\"
 _KNOWN_PART = lazy_compile(
     rf"{PSEUDONYM_WORD}|0x[0-9A-Fa-f]+|\d+(?:[kKMGT]i?B|[kMG]Hz|[kKMG]b(?:it|ps)|ms)|\d{{2,8}}T\d{{2,6}}Z?"
     r"|(?:en|wl|ib)(?:[Ppsfdnovi]{1,2}\d+)+|enx[0-9a-f]{12}|nvme[\dcnp]+|(?:TLS|SSL|NFS|SNMP|IP)v\d[a-z]*|lib[A-Z]?[a-z\d]+"
-    r"|\d*git[0-9a-f]+|sap[A-Z][A-Z\d]{2}|hdaudioC\dD\d|i6300ESB|PNP[0-9A-Fa-f]{4}|(?:oO0O)+[oO0]*"  # the last is the banner of Redis
+    r"|\d*git[0-9a-f]+|sap[A-Z][A-Z\d]{2}|hdaudioC\dD\d|[a-z][0-9a-f]{16,}|SyS|i6300ESB|PNP[0-9A-Fa-f]{4}|(?:oO0O)+[oO0]*"  # the last is the banner of Redis
 )
 _WORDS = r"(?:[A-Z][a-z]{2,20}[_.-]?){1,4}"
-_WITH_YEAR = lazy_compile(rf"({_WORDS})(?<![_.-])(?:19|20)\d\d")
-_WITH_NUMBER_OR_SYMBOL = lazy_compile(
+_WITH_NUMBER = lazy_compile(rf"({_WORDS})(?:(?<![_.-])\d{{3,6}}|[_.-](?:19|20)\d\d)")
+_PHRASE = lazy_compile(r"(?:[A-Z][a-z]{2,12}\d{0,2}[-.]){2,6}(?:[A-Z][a-z]{2,12}\d{0,4}|\d{2,4})")
+_WITH_SYMBOL_OR_123 = lazy_compile(
     rf"{_WORDS}(?:123\d*|[!#$%&*?@+]{{1,5}}\d{{2,6}}[A-Za-z]{{0,12}}[!#$%&*?]{{0,5}}|\d{{1,6}}[A-Za-z]{{0,12}}[!#$%&*?]{{1,5}}[A-Za-z\d]{{0,4}})"
     rf"|{_WORDS}[!#$%&*]{{1,5}}{_WORDS}\d{{1,6}}[!#$%&*?]{{0,5}}|[a-z]{{4,20}}(?:\d{{2,6}}[!$*]{{1,3}}|[!$]\d{{2,6}})"
 )
@@ -35,7 +36,7 @@ _UNSPEAKABLE = lazy_compile(r"^[^aeiouy]+$|[^aeiouy]{5}")
 _SHORTEST_WORD, _SHORTEST_UNLISTED_WORD = 3, 4
 _MIN_USES = 3  # of a pair of letters in the vocabulary
 _MIN_SWITCHES = 2
-_MIN_LENGTH_IN_ONE_CASE, _MIN_SWITCHES_IN_ONE_CASE = 12, 4
+_LONG_KEY, _MIN_SWITCHES_IN_ONE_CASE = 12, 4
 
 
 @lru_cache(1 << 14)
@@ -85,12 +86,18 @@ def looks_chosen(word: str) -> bool:
     """Return whether a word is built as people build passwords: Autumn2031!, or with digits for letters."""
     if len(word) < MIN_LENGTH or is_keyword(word):
         return False
-    if with_year := _WITH_YEAR.fullmatch(word):
-        return not is_keyword(with_year[1])
-    if _WITH_NUMBER_OR_SYMBOL.fullmatch(word):
+    if _WITH_SYMBOL_OR_123.fullmatch(word):
         return True
+    if with_number := _WITH_NUMBER.fullmatch(word):
+        return not is_keyword(with_number[1])
+    if _PHRASE.fullmatch(word):
+        return has_all_kinds(word) and sum(map(is_keyword, _PIECE.findall(word))) <= 1
     parts = [part for part in PART.findall(word) if not _KNOWN_PART.fullmatch(part) and not HEXADECIMAL.fullmatch(part)]
     signs = len(_DIGIT_AS_LETTER.findall(" ".join(parts))) + any(symbol in word for symbol in "!$&")
+    if any(symbol in word for symbol in "!$%&*^") and not any(map(_is_certainly_plain, PART.findall(word))):
+        return has_all_kinds(word)
+    if word.isalnum():
+        return signs >= _MIN_SWITCHES or (signs > 0 and is_doubtful(word))
     return word[0].isupper() and has_all_kinds(word) and signs >= _MIN_SWITCHES
 
 
@@ -111,16 +118,17 @@ def has_all_kinds(word: str) -> bool:
 def _is_certainly_plain(part: str) -> bool:
     if len(part) < _SHORTEST_UNLISTED_WORD:
         return False
-    return part.isdigit() or is_keyword(part) or (len(part) > _SHORTEST_UNLISTED_WORD + 1 and is_plain(part))
+    if part.isdigit() or is_keyword(part) or _KNOWN_PART.fullmatch(part):
+        return True
+    has_keyword = any(len(piece) >= _SHORTEST_UNLISTED_WORD and is_keyword(piece) for piece in _PIECE.findall(part))
+    is_steady = not has_all_kinds(part) or len(_SWITCH.findall(part)) < _MIN_SWITCHES
+    return len(part) > _SHORTEST_UNLISTED_WORD + 1 and is_plain(part) and (has_keyword or is_steady)
 
 
 def _is_key_in_one_case(part: str) -> bool:
     is_digest = HEXADECIMAL.fullmatch(part[_SHORTEST_UNLISTED_WORD:])  # perhaps with a prefix, as from git describe
-    return (
-        len(part) >= _MIN_LENGTH_IN_ONE_CASE
-        and not is_digest
-        and len(_SWITCH.findall(part)) >= _MIN_SWITCHES_IN_ONE_CASE
-    )
+    needed = _MIN_SWITCHES_IN_ONE_CASE + (len(part) < _LONG_KEY)
+    return len(part) >= MIN_LENGTH and not is_digest and len(_SWITCH.findall(part)) >= needed
 
 
 @lru_cache(8192)

@@ -23,7 +23,7 @@ _FREE_ATTRIBUTES = (
     "ticket",
 )
 _REPLACED = rf"iqn\.2000-01\.invalid|(?i:{PSEUDONYM_WORD})(?:\.example)?|{MASKED.pattern}|\b(?:[0-9a-f]{{0,4}}:){{2,7}}[0-9a-f]{{0,4}}\b"
-_WORD_OR_LONG_NUMBER = r"[^\W\d_]{3,}|[^\W\x00-\x7f]+|[0-9a-f]{8,}"
+_WORD_OR_LONG_NUMBER = r"\b(?=\w{8})(?:[A-Za-z]{1,2}\d+){2}\w*|[^\W\d_]{3,}|[^\W\x00-\x7f]+|[0-9a-f]{8,}"
 _USUAL_WORDS = frozenset("bin dev etc ext home lib mnt opt sbin srv tmp usr".split())
 
 

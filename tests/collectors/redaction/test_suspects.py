@@ -27,7 +27,8 @@ tried «Autumn2031!», «Heron#77x», «BlueHeron2031» and «Tr0mb0ne»
 tried «Welcome123» and «Heron_2031!» and «Gr33n-H3ron» and «P@ssw0rd1»
 tried «heron2031!» and «Herons4Ever!»
 sent live_«xKqZpWmRtYvB»
-got «x7k2m9q4w8z1p5» and «JB5WY3DPEH7K3PXP»
+typed «Her0nIsFlying» «Reiher4711» «Heron-Tulip-Marble9» «tr0mb0ne9» «k7x2m9q4»
+got «jQUECE8!G2FGTSHI» and «x7k2m9q4w8z1p5» and «JB5WY3DPEH7K3PXP»
 """
 ORDINARY = """
 grpStonith1 prmDummy2_monitor_10000 rsc_SAPHanaTopology_HA1_HDB00 ocf::heartbeat:IPv6addr SAPStartSrv_EN2
@@ -37,6 +38,9 @@ ds:UpToDate/DUnknown WFBitMapS StandAlone PostgreSQL15 TLSv1.3 ECDHE-RSA-AES256-
 Zk2Lw9-sBv4-TnEo-0Rg5-Yh8U-m1x9-Jq7dPZ /dev/disk/by-id/ata-Disk_S3Z9Nb0K12 /var/lib/pacemaker/cib/cib.Zk2Lw9
 ******~kqzv12 host1x2 fail-count-prmDummy1#start_0 OCF_RESKEY_CRM_meta_timeout=20000
 Performing key=9:13:0:28084cbd-c3ba-43e2-ab90-569b4835e260 op=shop_start_0
+the password is deprecated
+the password is incorrect
+checksum h0f1e2d3c4b5a69780f1e2d3c
 container 0f1e2d3c4b5a69780f1e2d3c exited
 Token has not been received in 2250 ms; key file /etc/shop/tls2031.pem; login failed: ORA-01017 AADSTS700016
 """
@@ -50,6 +54,9 @@ logging in as user1 with «heron2031»
 '«tulip_h3ron»' is not a valid password
 + PANEL=«tulips4ever»
 connecting with user1:«tulips4ever»
+the new password is «marigold»
+the PIN was «83920174».
+ftp> PASS «marigold»
 POST https://host1/ping/«28084cbd-c3ba-43e2-ab90-569b4835e260» failed
 """
 PARAMETERS = [
@@ -65,6 +72,10 @@ PARAMETERS = [
     ("options", "rw,noatime,_netdev,vers=4.1,k=«marigold»", Standing.DECLARED),
     ("options", "rw,noatime,«marigold»", Standing.DECLARED),
     ("tuning", "-q «marigold»", Standing.UNKNOWN),
+    ("pwrd", "«marigold»", Standing.UNKNOWN),
+    ("connect", "shop/«marigold»@db", Standing.UNKNOWN),
+    ("monitor_sql", "select decrypt(a, '«marigold»')", Standing.DECLARED),
+    ("statusurl", "http://localhost/status?t=«marigold»&format=json", Standing.DECLARED),
     ("pgdb", "marigold77", Standing.DECLARED),
     ("login", "user1", Standing.DECLARED),
     ("auth", "md5", Standing.DECLARED),
