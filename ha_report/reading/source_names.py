@@ -9,7 +9,7 @@ from ha_report.cluster.grouping import grouped
 
 def distinct_names(sources: Iterable[str], base_name: Callable[[str], str]) -> dict[str, str]:
     """Return the base name of each source; if several share it, with the directories in which their paths differ."""
-    names = {}
+    names: dict[str, str] = {}
     for name, namesakes in grouped(sources, base_name).items():
         paths = [Path(source).absolute().parent.resolve() / name for source in namesakes]
         common = os.path.commonpath([path.parent for path in paths])
