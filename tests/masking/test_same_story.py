@@ -19,6 +19,8 @@ BUNDLES = [
     for name, folder in (FOLDERS | STAGED).items()
     if any(any(folder.glob(pattern)) for pattern in ("*.tar*", "*.t?z", "**/cib.xml"))
 ]
+# Its weight rests on two addresses that differ in one digit, which their pseudonyms do only by chance.
+LESS_CERTAIN = "address-outside-network"
 KNOWN = listed_in("known_masking_differences.txt")
 
 
@@ -44,7 +46,8 @@ def story(diagnosed, names):
         rows.append(("incident", incident.number, incident.span, incident.lasts))
         rows += [("trouble", incident.number, fact.kind, real(fact.node)) for fact in incident.troubles]
         rows += [("outage", incident.number, real(each.service), each.length) for each in incident.outages]
-    rows += [("cause", *cause, real(resource), real(node)) for *cause, resource, node in diagnosed.conclusions]
+    for rule, symptom, *weight, resource, node in diagnosed.conclusions:
+        rows.append(("cause", rule, symptom, real(resource), real(node), *(() if rule == LESS_CERTAIN else weight)))
     return Counter(rows)
 
 
