@@ -58,12 +58,6 @@ def steps_to_start_other_nodes(data: ClusterData, missing: Sequence[str]) -> Ste
             ),
             LINKS.on(Place.EACH_NODE),
         ),
-        Step.caution(
-            Phrase(
-                'Do not end the wait with "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1" unless the missing nodes'
-                " cannot come back, and you have made sure that they are powered off."
-            )
-        ),
     )
 
 
