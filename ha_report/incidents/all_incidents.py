@@ -37,7 +37,12 @@ from ha_report.incidents.planned_work import (
     return_before,
     unmanaged_periods,
 )
-from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure, decision_to_strand
+from ha_report.incidents.recorded_reasons import (
+    aborting_change,
+    aborting_failure,
+    decision_to_strand,
+    lost_prerequisite,
+)
 from ha_report.incidents.repeated_losses import split_at_recoveries
 from ha_report.incidents.service_downtime import service_outages
 from ha_report.incidents.trouble_pieces import TroublePiece, outage_piece, trouble_pieces
@@ -342,7 +347,7 @@ def _stops_without_node(data: ClusterData, outage: ServiceOutage, request: Fact)
         if request.resource and is_meant_to_stop(data, outage, request, order_of(fact)):
             continue  # it stopped with what was disabled; the phases show any wait after that
         restarted_us = fact.end.earliest_us if fact.end else None
-        if restarted_us and decision_to_strand(data, fact):
+        if restarted_us and (decision_to_strand(data, fact) or (request.resource and lost_prerequisite(data, fact))):
             yield order_of(fact), restarted_us
 
 

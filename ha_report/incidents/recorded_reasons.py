@@ -41,3 +41,11 @@ def decision_to_strand(data: ClusterData, stop: Fact) -> StopDecision | None:
         return None
     has_no_node = decision.plan.reason_text.startswith(("node availability", "no quorum"))
     return decision if decision.plan.operation == "Stop" and has_no_node else None
+
+
+def lost_prerequisite(data: ClusterData, stop: Fact) -> bool:
+    """Say whether the scheduler stopped a resource for good, because one that must start first could not run."""
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    if decision is None or stop.resource in multi_node_resources(data):
+        return False
+    return decision.plan.operation == "Stop" and decision.plan.reason_text.startswith("unrunnable")

@@ -203,3 +203,10 @@ def test_a_standby_counts_from_its_last_beginning(tmp_path):
     (tmp_path / "messages").write_text(log)
     (tmp_path / "status.txt").write_text(status("Node blue: standby\nOnline: [ red ]", WEB.format("Started red")))
     assert "blue has been in standby since some time between 08:10:00 and 09:30:00" in diagnosed(tmp_path)[0].title
+
+
+def test_a_colocation_with_a_disabled_resource_is_not_called_an_order(tmp_path):
+    configuration = PRIMITIVES.format(db=" meta target-role=Stopped") + "colocation together inf: web db\n"
+    shown = status(resources=WEB.format("Stopped") + DB.format("Stopped"))
+    first = findings(tmp_path, crm=configuration, status=shown)[0]
+    assert first.title == "web is not started: a colocation requires db, which is disabled"

@@ -6,7 +6,7 @@ Sources: Pacemaker Explained, on target-role, is-managed, maintenance-mode, stan
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.constraint_graph import ConstraintEdge, constraints_on
+from ha_report.cluster.config.constraint_graph import ConstraintEdge, constraints_on, is_linked
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.grouping import grouped
@@ -221,6 +221,8 @@ def _disabled_finding(data: ClusterData, name: str, setting: ManualSetting, edge
             words = {"constraint": constraint.id or constraint.text, "resource": dependent}
             sentences.append(Phrase("The constraint {constraint} keeps {resource} from starting without it.", **words))
         why, cause = Phrase("{name}, which must run first, is disabled", name=name), Phrase.joined(sentences)
+        if constraints and not any(is_linked(data, "order", edge.dependent, name) for edge in dependents):
+            why = Phrase("a colocation requires {name}, which is disabled", name=name)
         evidence += quotes(data, [constraint.source for constraint, _ in constraints])
         return not_started_finding(data, [edge.dependent for edge in dependents], why, cause, evidence, setting.remedy)
     service_names = {
