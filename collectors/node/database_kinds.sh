@@ -7,7 +7,7 @@
 
 # PostgreSQL 10 and later.  Neither the text of a query nor the name of a client leaves the server.
 postgresql_query="SELECT 'replay_paused ' || pg_is_wal_replay_paused() WHERE pg_is_in_recovery()
-UNION ALL SELECT 'waiting_commit ' || pid || ' ' || floor(extract(epoch FROM query_start))
+UNION ALL SELECT 'waiting_commit ' || pid || ' ' || floor(extract(epoch FROM query_start)) || concat(' ', backend_xid)
   FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query_start < now() - interval '3 s'
 UNION ALL SELECT 'replica ' || state || ' ' || sync_state || ' ' || application_name FROM pg_stat_replication"
 

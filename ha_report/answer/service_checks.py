@@ -10,6 +10,8 @@ from ha_report.cluster.model.core import base_name
 from ha_report.common.translation import Phrase
 from ha_report.evidence.unnoticed.all_faults import unnoticed_faults
 from ha_report.evidence.unnoticed.model import PAUSES
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind, ids_of
 from ha_report.history.nodes.database_samples import database_looks
 from ha_report.history.service_state_model import ServiceState
 from reports.summary.answer_data import StateLine
@@ -19,11 +21,15 @@ from reports.text.formatting import list_text
 def ailing_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     """Yield the instances that run, but do not or may not do their work."""
     if failing := [each[:2] for each in state.ailing if each.stops_clients]:
-        yield StateLine("bad", Phrase("Running, but failing its clients"), _instances_text(failing))
+        yield StateLine(
+            "bad", Phrase("Running, but failing its clients"), _instances_text(failing), _run_ids(data, failing)
+        )
     if doubtful := [each[:2] for each in state.ailing if not each.stops_clients]:
-        yield StateLine("doubtful", Phrase("Running, but may not work"), _instances_text(doubtful))
+        yield StateLine(
+            "doubtful", Phrase("Running, but may not work"), _instances_text(doubtful), _run_ids(data, doubtful)
+        )
     if paused := [instance for instance, fault in unnoticed_faults(data).items() if fault.ailment in PAUSES]:
-        yield StateLine("doubtful", Phrase("Replay paused"), _instances_text(paused))
+        yield StateLine("doubtful", Phrase("Replay paused"), _instances_text(paused), _run_ids(data, paused))
 
 
 def all_clear_basis(data: ClusterData) -> str:
@@ -49,7 +55,7 @@ def unasked_lines(data: ClusterData) -> Iterator[StateLine]:
     unasked = [instance for instance, result in results.items() if result.startswith("unasked: ")]
     for result, instances in grouped(unasked, results.__getitem__).items():
         text = Phrase("{names} ({reason})", names=_instances_text(instances), reason=result.removeprefix("unasked: "))
-        yield StateLine("plain", Phrase("Not looked at"), text)
+        yield StateLine("plain", Phrase("Not looked at"), text, _run_ids(data, instances))
 
 
 def _instances_text(instances: Iterable[tuple[str, str]]) -> str:
@@ -61,3 +67,9 @@ def _instances_text(instances: Iterable[tuple[str, str]]) -> str:
         ),
         "; ",
     )
+
+
+def _run_ids(data: ClusterData, instances: Iterable[tuple[str, str]]) -> tuple[str, ...]:
+    """Return the id of the last run of each instance."""
+    runs = {(run.resource, run.node): run for run in facts_of(data, FactKind.RAN)}
+    return ids_of(*(runs.get(instance) for instance in instances))

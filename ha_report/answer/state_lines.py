@@ -241,7 +241,9 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
     elif state.hidden:
         yield StateLine("doubtful", LABELS["down"], _hidden_text(state))
     elif pending := [request.base_resource for request, _ in operations_under_way(data) if request.operation == "stop"]:
-        yield StateLine("doubtful", Phrase("Being stopped"), list_text(list(dict.fromkeys(pending))))
+        yield StateLine(
+            "doubtful", Phrase("Being stopped"), list_text(list(dict.fromkeys(pending))), _running_fact_ids(data)
+        )
     elif state.in_doubt:
         yield _doubt_line(data, state.in_doubt)
     elif state.fence_devices_down:

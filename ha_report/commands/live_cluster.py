@@ -11,7 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import screen
 from ha_report.commands.login_options import Login
 from ha_report.commands.status_queries import LiveState, last_fencings, live_state, state_of_quorate_peer
-from ha_report.commands.status_scope import Scope, has_absent_node, lost_nodes, needs_look_at_nodes, scope_of
+from ha_report.commands.status_scope import Scope, has_absent_node, lost_nodes, scope_of
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import temporary_folder
@@ -71,7 +71,7 @@ def live_cluster_data(
         if live.is_own_view:
             live = stack.enter_context(state_of_quorate_peer(folder, live)) or live
         data, problems = live.data, live.problems
-        if asked or data.failed_operations or has_absent_node(data) or needs_look_at_nodes(data):
+        if asked or data.failed_operations or has_absent_node(data):
             scope = logs_scope(folder, login, live, asked)
             try:
                 data, problems, _ = stack.enter_context(collected_logs(folder, login, scope, live.cib, zone))

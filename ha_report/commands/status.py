@@ -95,8 +95,9 @@ def _examine(
             return _from_logs(folder, login, asked, None, view, choice)
         if asked.begin is None and choice is None:
             view = view._replace(asked_us=live.time_us)
-        if view.asked_us and asked.ask_databases and not _needs_logs(live):
+        if view.asked_us and asked.ask_databases and not _needs_logs(live, view):
             live = open_files.enter_context(with_database_answers(folder, live))
+            asked = asked._replace(ask_databases=has_suspect_answer(live.data))
         if view.asked_us and (healthy := _healthy_answer(live, view)):
             note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
             return _with_note(healthy, note, view), live.problems
@@ -142,14 +143,15 @@ def _with_later_state(folder: Path, first: LiveState, answer: Printout, view: Vi
     return answer
 
 
-def _needs_logs(live: LiveState) -> bool:
-    return bool(live.data.failed_operations) or live.is_own_view or needs_look_at_nodes(live.data)
+def _needs_logs(live: LiveState, view: ViewOptions) -> bool:
+    is_unsure = needs_look_at_nodes(live.data, if_pending=view.form not in ("nagios", "prometheus"))
+    return bool(live.data.failed_operations) or live.is_own_view or is_unsure
 
 
 def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:
     """Return the answer if the CIB shows nothing wrong: by default, only the state and the headline."""
     data = live.data
-    if _needs_logs(live) or has_suspect_answer(data):
+    if _needs_logs(live, view) or has_suspect_answer(data):
         return None
     findings = findings_of(data)
     if view.form not in ("nagios", "prometheus") and may_overwrite_copy(data, findings):

@@ -39,7 +39,10 @@ def with_database_answers(folder: Path, live: LiveState) -> Iterator[LiveState]:
 
 
 def _unreached(resources: Iterable[str]) -> bytes:
-    sections = (f"==> {resource}\nresult unasked: no access as root\n" for resource in resources)
+    sections = (
+        f"==> {resource}\nresult unasked: nothing came from the node; that needs ssh and root\n"
+        for resource in resources
+    )
     return "".join(["# ha-report: databases\n", *sections]).encode()
 
 

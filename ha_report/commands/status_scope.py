@@ -35,9 +35,11 @@ def has_absent_node(data: ClusterData) -> bool:
     return not all(node.is_active for node in data.nodes)
 
 
-def needs_look_at_nodes(data: ClusterData) -> bool:
+def needs_look_at_nodes(data: ClusterData, *, if_pending: bool = True) -> bool:
     """Say whether a CIB cannot vouch for a service, as it is not managed or an operation of it is pending."""
-    unsure = (row for row in data.resources if (row.runs and row.managed is False) or row.role in OPERATIONS_BY_ROLE)
+    unsure = [row for row in data.resources if row.runs and row.managed is False]
+    if if_pending:
+        unsure += [row for row in data.resources if row.role in OPERATIONS_BY_ROLE]
     return any(is_user_service(data, base_name(row.id)) for row in unsure)
 
 

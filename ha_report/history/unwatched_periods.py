@@ -1,7 +1,10 @@
-"""When the logs show a resource in maintenance or unmanaged, wherever that was set."""
+"""When the logs show a resource in maintenance or unmanaged, wherever that was set.
+
+The history is built from this, so nothing here may ask for the last state.
+"""
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
-from ha_report.cluster.config.constraint_graph import name_and_parent_names
+from ha_report.cluster.config.lookups import parents_of
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import FALSE, TRUE
 from ha_report.history.coverage.spans import merge_spans
@@ -26,7 +29,7 @@ def unwatched_periods(data: ClusterData, resource: str, node: str) -> list[Windo
     """Return the periods of a resource on a node, in order of time and without overlaps."""
     switched = list(cluster_maintenance(data))
     for setting, values in _SETTINGS.items():
-        for name in name_and_parent_names(data, resource):
+        for name in (resource, *(parent.id for parent in parents_of(data, resource))):
             switched += switched_on_periods(
                 switches_in_changes(changes_of_setting(data, setting).get(name, ()), values)
             )

@@ -9,6 +9,7 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.evidence.unnoticed.model import Ailment, UnnoticedFault
 from ha_report.history.nodes.database_samples import DatabaseLook, Sample
 
+_STILL_FULL = 0.95  # of the connections
 # A value that is a fault by itself.
 _BAD_VALUES = (
     ("aof_last_write_status", "err", Ailment.CANNOT_SAVE),
@@ -23,7 +24,7 @@ def sampled_faults(look: DatabaseLook, peers: Mapping[str, DatabaseLook]) -> Ite
     for name, value, ailment in _BAD_VALUES:
         if line := look.lasting(name).get(value):
             yield UnnoticedFault(ailment, (line,))
-    if "full" in look.lasting("result") and look.growth("connections") >= 0:
+    if _stays_full(look):
         yield UnnoticedFault(Ailment.NO_SLOTS, look.last.proof("connections", "result"))
     yield from _stuck_processes(look)
     if "master" in look.lasting("role"):
@@ -32,6 +33,14 @@ def sampled_faults(look: DatabaseLook, peers: Mapping[str, DatabaseLook]) -> Ite
         asking = {node: line for node, peer in peers.items() if (line := _request_for_pause(peer))}
         proof = (*asking.values(), *look.last.proof("wsrep_flow_control_active"))
         yield UnnoticedFault(Ailment.FLOW_CONTROL, proof, culprit=next(iter(asking), ""))
+
+
+def _stays_full(look: DatabaseLook) -> bool:
+    """Say whether a server was full or stuck at first, and then full.  A few clients always come and go."""
+    first, last = look
+    was_bad = first.text("result") in ("full", "silent") or bool(first.text("waiting_commit"))
+    is_full = last.text("result") == "full" and last.number("connections") >= _STILL_FULL * first.number("connections")
+    return first is not last and was_bad and is_full
 
 
 def _request_for_pause(look: DatabaseLook) -> Evidence | None:

@@ -104,3 +104,8 @@ def with_descendants(data: ClusterData, node: str, pids: Iterable[int]) -> list[
 def processes_of(data: ClusterData, resource: str, node: str) -> list[ListedProcess]:
     """Return the processes of a resource on a node."""
     return with_descendants(data, node, needs_of(data, node, resource).pids)
+
+
+def running_programs(data: ClusterData, node: str) -> list[str]:
+    """Return the names of a node's programs; none if its list of processes is not from our collector."""
+    return [process.program for process in _processes(data, node).values()]

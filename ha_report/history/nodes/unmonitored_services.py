@@ -19,7 +19,7 @@ from ha_report.cluster.nodes.unit_setup import unit_name, unit_on, with_unit_nam
 from ha_report.cluster.time_tolerances import LONGEST_OPERATION, ONE_COLLECTION, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.model import RUNNING_STATES, Observation, PeriodCause, State
-from ha_report.history.nodes.last_look import is_current, process_lines
+from ha_report.history.nodes.last_look import is_current, process_lines, running_programs
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import is_later, last_of
 from ha_report.history.unwatched_periods import has_unwatched_periods, unwatched_periods
@@ -196,5 +196,6 @@ class _Instance:
         has_server = self._program and (agent_type(self._agent) != "galera" or role == "Promoted")
         if not has_server or not (lines := process_lines(self._data, self._node)):
             return None
-        runs = any(re.search(rf"(?<![\w-])(?:{self._program})(?![\w-])", line.text) for line in lines)
+        texts = running_programs(self._data, self._node) or [line.text for line in lines]
+        runs = any(re.search(rf"(?<![\w-])(?:{self._program})(?!\w)", text) for text in texts)
         return Sighting(time_us, runs, Source(lines[0].file, lines[0].line), is_exact=False)

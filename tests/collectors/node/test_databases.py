@@ -111,3 +111,13 @@ def test_the_exact_queries_are_documented(page):
     postgresql, galera = re.findall(r'_query="([^"]+)"', (ROOT / "collectors/node/database_kinds.sh").read_text())
     assert postgresql in (ROOT / page).read_text()
     assert galera in (ROOT / page).read_text()
+
+
+def test_psql_cannot_prompt_and_runs_under_a_time_limit(node):
+    text, [call] = node.ask("pgsql", "echo replica $(cat /proc/$PPID/comm)")
+    assert call.startswith("-X -w -A -t -h /run/made-up -p 5433 ")
+    assert "replica timeout" in text
+
+
+def test_a_client_runs_as_the_owner_of_its_server(node):
+    assert node.run("cd /; query_limit_s=60; run_client nobody X '' id -un") == "nobody\n"

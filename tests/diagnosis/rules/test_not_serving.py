@@ -18,6 +18,7 @@ FAULTS = {
     "aof_last_write_status err": "it cannot save its data",
     "role master; min_slaves_good_slaves 0": "no replica follows",
     HELD_UP: "Flow control holds up all writes to db: red does not apply them",
+    "wsrep_flow_control_active true": "longest wsrep_local_recv_queue",
     "wsrep_ready OFF": "refuses queries",
 }
 SERVER, WAITING = ("Ss", "/usr/bin/postgres"), ("Ss", "postgres: a a [local] COMMIT waiting for 0/1")
@@ -101,3 +102,8 @@ def test_a_setting_pauses_the_replay_until_the_next_start(tmp_path):
     assert "max_connections is 50 there, but 90" in cluster.having(service_logs=server_log(TOO_LOW)).says()
     ready = "10:04:30.000 UTC [8] LOG:  database system is ready to accept read-only connections"
     assert "paused" not in cluster.having(service_logs=server_log([*TOO_LOW, ready])).says()
+
+
+@pytest.mark.parametrize("first", ["waiting_commit 7 1", "result silent", "result full; connections 98"])
+def test_a_server_that_ends_up_full_gets_no_all_clear(tmp_path, first):
+    assert "no connection slot left" in GreenCluster(tmp_path).answering(first, "result full; connections 97").says()

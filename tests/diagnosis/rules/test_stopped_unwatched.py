@@ -45,7 +45,7 @@ def test_the_state_of_the_unit_overrules_a_log_that_lacks_its_start(tmp_path):
     )
 
 
-@pytest.mark.parametrize(("program", "is_down"), [("/usr/bin/postgres", False), ("/sbin/init", True)])
+@pytest.mark.parametrize(("program", "is_down"), [("/usr/bin/postgres", False), ("vim /etc/postgres/a.conf", True)])
 def test_a_server_is_judged_by_its_process(tmp_path, program, is_down):
     cluster = GreenCluster(tmp_path, state=UNMANAGED, group="maintenance=true").having(**processes(("Ss", program)))
     assert cluster.says().startswith("Down now") == is_down

@@ -25,6 +25,7 @@ LOCK = "==> waits db stop\nlock 5 flock 08-01-7\n==> holders 08-01-7\n"
         ),
         (f"{LOCK}70 db - /run/a", "which db (pid 70) holds", "Make db (pid 70) on red let go of /run/a."),
         ("==> waits db stop\nconnection 5 curl 9 192.0.2.7 443", "192.0.2.7 does not answer on port 443", "firewall"),
+        (f"{LOCK}6 corosync corosync.service /run/a", "corosync.service holds", "let go of"),
         ("==> users db\n6 bash - /srv/a", "bash (pid 6) keeps /srv/a busy", "$ kill 6"),
         ("==> waits other stop\nconnection 5 curl 9 192.0.2.7 443", "on red (cause not known)", "log"),
     ],

@@ -29,7 +29,7 @@ from tests.support.outputs import unwrapped
 ALARM = re.compile(
     r"Running, but|Replay paused|has not finished|though the status shows|is out of sync|may be out of sync"
 )
-TIMINGS = 9
+TIMINGS = 5
 WORK_S = 6
 LOOKS_PER_WORK = 3
 

@@ -48,7 +48,7 @@ def unwatched_stop_findings(data: ClusterData) -> Iterator[Finding]:
 def _steps(data: ClusterData, stop: UnwatchedStop, holds: Sequence[Hold]) -> Iterator[Step]:
     sentence = Phrase(
         "Once the work on {resource} is finished, hand it back to the cluster, which then recovers it,"
-        " and restarts whatever depends on it:",
+        " and interrupts whatever depends on it:",
         resource=stop.resource,
     )
     commands = [command for hold in holds for command in hold.commands]

@@ -143,8 +143,10 @@ def _no_replica(instance: _Instance) -> Cause:
 
 def _flow_control(instance: _Instance) -> Cause:
     title = Phrase("Flow control holds up all writes to {resource}", **instance.words)
-    if instance.fault.culprit:
-        title = with_reason(title, Phrase("{node} does not apply them", node=instance.fault.culprit))
+    if instance.fault.culprit != instance.node:
+        search = Phrase("Find the member with the longest wsrep_local_recv_queue:")
+        return _cause(title, Step.search(search, instance.command(databases.GALERA_STATUS)), is_known=False)
+    title = with_reason(title, Phrase("{node} does not apply them", node=instance.fault.culprit))
     sentence = Phrase(
         "Look for a session that holds a lock on {node}, such as a backup's, and end it:", **instance.words
     )
@@ -181,7 +183,7 @@ def _setting_too_low(instance: _Instance) -> Cause:
         with_reason(_pause_clause(instance), Phrase("{setting} is {value} there, but {limit} on the primary", **words)),
         Step.run(Phrase("Set {setting} to {limit} on {node}:", **words), change),
         Step.run(
-            Phrase("Restart {resource} on {node} alone. Synchronous commits may wait meanwhile:", **words),
+            Phrase("Restart {resource} on {node} alone. That interrupts its readers, and may delay commits:", **words),
             *restart(instance.data, outermost_resource(instance.data, instance.resource), instance.node),
         ),
         details=Phrase("This standby applies no more changes, and would shut down if it were promoted."),

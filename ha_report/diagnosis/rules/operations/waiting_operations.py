@@ -7,6 +7,7 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.service_needs import needs_by_resource
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
 from ha_report.common.reasons import with_reason
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import unread_log_steps
@@ -19,9 +20,12 @@ from ha_report.history.nodes.last_look import with_descendants
 from ha_report.history.nodes.pending_waits import Holder, PendingWait, wait_of
 from ha_report.history.pending_operations import operations_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.logs.reader.message import CLUSTER_PROGRAMS
 from ha_report.results.command import Command
 from ha_report.results.finding import Claim, Depth, Finding, StateAtEnd
 from ha_report.results.step import Step, StepKind
+
+_VITAL = lazy_compile(rf"{CLUSTER_PROGRAMS}|sbd|dlm|drbd|booth|c?lvm|multipathd|iscsid|watchdog|systemd|dbus|ssh")
 
 
 @rule("operation-waits")
@@ -75,13 +79,19 @@ def _step(data: ClusterData, node: str, wait: PendingWait) -> Step:
         )
         return Step(sentence, kind=StepKind.WORKAROUND)
     words = {"holder": _name_of(wait.holders), "node": node}
-    managed = {1, *(pid for needs in needs_by_resource(data, node).values() for pid in needs.pids)}
-    if any(holder.pid in managed for holder in wait.holders):
+    if _has_vital_holder(data, node, wait.holders):
         sentence = Phrase("Make {holder} on {node} let go of {path}.", path=wait.holders[0].path, **words)
         return Step(sentence, kind=StepKind.WORKAROUND)
     sentence = Phrase("Let {holder} finish on {node}. If it is stuck, and its work can be repeated, end it:", **words)
     commands = tuple(command.on(node) for command in _ending_commands(data, node, wait.holders))
     return Step(sentence, commands, kind=StepKind.WORKAROUND)
+
+
+def _has_vital_holder(data: ClusterData, node: str, holders: Sequence[Holder]) -> bool:
+    """Say whether one belongs to a resource, to the cluster's own software, or to the system."""
+    pids = {pid for needs in needs_by_resource(data, node).values() for pid in needs.pids}
+    pids |= {1, *(process.pid for process in with_descendants(data, node, pids))}
+    return any(each.pid in pids or _VITAL.match(each.program) or _VITAL.match(each.unit or "") for each in holders)
 
 
 def _ending_commands(data: ClusterData, node: str, holders: Sequence[Holder]) -> Iterator[Command]:
