@@ -156,13 +156,13 @@ def _offer(data: ClusterData, present: Sequence[str], missing: Sequence[str]) ->
 def _commands(data: ClusterData, missing: Sequence[str], votes: int | None) -> Iterator[Command]:
     """The nodes are confirmed off first: with quorum, the cluster would try to fence them, and might power them on."""
     if runs_pacemaker(data):
-        for node in missing or [None]:
+        for node in missing or [""]:
             yield _commented_out("stonith_admin --confirm", "pacemaker", node, "NODE")
     yield _commented_out(f"{_vote_command(data)}", "system", str(votes) if votes else None, "VOTES")
 
 
 def _commented_out(command: str, tool: Tool, value: str | None, blank: str) -> Command:
     action = Action(Verb.CHANGE_CLUSTER, name=command, value=value)
-    if value is None:  # outputs comment out every command with a blank
+    if not value:  # outputs comment out every command with a blank
         return Command(f"{command} {blank}", tool, action, "destroys", blanks=(blank,))
     return Command(f"# {command} {quote(value)}", tool, action, "destroys")
