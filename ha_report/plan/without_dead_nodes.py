@@ -1,6 +1,6 @@
 """Offers to run without nodes that stay dead, where the rest waits for them or has no majority.
 
-This is the only advice that weakens safety, so its commands are commented out, and any sign of life withholds it.
+This is the only advice that weakens safety, so its commands are commented out, and signs of life withhold it.
 Sources: `are_we_quorate()` in exec/votequorum.c of corosync, where wait_for_all also ends once the expected votes are
 present; `quorum_unblock_cmd()` of pcs, for the order of the commands; cman_tool(8).
 """
@@ -26,6 +26,7 @@ from ha_report.history.nodes.node_views import last_views, separate_memberships,
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known, partitions
 from ha_report.knowledge.actions import Action, Place, Tool, Verb
 from ha_report.plan.procedures import started_nodes
+from ha_report.plan.signs_of_isolation import may_be_isolated
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding, Topic
 from ha_report.results.step import Purpose, Step
@@ -45,7 +46,7 @@ def with_way_without_dead_nodes(
     missing = [node for node in nodes if node not in present and (present or current_away_periods(data, node))]
     if _may_be_split(data, present, findings) or any(_shows_life(data, node) for node in missing):
         return steps
-    if has_node_list(data) and not (present and missing):
+    if may_be_isolated(data, len(present)) or (has_node_list(data) and not (present and missing)):
         return steps
     offer = _offer(data, present, missing)
     for index, step in enumerate(steps):

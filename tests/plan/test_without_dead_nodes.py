@@ -13,6 +13,19 @@ May  4 09:59:00 red corosync[7]:  [TOTEM ] A new membership (1.2a) was formed. M
 May  4 09:59:00 red corosync[7]:  [TOTEM ] Failed to receive the leave message. failed: 2
 May  4 09:59:00 red corosync[7]:  [QUORUM] This node is within the non-primary component and will NOT provide any services.
 """
+LINK_UP = "May  4 09:59:50 red corosync[7]:  [KNET  ] rx: host: 2 link: 0 is up\n"
+NO_DEVICE_VOTE = """\
+Quorum information
+Quorate:          No
+Votequorum information
+Expected votes:   4
+Total votes:      1
+Flags:            Qdevice
+Membership information
+    Nodeid      Votes    Qdevice Name
+         1          1   A,NV,NMW red (local)
+         0          0            Qdevice (votes 1)
+"""
 
 
 def status(online="red", offline="blue green", stack="corosync", quorum="WITHOUT"):
@@ -55,8 +68,28 @@ def test_the_commands_are_commented_out_and_follow_the_check(tmp_path, text, com
         [status(), WAITING.replace("red", "blue")],
         [WAITING, WAITING.replace("red", "blue")],
         [status(), "May  4 09:59:58 red corosync[7]:  [TOTEM ] Digest does not match\n"],
+        [status(), "May  4 09:58:56 red kernel: e1000e: eth1 NIC Link is Down\n" + LOST],
+        [
+            status(),
+            LOST
+            + "May  4 09:59:20 red sbd[5]: notice: servant_md: Received command reset from blue on disk /dev/sdb\n",
+        ],
+        [status(), LOST + LINK_UP],
+        [status(), NO_DEVICE_VOTE],
     ],
-    ids=["quorate", "Heartbeat", "its status", "DRBD", "its log", "both wait", "its packets"],
+    ids=[
+        "quorate",
+        "Heartbeat",
+        "its status",
+        "DRBD",
+        "its log",
+        "both wait",
+        "its packets",
+        "card",
+        "sbd",
+        "knet",
+        "device",
+    ],
 )
 def test_the_step_is_withheld(tmp_path, texts):
     output = shown(tmp_path, *texts)
