@@ -194,7 +194,8 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     if has_no_history and is_from_last_status:
         return None
     begin = Bounds(first.span[0], first.time_us)  # an open lower bound is worded as "or earlier"
-    if first.begin.latest_us is None and first.stop_cause is StopCause.LOST_NODE and first.follows:
+    is_last_sign_of_life = first.begin.latest_us is None and first.stop_cause is StopCause.LOST_NODE
+    if is_last_sign_of_life and first.follows:
         begin = begin._replace(latest_us=last_of(first.time_us, fact_with_id(data, first.follows).time_us))
     return min(_failures_before(data, facts, first), default=begin)
 

@@ -5,7 +5,7 @@ The log and the saved CIB of a node that has left show nothing of what the other
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.coverage.last_witness import last_witness_left_us
+from ha_report.history.last_witness import last_witness_left_us
 from ha_report.history.time_bounds import Bounds, last_of
 
 _KINDS_OTHER_NODES_CAN_END = (

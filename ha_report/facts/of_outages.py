@@ -17,13 +17,12 @@ from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_fin
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import StopCause
 from ha_report.facts.unseen_before_loss import split_at_loss, trouble_after_doubt, unplanned_absences
-from ha_report.history.coverage.last_witness import last_witness_left_us
-from ha_report.history.coverage.operations import are_unlogged_nodes_stopped, unlogged_spans
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import cluster_nodes
+from ha_report.history.last_witness import last_witness_left_us
 from ha_report.history.model import PeriodCause, begin_order
 from ha_report.history.periods import history_of
 from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of, meant_to_run_until
@@ -38,6 +37,7 @@ from ha_report.history.time_bounds import (
     within,
 )
 from ha_report.history.transitions import decision_to_stop
+from ha_report.history.unlogged_operations import are_unlogged_nodes_stopped, unlogged_spans
 from ha_report.history.unobserved_runs import is_observed, may_have_run_until
 
 

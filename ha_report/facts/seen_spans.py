@@ -9,11 +9,11 @@ from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.specifics import StopCause
-from ha_report.history.coverage.operations import long_gaps, nodes_with_blind_spans
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.coverage.spans import SpanUs
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.time_bounds import Bounds
+from ha_report.history.unlogged_operations import long_gaps, nodes_with_blind_spans
 from ha_report.history.unobserved_runs import long_gaps_of
 
 

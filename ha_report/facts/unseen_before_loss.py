@@ -8,12 +8,12 @@ from ha_report.cluster.time_tolerances import LOSS_REPORTED
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.specifics import StopCause
-from ha_report.history.coverage.operations import long_gaps
 from ha_report.history.model import PeriodCause, ResourcePeriod, State
 from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import at, first_of, is_later
 from ha_report.history.transitions import origin_of
+from ha_report.history.unlogged_operations import long_gaps
 
 
 def split_at_loss(data: ClusterData, fact: Fact) -> Iterator[Fact]:

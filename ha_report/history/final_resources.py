@@ -10,7 +10,6 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, is_user_service
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source, base_name
-from ha_report.history.coverage.last_witness import last_witness_left_us
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.last_state import (
     cluster_nodes,
@@ -18,6 +17,7 @@ from ha_report.history.last_state import (
     has_node_list,
     is_node_up,
 )
+from ha_report.history.last_witness import last_witness_left_us
 from ha_report.history.model import ANY_NODE, INACTIVE_STATES, POSSIBLY_ACTIVE_STATES, RUNNING_STATES, State
 from ha_report.history.periods import history_of
 

@@ -25,13 +25,6 @@ from ha_report.cluster.time_tolerances import (
     ROUNDING,
     SETTLED,
 )
-from ha_report.history.coverage.operations import (
-    absence_spans,
-    blind_spans,
-    cut_off_without_log,
-    long_gaps,
-    nodes_with_blind_spans,
-)
 from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import (
@@ -46,6 +39,13 @@ from ha_report.history.nodes.absences import absence_at
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import ClusterStatus, recorded_operation_times, statuses
 from ha_report.history.time_bounds import last_of
+from ha_report.history.unlogged_operations import (
+    absence_spans,
+    blind_spans,
+    cut_off_without_log,
+    long_gaps,
+    nodes_with_blind_spans,
+)
 
 _OPERATION_KINDS = ("operation-requested", "operation-started", "operation-result")
 

@@ -362,7 +362,7 @@ def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | No
         facts |= {move.id: move for fact in outage.facts for move in facts_following(data, fact, *TRANSFERS)}
     lasts = any(piece.lasts for piece in group)
     ends = [piece.end_us for piece in group if piece.end_us != END_OF_TIME]
-    ends += [outage.end.latest_us for outage in outages if outage.seen_until_us and outage.end and outage.end.latest_us]
+    ends += [outage.span[1] for outage in outages if outage.seen_until_us and outage.span[1] != END_OF_TIME]
     return Incident(
         number=number,
         begin=_begin(group),

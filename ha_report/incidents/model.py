@@ -28,6 +28,12 @@ class ServiceOutage(NamedTuple):
     seen_until_us: int | None = None
 
     @property
+    def span(self) -> tuple[int, int]:
+        """The longest period that it may have covered."""
+        end_us = self.end.latest_us if self.end else None
+        return self.begin.earliest_us or START_OF_TIME, end_us or END_OF_TIME
+
+    @property
     def may_have_begun_unnoticed(self) -> bool:
         """Whether it follows a gap in the logs, or a running service was found dead."""
         first = self.facts[0]
@@ -144,10 +150,7 @@ def without_overlaps(total: Bounds, outages: Sequence[ServiceOutage]) -> Bounds:
     """Return the total of a service's outages so that a gap in the logs counts once, however many reach into it."""
     if total.latest_us is None or not any(outage.seen_until_us for outage in outages):
         return total
-    spans = merge_spans(
-        (outage.begin.earliest_us or START_OF_TIME, (outage.end and outage.end.latest_us) or END_OF_TIME)
-        for outage in outages
-    )
+    spans = merge_spans(outage.span for outage in outages)
     return total._replace(latest_us=min(total.latest_us, sum(end_us - begin_us for begin_us, end_us in spans)))
 
 

@@ -15,10 +15,10 @@ from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.seen_spans import seen_span
 from ha_report.facts.specifics import Operation, Stall, StallSign
-from ha_report.history.coverage.operations import long_gaps
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.fencing import fencings
-from ha_report.history.time_bounds import Bounds, last_of
+from ha_report.history.time_bounds import Bounds, first_of, last_of
+from ha_report.history.unlogged_operations import long_gaps
 from ha_report.incidents.client_services import family_of, service_of
 from ha_report.incidents.model import ServiceOutage, is_deletion
 
@@ -62,7 +62,7 @@ def outage_piece(data: ClusterData, outage: ServiceOutage) -> TroublePiece:
     end_us = end.time_us if end else None
     return TroublePiece(
         begin_us=order_of(loss) if loss else last_of(onset_us(outage.begin), outage.seen_from_us),
-        end_us=outage.seen_until_us or end_us or END_OF_TIME,
+        end_us=first_of(outage.seen_until_us, end_us) or END_OF_TIME,
         subjects=frozenset({family_of(data, outage.service)}),
         shared=outage.facts,
         outage=outage,

@@ -11,21 +11,23 @@ from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.seen_spans import seen_from_us, seen_until_us
 from ha_report.facts.specifics import StopCause
-from ha_report.history.coverage.operations import blind_spans, long_gaps, nodes_with_blind_spans, unlogged_spans
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.coverage.spans import SpanUs, merge_spans
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.history.transitions import decision_to_stop
+from ha_report.history.unlogged_operations import blind_spans, long_gaps, nodes_with_blind_spans, unlogged_spans
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import ServiceOutage
 
 
 def with_unseen_bounds(data: ClusterData, outage: ServiceOutage) -> ServiceOutage:
     """Return an outage with bounds that allow for the gaps in the logs, and with the part of it that these show."""
+    if not coverage_of(data).has_any_log:
+        return outage
     first = outage.facts[0]
     service = service_of(data, str(first.resource))
-    if service is None or first.time_us is None or not coverage_of(data).has_any_log:
+    if service is None or first.time_us is None:
         return outage
     from_us = min(seen_from_us(data, fact) or fact.span[0] for fact in outage.facts)
     until_us = max(seen_until_us(data, fact) or fact.span[1] for fact in outage.facts)
@@ -35,9 +37,9 @@ def with_unseen_bounds(data: ClusterData, outage: ServiceOutage) -> ServiceOutag
             if from_us == START_OF_TIME and any(span[0] == START_OF_TIME for span in doubts):
                 from_us = first.time_us
             outage = _widened(outage, min(span[0] for span in doubts), max(span[1] for span in doubts))
-    if from_us - (outage.begin.earliest_us or START_OF_TIME) > SETTLED:
+    if from_us - outage.span[0] > SETTLED:
         outage = outage._replace(seen_from_us=from_us)
-    if outage.end and long_gaps(data, until_us, outage.end.latest_us or END_OF_TIME):
+    if outage.end and long_gaps(data, until_us, outage.span[1]):
         outage = outage._replace(seen_until_us=until_us, end=outage.end._replace(earliest_us=until_us))
     return outage
 
@@ -47,7 +49,8 @@ def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], u
     stopped_us = order_of(first)
     for name in parts:
         yield from _starts_without_stop(data, name).overlapping(stopped_us, until_us + SERVICE_STARTUP)
-    if first.node and first.follows is None and decision_to_stop(data, first.resource, stopped_us) is None:
+    is_unexplained = first.follows is None and decision_to_stop(data, first.resource, stopped_us) is None
+    if first.node and is_unexplained:
         # The logs begin in the middle of a transition, or only a CIB records the stop.
         gaps = blind_spans(data, first.node).overlapping(stopped_us - LASTING_STATE, stopped_us)
         yield from ((begin_us, stopped_us) for begin_us, end_us in gaps if end_us - begin_us > SETTLED)
@@ -61,7 +64,8 @@ def _starts_without_stop(data: ClusterData, name: str) -> TimeIndex[SpanUs]:
     explained = {fact.end for fact in stops if fact.begin.earliest_us}
     spans = []
     for before, run in zip([None, *runs], runs, strict=False):
-        if run.was_started and run.time_us and run.begin not in explained:
+        lacks_stop = run.was_started and run.begin not in explained
+        if lacks_stop and run.time_us:
             ran_us = before.end.earliest_us if before and before.end else None
             spans.append((last_of(_configured_after_us(data, name), ran_us), run.time_us))
     return TimeIndex((span for span in spans if unlogged_spans(data, *span)), lambda span: (span[1], span[1]))
@@ -70,15 +74,14 @@ def _starts_without_stop(data: ClusterData, name: str) -> TimeIndex[SpanUs]:
 def _widened(outage: ServiceOutage, first_us: int, last_us: int) -> ServiceOutage:
     begin, end = outage.begin, outage.end
     ran_until_then = any(fact.stop_cause is StopCause.LOST_NODE for fact in outage.facts)
-    if begin.earliest_us and first_us < begin.earliest_us and not ran_until_then:
+    if first_us < outage.span[0] and not ran_until_then:
         begin = begin._replace(earliest_us=None if first_us == START_OF_TIME else first_us)
-    if end and end.latest_us and last_us > end.latest_us:
+    if end and last_us > outage.span[1]:
         end = end._replace(latest_us=None if last_us == END_OF_TIME else last_us)
     if (begin, end) == (outage.begin, outage.end):
         return outage
-    most_us = None
-    if begin.earliest_us and end and end.latest_us:
-        most_us = outage.stopwatch.most_us(begin.earliest_us, end.latest_us)
+    end_us = end.latest_us if end else None
+    most_us = outage.stopwatch.most_us(begin.earliest_us, end_us) if begin.earliest_us and end_us else None
     length = Bounds(outage.length.earliest_us, most_us)
     return outage._replace(begin=begin, end=end, length=length, elapsed=length)
 
@@ -92,8 +95,11 @@ def _doubts(data: ClusterData, parts: tuple[str, ...]) -> TimeIndex[SpanUs]:
 
 def _times_without_run(data: ClusterData, name: str) -> Iterator[SpanUs]:
     for fact in facts_of_resource(data, name, FactKind.UNSEEN, FactKind.DOWN):
-        is_unexplained_stop = fact.begin.earliest_us and fact.node is None and not fact.lasts
-        if fact.time_us and not fact.is_intended and (fact.kind is FactKind.UNSEEN or is_unexplained_stop):
+        if fact.time_us is None or fact.is_intended:
+            continue
+        # It was out of sight after a stop, and was then seen to be down for a while.
+        continues_doubt = fact.begin.earliest_us and fact.node is None and not fact.lasts
+        if fact.kind is FactKind.UNSEEN or continues_doubt:
             yield fact.begin.earliest_us or min(_configured_after_us(data, name), fact.time_us), fact.span[1]
 
 

@@ -7,8 +7,8 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import Stall, StallSign
-from ha_report.history.coverage.operations import unlogged_spans
 from ha_report.history.coverage.spans import SpanUs, subtract_spans
+from ha_report.history.unlogged_operations import unlogged_spans
 from ha_report.incidents.client_services import ClientService
 from ha_report.incidents.model import certain_span
 

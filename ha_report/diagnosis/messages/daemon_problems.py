@@ -19,6 +19,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
+from ha_report.cluster.nodes.used_units import is_about_other_unit
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, DAEMONS_RECONNECT, SIGN_TO_FAILURE, STACK_START_OR_STOP
 from ha_report.common.phrases import strip_trailing_punctuation
 from ha_report.common.safe_regex import lazy_compile
@@ -26,7 +27,7 @@ from ha_report.common.times import SECOND
 from ha_report.diagnosis.messages.pasted_lines import unresolved_lines
 from ha_report.diagnosis.symptom_match import has_usable_values
 from ha_report.history.nodes.departures import departures
-from ha_report.history.nodes.ended_units import failed_unit_events, is_about_other_unit
+from ha_report.history.nodes.ended_units import failed_unit_events
 from ha_report.history.nodes.fence_agent_messages import has_agent_messages
 from ha_report.history.nodes.fencing import fencings
 from ha_report.knowledge.base import active_site, cached_by_site, daemon_symptoms

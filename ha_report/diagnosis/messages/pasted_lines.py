@@ -14,6 +14,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS
 from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
+from ha_report.cluster.nodes.used_units import is_about_other_unit
 from ha_report.cluster.service_names import matches_program_name
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, LOG_LAG
 from ha_report.common.message_clarity import clarity
@@ -22,7 +23,6 @@ from ha_report.common.times import SECOND
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.timestamps import stamps_of
 from ha_report.history.later_recovery import cluster_has_worked, cluster_recovered_after, is_cured_by_change
-from ha_report.history.nodes.ended_units import is_about_other_unit
 from ha_report.history.operations.agent_traces import is_agent_trace
 from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.base import is_harmless

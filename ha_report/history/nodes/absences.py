@@ -21,7 +21,6 @@ from ha_report.cluster.time_tolerances import (
     ONE_MOMENT,
     ROUNDING,
 )
-from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import Membership, NodePeriod
 from ha_report.history.nodes.away_periods import (
     AwayPeriods,
@@ -39,7 +38,13 @@ from ha_report.history.nodes.frozen_nodes import frozen_since
 from ha_report.history.nodes.late_fencing_notices import exited_on_late_fencing_notice
 from ha_report.history.nodes.partitions import departures_of_absent
 from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind, boot_ends, panic_of
-from ha_report.history.nodes.signs_of_life import in_ring_until, last_event_logged_by, last_sign_of_life, silent_since
+from ha_report.history.nodes.signs_of_life import (
+    in_ring_until,
+    last_event_logged_by,
+    last_sign_of_life,
+    seen_as_member_us,
+    silent_since,
+)
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, first_of, is_later, is_same_or_later, last_of, within
 
@@ -303,12 +308,7 @@ def _begin_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Boun
             dead_us = None if is_later(alive_us, silent_us) else silent_us  # its network may have gone first
             member_us = _in_contact_until(data, absence, alive_us)
             return within(member_us, first_of(dead_us, first.begin_us, _restart_us(absence)))
-        seen = last_sign_of_life(data, absence.node, silent_us) if absence.onset is Onset.LOST else None
-        has_own_log = coverage_of(data).has_log(absence.node)  # which may go on after it was cut off
-        may_be_cut_off = has_own_log and not leave_message(data, departure)
-        seen_us = seen and seen.time_us
-        if seen_us and may_be_cut_off:  # but not for longer than the others need to notice that
-            seen_us = min(seen_us, silent_us - longest_detection_us(data))
+        seen_us = seen_as_member_us(data, departure) if absence.onset is Onset.LOST else None
         return within(last_of(in_ring_until(data, departure), seen_us, departure.since_us or None), silent_us)
     if first.is_exact and first.state in (Membership.SHUT_DOWN, Membership.LEFT, Membership.LOST, Membership.CUT_OFF):
         return at(first.begin_us)

@@ -7,7 +7,7 @@ from bisect import bisect_right
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.configured_tolerances import longest_detection_us
+from ha_report.cluster.configured_tolerances import consensus_wait_us, longest_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, time_or_end, timed_between, written_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
@@ -17,7 +17,8 @@ from ha_report.cluster.nodes.token_timeout import SECOND_MS
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import MILLISECOND
-from ha_report.history.nodes.departures import Departure
+from ha_report.history.coverage.sources import coverage_of
+from ha_report.history.nodes.departures import Departure, leave_message
 
 # A token rests on an idle ring for a fifth of its timeout, so it may have passed a node that much before the last one saw it.
 _TOKEN_HOLD_FACTOR = 1.25
@@ -38,6 +39,20 @@ def last_sign_of_life(data: ClusterData, node: str, until_us: int) -> Event | No
         )
     )
     return max(filter(None, candidates), key=time_or_end, default=None)
+
+
+def seen_as_member_us(data: ClusterData, departure: Departure) -> int | None:
+    """Return until when its last sign of life shows a lost node as a member."""
+    silent_us = silent_since(data, departure)
+    seen = last_sign_of_life(data, departure.node, silent_us)
+    if seen is None or seen.time_us is None:
+        return None
+    if not coverage_of(data).has_log(departure.node) or leave_message(data, departure):
+        return seen.time_us
+    if not departure.since_us or in_ring_until(data, departure):
+        return None
+    # Its own log goes on after it is cut off, but the others would have noticed that in time.
+    return min(seen.time_us, silent_us - consensus_wait_us(data))
 
 
 def last_event_logged_by(data: ClusterData, node: str, until_us: int) -> Event | None:

@@ -5,9 +5,9 @@ import math
 import pytest
 
 from tests.incidents.hindsight.retelling import differences, vaguer_aspects
-from tests.incidents.hindsight.row_judge import falsehoods, reference_of
-from tests.incidents.hindsight.rows import Fault, Listing, Outage, Row, Start
-from tests.incidents.hindsight.views import SERIES, later_views, longest_bundle, partial_views
+from tests.incidents.hindsight.row_judge import SLACK_S, falsehoods, reference_of
+from tests.incidents.hindsight.rows import Fault, Listing, Outage, Row, Start, listing_in
+from tests.incidents.hindsight.views import LAWS, SERIES, later_views, longest_bundle, partial_views
 from tests.lab.truth.spans import Moment, Span
 from tests.support.known_failures import listed_in
 from tests.support.paths import SHARED
@@ -28,9 +28,19 @@ def series(name):
 @pytest.mark.parametrize("name", [*map(series, SERIES)])
 def test_no_view_of_a_series_contradicts_another(name):
     views = [*later_views(SERIES[name]), *partial_views(longest_bundle(SERIES[name]))]
-    assert {view.name.split()[0] for view in views} >= {"without", "head", "tail", "share"}
+    assert {view.name.split()[0] for view in views} == set(LAWS)
     faults = {(view.name, fault.aspect): f"{row}: {fault.reason}" for view in views for row, fault in view.faults}
     assert faults.keys() == {(view, aspect) for listed, view, aspect in KNOWN if listed == name}, faults
+
+
+@pytest.mark.long
+@pytest.mark.field
+@pytest.mark.parametrize(("name", "count"), [("night", 4), ("third-night", 10), ("busy", 4)])
+def test_a_whole_bundle_has_as_many_exact_downtimes_as_in_version_0_7(name, count):
+    """The views pass with any "unknown", so they cannot see that everything has become vaguer."""
+    rows = listing_in(longest_bundle(SERIES[name]), with_causes=False).rows
+    lengths = (length for row in rows if not row.is_planned for length in row.downtimes.values())
+    assert sum(length.latest - length.earliest <= SLACK_S for length in lengths) >= count
 
 
 def row(begin, end, service="shop", least=None, **changes):

@@ -10,6 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import collected_nodes, configurations
 from ha_report.cluster.event_lookups import cluster_events, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source
+from ha_report.cluster.nodes.used_units import is_about_other_unit
 from ha_report.common.phrases import listed
 from ha_report.common.reasons import with_reason
 from ha_report.common.safe_regex import lazy_compile
@@ -33,7 +34,6 @@ from ha_report.history.later_recovery import (
     is_during_set_up,
     is_node_accounted_for,
 )
-from ha_report.history.nodes.ended_units import is_about_other_unit
 from ha_report.history.nodes.fencing import fencing_succeeded
 from ha_report.history.nodes.outside_views import is_of_outdated_view
 from ha_report.incidents.claim_subjects import has_only_notices

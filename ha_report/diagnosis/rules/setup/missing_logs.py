@@ -7,6 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event, InputFile, Source
 from ha_report.cluster.nodes.membership_changes import other_names
+from ha_report.cluster.nodes.used_units import is_about_other_unit
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import LOG_LAG, RECENT_PAST
 from ha_report.common.numerals import whole_number
@@ -15,7 +16,6 @@ from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.bundle_format import uncollected_caveat
-from ha_report.history.nodes.ended_units import is_about_other_unit
 from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Aspect, ClaimScope, Depth, Finding, Part, Topic
