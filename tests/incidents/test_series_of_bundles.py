@@ -80,7 +80,7 @@ def told(data, incident, findings):
         end_us=min(incident.span[1], data.window_us[1]),
         subjects=frozenset(fact.resource or fact.node for fact in incident.facts),
         causes={cause_of(finding): str(finding.title) for finding in faults},
-        holds=frozenset((fact.kind, fact.node) for fact in facts if fact.kind in HOLDS),
+        holds=frozenset((fact.kind, fact.node) for fact in (incident.request, *facts) if fact and fact.kind in HOLDS),
     )
 
 
