@@ -124,7 +124,8 @@ def test_a_path_confirms_a_past_failure_only_if_it_has_not_changed(tmp_path, lat
 )
 def test_a_logged_mask_explains_a_start_after_its_repair(tmp_path, commands, is_cause):
     done = [sudo(50 + index, f"systemctl {command}") for index, command in enumerate(commands)]
-    log = [*done, *started(100, result="error"), sudo(190, "systemctl unmask shop"), *started(200)]
+    refused = started(100, result="Error (Unable to invoke systemd DBus method)")
+    log = [*done, *refused, sudo(190, "systemctl unmask shop"), *started(200)]
     with logs(tmp_path, {"node01/syslog": log, "node01/cib.txt": ["primitive shop systemd:shop"]}) as data:
         assert ("shop.service was masked" in findings_of(data)[0].title) == is_cause
 

@@ -14,7 +14,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between,
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Evidence, OcfRc, Source
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
-from ha_report.cluster.time_tolerances import LONGEST_BLIP, ONE_MOMENT, ROUNDING, SERVICE_STARTUP
+from ha_report.cluster.time_tolerances import LONGEST_BLIP, ONE_MOMENT, RESTART_LOOP, ROUNDING, SERVICE_STARTUP
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.copies.model import BROKEN, CopyState
 from ha_report.copies.states import copies_at, states_between
@@ -37,7 +37,11 @@ class _Task(NamedTuple):
 
 
 _TASKS = (
-    _Task(lazy_compile(""), lazy_compile(r"(?i)\bready (?:to accept|for) connections"), takes_us=SERVICE_STARTUP),
+    _Task(
+        lazy_compile(""),
+        lazy_compile(r"(?i)\bready (?:to accept|for) (?:read.only )?connections"),
+        takes_us=SERVICE_STARTUP,
+    ),
     _Task(
         lazy_compile(r"primary server|WAL stream|\btimeline \d|replication (?:slot|connection)|requested WAL segment"),
         lazy_compile(r"started streaming WAL|is now (?:a|the) (?:candidate for quorum )?synchronous standby"),
@@ -105,7 +109,8 @@ def _ended_shapes(data: ClusterData, resource: str, messages: Sequence[LogMessag
             last = messages[repeats[-1]]
             if not _has(task.error, last) or _has(task.success, last):
                 continue
-            if _success_ends(repeats, successes) and messages[successes[-1]].time_us - last.time_us >= task.takes_us:
+            recent = [at for at in repeats[-2:] if last.time_us - messages[at].time_us <= RESTART_LOOP]
+            if _success_ends(recent, successes) and messages[successes[-1]].time_us - last.time_us >= task.takes_us:
                 ended.add(shape)
             if task.is_replication and _has_resynced(data, resource, last, time_us):
                 ended.add(shape)

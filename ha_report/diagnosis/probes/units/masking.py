@@ -15,11 +15,13 @@ _MASKING = lazy_compile(r"(?:\S*/)?systemctl (?:-\S+ )*(?:un)?mask ")
 
 
 def masking_fault(service: UnitInquiry) -> Fault | None:
-    """Report a logged mask that nothing had lifted, if systemd did not even try the start."""
+    """Report a logged mask that nothing had lifted, if systemd refused the start."""
     inquiry, unit, failed_us = service.inquiry, service.unit.name, service.inquiry.failed_us
     if failed_us is None or inquiry.trouble.operation != "start" or inquiry.node != inquiry.trouble.node:
         return None
-    if inquiry.trouble.timed_out or any("masked" not in line.words for line in service.systemd_lines):
+    # Pacemaker has one exit reason for any refusal: set_result_from_method_error() in lib/services/systemd.c.
+    was_refused = any("invoke systemd DBus method" in reason for reason in inquiry.trouble.reasons)
+    if not (was_refused or service.search_log(" is masked")):
         return None
     changes = changes_to(inquiry.data, inquiry.node, unit, START_OF_TIME, failed_us)
     last = next((change for change in reversed(changes) if _MASKING.match(change.command_text)), None)
