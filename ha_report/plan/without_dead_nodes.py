@@ -164,6 +164,6 @@ def _commands(data: ClusterData, missing: Sequence[str], votes: int | None) -> I
 
 def _commented_out(command: str, tool: Tool, value: str | None, blank: str) -> Command:
     action = Action(Verb.CHANGE_CLUSTER, name=command, value=value)
-    if not value:  # outputs comment out every command with a blank
+    if not (value and value.isprintable()):  # outputs comment out every command with a blank
         return Command(f"{command} {blank}", tool, action, "destroys", blanks=(blank,))
     return Command(f"# {command} {quote(value)}", tool, action, "destroys")

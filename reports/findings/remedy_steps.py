@@ -76,7 +76,7 @@ class StepCommand(NamedTuple):
     @property
     def paste_safe_text(self) -> str:
         """The command, commented out if it has a blank, so that pasting it runs nothing."""
-        return f"# {self.text}" if self.blanks else self.text
+        return "\n".join(f"# {line}" for line in self.text.splitlines()) if self.blanks else self.text
 
 
 class StepAlternative(NamedTuple):

@@ -9,7 +9,11 @@ from ha_report.common.safe_regex import lazy_compile
 
 _HIGHEST_PORT = 65535
 _PATH_CHARACTER = r"[\w.+@%~/-]|&(?![a-z]+;)(?=\w)"  # R&D, but no entity of XML and no operator of the shell
-_PATH = lazy_compile(rf"(?:(?<![\w.:/*~-])|(?<=\bunix:))/[\w.+@%~-](?:{_PATH_CHARACTER})*(?!{_PATH_CHARACTER}|\()")
+# A space counts as part of a directory's name if the path goes on after it, up to a colon or a quote.  A program's does not.
+_SPACED_PATH = r"(?!\S{0,40}bin/|/dev/)/[\w.+@/-]{0,200}\w(?: (?!read/)[\w-]{2,40}/[\w.+@/-]{1,200}){1,3}(?=[:'\"])"
+_PATH = lazy_compile(
+    rf"(?:(?<![\w.:/*~-])|(?<=\bunix:))(?=/)(?:{_SPACED_PATH}|/[\w.+@%~-](?:{_PATH_CHARACTER})*)(?!{_PATH_CHARACTER}|\()"
+)
 _RELATIVE_PATH = lazy_compile(r"(?<![\w./])\./([\w.+-]*\w)")
 _ADDRESS = lazy_compile(
     r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\.?\d)|(?<![\w:])(?:[0-9a-fA-F]{0,4}:){2,7}[0-9a-fA-F]{1,4}\b"
@@ -20,7 +24,8 @@ _PORT = lazy_compile(
 )
 _WORD = lazy_compile(r"(?<![\w./-])[A-Za-z][\w.-]*\w")
 _FILE_AND_LINE = lazy_compile(
-    r"(?P<path>/[\w.+@/-]+)(?::|\W{1,3}(?:at )?line )(?P<line>\d{1,6})\b|\bline (?P<line_2>\d{1,6}),? (?:of|in) (?:file )?\W?(?P<path_2>/[\w.+@/-]*\w)"
+    rf"(?P<path>(?<![\w./-])(?=/){_SPACED_PATH}|/[\w.+@/-]+)"
+    r"(?::|\W{1,3}(?:at )?line )(?P<line>\d{1,6})\b|\bline (?P<line_2>\d{1,6}),? (?:of|in) (?:file )?\W?(?P<path_2>/[\w.+@/-]*\w)"
 )
 _PROGRAM = lazy_compile(
     r"(?i)\b(?:command|program|executable|binary):? ['\"]?([\w.+-]+)['\"]?\W*$|(?<![\w/.-])([\w.+-]+): (?:command )?not found"

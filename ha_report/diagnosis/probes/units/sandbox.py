@@ -170,7 +170,7 @@ def _read_only_fault(service: UnitInquiry, path: str) -> Fault | None:
         setting, also_optional=True
     )
     is_hidden = setting.name == "TemporaryFileSystem" or _covering_setting(service, path, _HIDING_SETTINGS) is setting
-    fix = service.undo_steps(setting) if is_exact or is_hidden else service.override_steps(f"ReadWritePaths={folder}")
+    fix = service.undo_steps(setting) if is_exact or is_hidden else service.override_steps(_writable_setting(folder))
     return service.fault(CERTAIN, title, setting, fix, [*service.origin(setting, "ReadWritePaths"), *parts])
 
 
@@ -190,7 +190,7 @@ def _unknown_sandbox_fault(service: UnitInquiry, folder: str, facts: list[Part])
     """
     if facts:
         title = Phrase("its unit's sandbox (ProtectSystem= or the like) makes {path} read-only", path=folder)
-        return service.fault(LIKELY, title, None, service.override_steps(f"ReadWritePaths={folder}"), facts)
+        return service.fault(LIKELY, title, None, service.override_steps(_writable_setting(folder)), facts)
     instruction = Phrase(
         "On {node}, check the unit's sandbox. If it covers {path}, add that to ReadWritePaths=:",
         node=service.node,
@@ -250,3 +250,8 @@ def _restriction_fault(service: UnitInquiry, words: str, names: str, *, is_sure:
         Phrase("{name}= can cause this error: {words}.", name=setting.name, words=words.rstrip("."))
     )
     return service.fault(CERTAIN if is_sure else LIKELY, title, setting, service.undo_steps(setting), [why])
+
+
+def _writable_setting(folder: str) -> str:
+    """Return the setting that makes a directory writable.  systemd splits its value at spaces outside quotes."""
+    return f'ReadWritePaths="{folder}"' if " " in folder else f"ReadWritePaths={folder}"
