@@ -45,7 +45,8 @@ def all_clear_basis(data: ClusterData) -> str:
 
 def unmanaged_service_names(data: ClusterData) -> list[str]:
     """Return the services that are shown as running, but that the cluster leaves alone."""
-    unmanaged = (base_name(row.id) for row in data.resources if row.runs and row.managed is False and not row.failed)
+    running = (row for row in data.resources if row.runs and not row.failed)
+    unmanaged = (base_name(row.id) for row in running if row.managed is False)
     return list(dict.fromkeys(service_name(data, name) for name in unmanaged if is_user_service(data, name)))
 
 
