@@ -4,12 +4,13 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import configurations, properties_of, resource_and_parents
-from ha_report.cluster.model.core import FALSE, TRUE
+from ha_report.cluster.config.lookups import configurations, properties_of, property_source, resource_and_parents
+from ha_report.cluster.model.core import FALSE, TRUE, Source
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.nodes import node_command, set_property
 from ha_report.diagnosis.advice.resources import manage, set_default, set_meta
 from ha_report.incidents.present_state import present_state
+from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.command import Command
 
 
@@ -18,6 +19,7 @@ class Hold(NamedTuple):
 
     clause: str  # "g_web is in maintenance"
     commands: tuple[Command, ...]
+    source: Source | None = None
 
 
 def holds_on(data: ClusterData, resource: str, node: str | None) -> list[Hold]:
@@ -28,10 +30,13 @@ def holds_on(data: ClusterData, resource: str, node: str | None) -> list[Hold]:
 
 def _cluster_holds(data: ClusterData) -> Iterator[Hold]:
     clause, properties = Phrase("the cluster is in maintenance"), properties_of(data)
-    if properties.get("maintenance-mode", "").lower() in TRUE:
-        yield Hold(clause, set_property(data, "maintenance-mode", "false"))
+    is_shown = not properties and status_line_of(data, "will not attempt to start, stop or recover")
+    if is_shown or properties.get("maintenance-mode", "").lower() in TRUE:
+        yield Hold(clause, set_property(data, "maintenance-mode", "false"), property_source(data, "maintenance-mode"))
     if properties.get("is-managed-default", "").lower() in FALSE:
-        yield Hold(clause, set_property(data, "is-managed-default", "true"))
+        yield Hold(
+            clause, set_property(data, "is-managed-default", "true"), property_source(data, "is-managed-default")
+        )
 
 
 def _node_holds(data: ClusterData, node: str | None) -> Iterator[Hold]:

@@ -39,7 +39,10 @@ def unwatched_stop_findings(data: ClusterData) -> Iterator[Finding]:
         trouble = trouble_of_refusal(data, [stop.resource], node=stop.node, time_us=time_us)
         draft = Finding(
             parts=(command_part(data, command),) if command else (),
-            evidence=(*quotes(data, [stop.stop.source]), *status_line_of(data, stop.resource, "tarted")),
+            evidence=(
+                *quotes(data, [stop.stop.source, holds[0].source]),
+                *status_line_of(data, stop.resource, "tarted"),
+            ),
             steps=tuple(_steps(data, stop, holds)),
         )
         yield decided_finding(data, trouble, draft, state_cause(title, CERTAIN if time_us else LIKELY, details))
