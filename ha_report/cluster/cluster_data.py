@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
@@ -11,7 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
 from ha_report.cluster.config.cib_tree import CibReader
-from ha_report.cluster.line_map import LineMap, in_original_lines
+from ha_report.cluster.line_map import LineMap, in_original_lines, with_moved_lines
 from ha_report.cluster.model.core import (
     ClusterFacts,
     Event,
@@ -26,7 +27,6 @@ from ha_report.cluster.model.core import (
     Source,
 )
 from ha_report.cluster.quotes import LineOffsets, Quotes
-from ha_report.cluster.series import Series
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -44,6 +44,8 @@ if TYPE_CHECKING:
 
 # Returns the number of log lines before each of the sorted times; empty if the log can no longer be read.
 LineCounter = Callable[[Sequence[int]], list[int]]
+T = TypeVar("T")
+Copies = dict[str, tuple[str, int]]  # by file: the file that has all its lines, and how many more precede them there
 Function = TypeVar("Function", bound=Callable[..., Any])
 
 
@@ -110,6 +112,44 @@ class SecretSource(NamedTuple):
     has_sections: bool  # as supportconfig's files do, which mix logs and configurations
     passages: list[bytes] | None  # those that reveal secrets, if all of the file was sifted while it was read
     jobs: int  # processes that may share the search
+
+
+@dataclass(eq=False, repr=False)
+class EarlierBundle:
+    """A bundle that shows the nodes as they were before the end of the files."""
+
+    time_us: int
+    build: Callable[[], ClusterData]
+
+    @cached_property
+    def data(self) -> ClusterData:
+        """The bundle, read by itself."""
+        return self.build()
+
+
+@dataclass(repr=False)
+class Series:
+    """The bundles before the latest; empty if there is only one."""
+
+    earlier: list[EarlierBundle] = field(default_factory=list)  # in order of time
+    positions: dict[str, int] = field(default_factory=dict)  # by file: how many bundles precede its own
+    outdated: set[str] = field(default_factory=set)  # the files that say nothing about the present
+    outdated_facts: list[FileFacts] = field(default_factory=list)
+    copies: Copies = field(default_factory=dict)
+
+    def position_of(self, snapshot: Snapshot) -> int:
+        """Return how many bundles precede a snapshot.  A collected CIB has no time by which to order it."""
+        if snapshot.time_us and (snapshot.input_name or snapshot.file not in self.positions):
+            return bisect_left(self.earlier, snapshot.time_us, key=lambda bundle: bundle.time_us)
+        return self.positions.get(snapshot.file, len(self.earlier))
+
+    def with_copies(self, files: set[str]) -> set[str]:
+        """Return some files together with those that were skipped in their favour."""
+        return files | {copy for copy, (kept, _) in self.copies.items() if kept in files}
+
+    def citing_kept_files(self, value: T) -> T:
+        """Return a result on an earlier bundle, with the lines of skipped copies cited from the files that were kept."""
+        return with_moved_lines(value, self.copies) if self.copies else value
 
 
 @dataclass(repr=False)

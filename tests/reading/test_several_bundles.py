@@ -140,11 +140,23 @@ def test_reports_of_single_nodes_are_one_bundle(during, after):
         assert not data.series.earlier
 
 
-def test_a_saved_cib_tells_the_present(during, after):
+def keep_only_cib(after):
     shutil.rmtree(after / "node01")
     for path in after.glob("node02/*"):
         if path.name != "cib.xml":
             path.unlink()
+
+
+@pytest.mark.parametrize("time", ["04:32:08", "04:41:48"])
+def test_a_repair_stays_if_the_service_is_still_down_and_the_node_was_not_examined_again(during, after, time):
+    keep_only_cib(after)
+    write_manifest(during, "04:31:48")
+    write_manifest(after, time, not_examined=NotExamined(items=["logs"]))
+    assert re.search(r"\$ chown shop:root /var/lib/shop .* --cleanup", printed("show", during, after))
+
+
+def test_a_saved_cib_tells_the_present(during, after):
+    keep_only_cib(after)
     edit(after, "*/cib.xml", r".*(shop_last_failure_0|fail-count-shop|last-failure-shop).*\n", "")
     stop = r'shop_stop_0" operation="stop"(.*on_node="node02") call-id="19"(.*)1798432261'
     edit(after, "*/cib.xml", stop, r'shop_start_0" operation="start"\1 call-id="30"\g<2>1798432850')
@@ -161,6 +173,7 @@ def test_a_saved_cib_tells_the_present(during, after):
     [
         ("*/cib.xml", ' epoch="8"', ' epoch="9"', True),
         ("*/cib.xml", ' epoch="8"', ' epoch="5"', False),
+        ("*/cib.xml", "1798518", "1798400", False),
         ("*/corosync.conf", "192.168", "10.1", False),
         ("*/*", "halab", "other", False),
         ("*/*", "shop", "mail", False),

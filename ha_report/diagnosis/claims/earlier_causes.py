@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Iterator, Sequence
 
-from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.series import EarlierBundle
+from ha_report.cluster.cluster_data import ClusterData, EarlierBundle
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.time_tolerances import ONE_MOMENT
 from ha_report.common.phrases import format_date_time
 from ha_report.common.translation import Phrase
@@ -18,8 +18,8 @@ _CONSEQUENCES = (Aspect.IMPACT, Aspect.MEANING)  # the whole history knows them 
 
 
 def with_earlier_cause(data: ClusterData, finding: Finding, claims_of: ClaimsOf) -> Finding:
-    """Return the claim with the best cause that any bundle gives its trouble.  Its facts and repairs stay."""
-    if not (finding.claim.facts and finding.claim.reasoning.trouble_id) or finding.claim.topic is Topic.HELD_BACK:
+    """Return the claim with the best cause that any bundle gives its trouble.  Its facts stay."""
+    if not _is_on_trouble(finding) or finding.claim.topic is Topic.HELD_BACK:
         return finding
     fact = fact_with_id(data, finding.claim.facts[0])
     offers = (
@@ -34,6 +34,10 @@ def with_earlier_cause(data: ClusterData, finding: Finding, claims_of: ClaimsOf)
     return _with_cause_of(data, finding, *best)
 
 
+def _is_on_trouble(finding: Finding) -> bool:
+    return bool(finding.claim.facts and finding.claim.reasoning.trouble_id)
+
+
 def _witnesses(data: ClusterData, fact: Fact, over_us: int | None) -> Iterator[tuple[int, EarlierBundle]]:
     """Yield the bundles that were collected during a trouble, and the first after it."""
     for position, bundle in enumerate(data.series.earlier):
@@ -45,12 +49,14 @@ def _witnesses(data: ClusterData, fact: Fact, over_us: int | None) -> Iterator[t
 
 def _explains(then: ClusterData, finding: Finding, fact: Fact) -> bool:
     """Say whether a claim on an earlier bundle is about a fact of the whole history."""
-    if not (finding.claim.facts and finding.claim.reasoning.trouble_id):
+    if not _is_on_trouble(finding):
         return False
     own = fact_with_id(then, finding.claim.facts[0])
     if (own.kind, own.resource, own.node, own.operation) != (fact.kind, fact.resource, fact.node, fact.operation):
         return False
-    return own.time_us is not None and fact.time_us is not None and abs(own.time_us - fact.time_us) <= ONE_MOMENT
+    if own.time_us is None or fact.time_us is None:
+        return False
+    return abs(own.time_us - fact.time_us) <= ONE_MOMENT
 
 
 def _strength(finding: Finding) -> tuple[int, int]:
@@ -74,18 +80,36 @@ def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: 
     if earlier.basis is Basis.CONFIRMED:
         time = format_date_time(data.series.earlier[position].time_us)
         parts.append(Part(Aspect.CAUSE, Phrase("This is from the bundle of {time}.", time=time)))
-    is_solved = earlier.is_cause_certain and finding.claim.over_us is not None
     cited = data.series.citing_kept_files
-    return finding._replace(
-        rule=earlier.rule,
-        title=earlier.title,
-        confidence=earlier.confidence,
-        cause=earlier.cause,
-        open_question=earlier.open_question,
-        symptom=earlier.symptom,
-        references=earlier.references,
-        steps=tuple(step for step in finding.steps if not (is_solved and step.kind is StepKind.SEARCH)),
+    finding = _with_fitting_steps(data, finding, earlier)
+    return earlier._replace(
+        severity=finding.severity,
+        time=finding.time,
+        outcome=finding.outcome,
+        steps=finding.steps,
+        checks=finding.checks,
         evidence=cited(earlier.evidence),
         parts=(*map(cited, parts), *(part for part in finding.parts if part.aspect in _CONSEQUENCES)),
         claim=finding.claim._replace(depth=earlier.claim.depth, reasoning=reasoning),
     )
+
+
+def _with_fitting_steps(data: ClusterData, finding: Finding, earlier: Finding) -> Finding:
+    """Keep an earlier cure that may still be needed, and end the search for the proved cause of what is over."""
+    cure = earlier.claim.repair.cure
+    # The service is still down, and no later look at the node could have shown a repair.
+    needs_cure = cure and finding.claim.outages and not _was_examined_again(data, finding)
+    if needs_cure:
+        kept = (step for step in finding.steps if step in earlier.steps and step not in cure)
+        claim = finding.claim._replace(repair=finding.claim.repair._replace(cure=cure))
+        needed = {*cure, *kept}
+        steps = [step for step in earlier.steps if step in needed]
+        steps += [step for step in finding.steps if step.is_clean_up and step not in needed]
+        return finding._replace(steps=tuple(steps), claim=claim)
+    if earlier.is_cause_certain and finding.claim.over_us is not None:
+        return finding._replace(steps=tuple(step for step in finding.steps if step.kind is not StepKind.SEARCH))
+    return finding
+
+
+def _was_examined_again(data: ClusterData, finding: Finding) -> bool:
+    return finding.node is None or bool(system_of(data, finding.node).paths)

@@ -22,7 +22,7 @@ class Bundle:
     files: set[str]
     nodes: set[str]  # that it has files of, by their short names
     time_us: int
-    whole: Readings  # of all files
+    whole: Readings  # has at least its own rows
 
     @property
     def name(self) -> str:
@@ -51,7 +51,18 @@ def bundles_in(readings: Readings, sources: Iterable[str]) -> list[Bundle]:
             time_us = max(microseconds(manifest.created), microseconds(manifest.end))
         if prefix is not None and nodes and time_us:
             bundles.append(Bundle([prefix], {entry.path for entry in inputs}, nodes, time_us, readings))
-    return _joined(sorted(bundles, key=lambda bundle: (bundle.time_us, bundle.name)))
+    bundles = _joined(sorted(bundles, key=lambda bundle: (bundle.time_us, bundle.name)))
+    _deal_out_rows(readings, bundles)
+    return bundles
+
+
+def _deal_out_rows(readings: Readings, bundles: Sequence[Bundle]) -> None:
+    """Give each bundle its share of the most numerous rows, in one pass."""
+    owners = {file: bundle for bundle in bundles for file in bundle.files}
+    events = grouped(readings.events, lambda event: owners.get(event.file))
+    records = grouped(readings.records, lambda record: owners.get(record.source.file))
+    for bundle in bundles:
+        bundle.whole = replace(readings, events=events.get(bundle, []), records=records.get(bundle, []))
 
 
 def _longest_prefix(path: str, prefixes: Collection[str]) -> str | None:
@@ -74,6 +85,9 @@ def _joined(bundles: Sequence[Bundle]) -> list[Bundle]:
 
 def _complement_each_other(earlier: Bundle, later: Bundle) -> bool:
     """Say whether two are of different nodes, or are what different collectors saved at one time."""
+    files = earlier.files | later.files
+    if len({each.cluster.name for each in later.whole.snapshots if each.file in files and each.cluster.name}) > 1:
+        return False
     manifests = [each.whole.manifests.get(each.prefixes[0]) for each in (earlier, later)]
     if not all(manifests):
         return earlier.nodes.isdisjoint(later.nodes) or later.time_us - earlier.time_us <= ONE_COLLECTION

@@ -4,9 +4,8 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 
-from ha_report.cluster.cluster_data import Readings
+from ha_report.cluster.cluster_data import EarlierBundle, Readings, Series
 from ha_report.cluster.model.core import CONTAINED_IN, InputFile
-from ha_report.cluster.series import EarlierBundle, Series
 from ha_report.common.translation import Phrase
 from ha_report.files.bundle_format import first_names
 from ha_report.reading.build import build

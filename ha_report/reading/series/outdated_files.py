@@ -14,8 +14,9 @@ from ha_report.reading.series.bundles import Bundle
 def outdated_files(bundles: Sequence[Bundle]) -> Iterator[str]:
     """Yield the files of all bundles but the latest.  Those of a node that it lacks still count if they are as recent."""
     newer_nodes = set(bundles[-1].nodes)
+    is_from_status = any(manifest.not_examined for manifest in bundles[-1].readings.manifests.values())
     for bundle in reversed(bundles[:-1]):
-        is_recent = bundles[-1].time_us - bundle.time_us <= ONE_COLLECTION
+        is_recent = bundles[-1].time_us - bundle.time_us <= ONE_COLLECTION and not is_from_status
         for entry in bundle.readings.inputs:
             if not (is_recent and entry.node and short_host_name(entry.node) not in newer_nodes):
                 yield entry.path

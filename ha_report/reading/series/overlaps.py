@@ -4,11 +4,10 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from operator import attrgetter
 
-from ha_report.cluster.cluster_data import Readings
+from ha_report.cluster.cluster_data import Copies, Readings
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, InputFile, Source
 from ha_report.cluster.quotes import Quotes
-from ha_report.cluster.series import Copies
 from ha_report.files.rotation import unrotated
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 
