@@ -1,7 +1,7 @@
 """Finds when a resource may have run unobserved, because the logs that would show it are missing."""
 
 from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from operator import itemgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -243,7 +243,7 @@ def _operation_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
     )
 
 
-def _operation_times(events: Sequence[Event]) -> Iterator[SpanUs]:
+def _operation_times(events: list[Event]) -> Iterator[SpanUs]:
     """Yield the time from the request to the result of each start, stop, promotion and demotion."""
     requested: dict[tuple[str | None, ...], int] = {}
     for event in timed_between(events, START_OF_TIME, END_OF_TIME - 1):

@@ -33,9 +33,10 @@ def with_unseen_bounds(data: ClusterData, outage: ServiceOutage) -> ServiceOutag
     until_us = max(seen_until_us(data, fact) or fact.span[1] for fact in outage.facts)
     if nodes_with_blind_spans(data) and not first.is_intended:
         parts, seen = tuple(service.resources), (first.time_us, until_us)
-        if doubts := [*_doubts(data, parts).overlapping(*seen), *_unseen_beginnings(data, first, parts, until_us)]:
-            if from_us == START_OF_TIME and any(span[0] == START_OF_TIME for span in doubts):
-                from_us = first.time_us
+        beginnings = list(_unseen_beginnings(data, first, parts, until_us))
+        if beginnings and from_us == START_OF_TIME:
+            from_us = first.time_us
+        if doubts := [*_doubts(data, parts).overlapping(*seen), *beginnings]:
             outage = _widened(outage, min(span[0] for span in doubts), max(span[1] for span in doubts))
     if from_us - outage.span[0] > SETTLED:
         outage = outage._replace(seen_from_us=from_us)
