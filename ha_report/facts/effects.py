@@ -114,7 +114,9 @@ def _effects_of_absence(data: ClusterData, absence: Fact) -> Iterator[Fact]:
     yield from facts_following(data, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED)
     yield from _facts_begun_during(data, absence, FactKind.NO_QUORUM)
     if absence.onset is not Onset.REQUEST:  # a node that shuts down stops its resources first
-        yield from _facts_begun_during(data, absence, FactKind.RAN_TWICE)
+        doubles = _facts_begun_during(data, absence, FactKind.RAN_TWICE)
+        # A copy of unknown age on another node would reach back into every earlier absence.
+        yield from (fact for fact in doubles if fact.begin.earliest_us or fact.node == absence.node)
     if absence.onset in (Onset.REQUEST, Onset.LEFT) and absence.time_us is not None:
         stopped = _outages_begun_between(data, _earliest_shutdown_us(data, absence), absence.time_us + CLOCK_SKEW)
         last_stops = {outage.resource: outage for outage in stopped if outage.node == absence.node}

@@ -7,10 +7,10 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_about
 from ha_report.cluster.time_tolerances import LASTING_STATE, SERVICE_STARTUP, SETTLED
-from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.seen_spans import seen_from_us, seen_until_us
-from ha_report.facts.specifics import StopCause
+from ha_report.facts.specifics import Operation, StopCause
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.coverage.spans import SpanUs, merge_spans
 from ha_report.history.statuses import statuses
@@ -51,7 +51,8 @@ def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], u
     for name in parts:
         yield from _starts_without_stop(data, name).overlapping(stopped_us, until_us + SERVICE_STARTUP)
     is_unexplained = first.follows is None and decision_to_stop(data, first.resource, stopped_us) is None
-    if first.node and is_unexplained:
+    follows_failed_start = first.follows and fact_with_id(data, first.follows).operation is Operation.START
+    if first.node and (is_unexplained or follows_failed_start):
         # The logs begin in the middle of a transition, or only a CIB records the stop.
         gaps = blind_spans(data, first.node).overlapping(stopped_us - LASTING_STATE, stopped_us)
         yield from ((begin_us, stopped_us) for begin_us, end_us in gaps if end_us - begin_us > SETTLED)
