@@ -1,6 +1,7 @@
 """Decides which bundles are of one cluster.  Many clusters have a node01, and many are called "hacluster"."""
 
 from collections.abc import Sequence
+from collections.abc import Set as AbstractSet
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import Readings
@@ -64,7 +65,7 @@ def _has_other_past(earlier: _Marks, later: _Marks) -> bool:
     return _differ(earlier.action_times_us, past)
 
 
-def _differ(first: set[str], second: set[str]) -> bool:
+def _differ(first: AbstractSet[object], second: AbstractSet[object]) -> bool:
     return bool(first and second) and first.isdisjoint(second)
 
 
