@@ -175,6 +175,8 @@ def _anonymise(
             f"The copy could not be written in {scratch.parent}: {error.strerror or error}.\nSet TMPDIR to another directory."
         ) from error
     notes = [*_left_out_notes(files), *cleaner.warnings()]
+    if not suspects.keeps_story:
+        notes.append("masking possible secrets has changed the diagnosis; compare the shared report with your own")
     if suspects.staying:
         notes.append(
             f"these words stay, but may be secrets: {first_names(suspects.staying, _MAX_STAYING_WORDS)}; see --hide"

@@ -74,6 +74,26 @@ def test_a_value_on_which_the_story_rests_stays_and_is_listed():
     assert "may be secrets: terminated (cib.xml:1);" in printed
     assert b"was terminated" in members()["messages"]
     assert "marigold" not in everything_public()
+    assert "changed the diagnosis" not in printed
+
+
+def test_a_story_that_the_trials_cannot_save_gives_a_warning(monkeypatch):
+    monkeypatch.setattr("ha_report.reporting.sharing.public_copy._MAX_TRIALS", 0)
+    written("in/cib.xml", cib(primitive("proxy", "nginx", panel="terminated", other="marigold")))
+    printed = shared(
+        "pacemaker-controld[9]:  notice: Peer nara8 was terminated (reboot) by kyoto7 on behalf of pacemaker-controld.9: OK"
+    )
+    assert "masking possible secrets has changed the diagnosis" in printed
+    assert b"terminated" not in members()["messages"]
+
+
+def test_secrets_in_a_url_after_a_backslash_or_from_a_fence_agent_are_masked():
+    shared(
+        "shop[3]: POST https://api.example.com/dev/hook/Vq7rTz2kLm9X failed",
+        r"shop[3]: refused CORP\nK7x2Qm9",
+        "fence_apc[3]: DEBUG: Sent: walnutharbor",
+    )
+    assert staying("Vq7rTz2kLm9X K7x2Qm9 walnutharbor", everything_public()) == []
 
 
 def test_the_search_for_needed_words_is_bounded_and_masks_what_it_has_not_tried():

@@ -36,6 +36,10 @@ _LABELLED = lazy_compile(
     re.MULTILINE,
 )
 _LIKE_A_MESSAGE = lazy_compile(r".*(?:ed|ing|ble|ions?|ly|[ae]nts?|ory|ary|ity|ive|ure|ect|ete|ous|ies)")
+# A verbose fence agent logs all that it types, and the device's prompt may be missing or in any language.
+_TYPED = lazy_compile(
+    r"(?m)(?:DEBUG|fence_)[^\n]{0,120}?\bSent: (\S{6,400}?)(?:#01[25]|\\[nr]){0,4}(?: {1,8}\])?[ \r]{0,8}$"
+)
 _URL_PATH = lazy_compile(r"""https?://[^\s/]{1,300}/([^\s"'<>]{8,1000})""")
 _WORD = lazy_compile(r"""(?:&amp;|[^\s"'`=:,;/\\|()\[\]{}<>])+""")
 _NOT_WORDS = lazy_compile(
@@ -63,7 +67,14 @@ def hinted_words_in(text: str) -> set[str]:
         for word in _words_of(path)
         if len(word) >= _MIN_KEY_LENGTH and not _PHRASE.fullmatch(word)
     )
-    return {*filter(_may_be_key, words), *_labelled_words(text)}
+    return {*filter(_may_be_key, words), *_labelled_words(text), *_typed_words(text)}
+
+
+def _typed_words(text: str) -> Iterator[str]:
+    """Yield each lone word that a fence agent has sent, unless it is a keyword, a path, a pseudonym or a mask."""
+    for word in _TYPED.findall(text) if "Sent: " in text else ():
+        if not is_keyword(word) and _NOT_WORDS.sub("", word):
+            yield word
 
 
 def _labelled_words(text: str) -> Iterator[str]:

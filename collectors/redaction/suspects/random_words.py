@@ -30,9 +30,11 @@ _BREAK = lazy_compile(
 _ENTITY = lazy_compile(r"&(?:amp|lt|gt);")
 # Addresses, the names of devices, LVM's UUIDs, and the names that mkstemp(3) gives to the files of Pacemaker, libqb and systemd.
 _IDENTIFIER = lazy_compile(
-    r"@?\b\d{1,3}(?:\.\d{1,3}){3}\b|/(?:dev|sys|devices)/[\w./:@+-]+|\b\w{6}(?:-\w{4}){5}-\w{6}\b|LVM-\w{64}|(?:\bcib\.|\bqb-[\d-]{1,30}|\.service-)\w{6}\b"
+    r"@?\b\d{1,3}(?:\.\d{1,3}){3}\b|\b\w{6}(?:-\w{4}){5}-\w{6}\b|LVM-\w{64}|(?:\bcib\.|\bqb-[\d-]{1,30}|\.service-)\w{6}\b"
+    r"|(?<![\w/\]}-])/(?:dev|sys|devices)/[\w./:@+-]+"  # only at the start of a path
     r"|(?:%[aAbBcdDeFHIjmMNpsSTyYzZ][-:./_T]?){2,}|%Cpu\S*"  # formats of strftime(3), and a row of top(1)
 )
+_REQUEST_ROOT = lazy_compile(r"(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) /(?=dev|sys)")  # no device follows
 _NAME = lazy_compile(r"(?:^|[,;?(]|&{1,5})-{0,2}(?:[a-z_.-]{1,40}|[A-Z_]{2,40})=(?=[^=])")
 _VALUE = lazy_compile(
     r"""(?:"?[\w.@-]{3,64}"?[=:])?(?:(["'])(?P<quoted>.*)\1[/>,;.)}\]]{0,4}|(?P<bare>.*?)(?:"/?>)?)"""
@@ -41,6 +43,7 @@ _ENCODED = lazy_compile(r"[A-Za-z0-9+/_-]{32,}={0,2}")
 _FIELD = lazy_compile(r"[^\s=:,;/|()\[\]{}<>]+")
 _TYING_SYMBOLS = SYMBOLS.replace("@", "")  # which comes before a host
 _GLUED = lazy_compile(rf"[A-Za-z0-9{_TYING_SYMBOLS}\x80-\xff]+(?:==?(?![\w/]))?")
+_AFTER_BACKSLASH = lazy_compile(rf"\\([nrt][A-Za-z0-9{_TYING_SYMBOLS}]+)")
 _BLOCK = lazy_compile(
     r"(?:\n[ \t>]{0,16}[A-Za-z0-9+/]{40,}\r?(?=\n))+(?:\n[ \t>]{0,16}[A-Za-z0-9+/]+={0,2}(?![^\r\n<\"']))?"
 )
@@ -55,7 +58,8 @@ class OddWords(NamedTuple):
 
 def odd_words_in(text: str) -> OddWords:
     """Search a text, in which each byte is a character."""
-    tokens = (token for token in set(text.split()) if len(token) >= MIN_LENGTH and _CANDIDATE.search(token))
+    distinct = set(_REQUEST_ROOT.sub(" ", text).split())
+    tokens = (token for token in distinct if len(token) >= MIN_LENGTH and _CANDIDATE.search(token))
     found = [*map(_odd_words_of, tokens)]
     random = {word for words in found for word in words.random}
     if random:
@@ -81,7 +85,7 @@ def _odd_words_of(token: str) -> OddWords:
     spans += [*_encoded_spans(text), *_chosen_spans(text)]
     for word in re.finditer(r"\S+", text):
         spans += _random_spans(text, *word.span())
-    spans = _whole_words(text, spans)
+    spans = _whole_words(text, [*spans, *_false_escape_spans(token, text)])
     return OddWords(
         frozenset(token[begin:end] for begin, end in spans), frozenset(filter(is_doubtful, PART.findall(text)))
     )
@@ -91,6 +95,15 @@ def _jumble_span(token: str) -> Iterator[Span]:
     value = None if "&#" in token or MASKED.search(token) or _IDENTIFIER.search(token) else _VALUE.fullmatch(token)
     if value and is_jumble(value[value.lastgroup or 0]):
         yield value.span(value.lastgroup or 0)
+
+
+def _false_escape_spans(token: str, text: str) -> Iterator[Span]:
+    r"""Yield the words that look random only with the letter that `text` has lost as an escape: CORP\nK7x2Qm9."""
+    for match in _AFTER_BACKSLASH.finditer(token):
+        word, rest = match[1], text[match.start(1) + 1 : match.end()]
+        is_missed = rest == word[1:] and looks_random(word) and not looks_random(rest)
+        if is_missed and not any(map(is_plain, PART.findall(f"{word} {rest}"))):
+            yield match.span(1)
 
 
 def _encoded_spans(text: str) -> Iterator[Span]:

@@ -25,16 +25,21 @@ class SuspectOutcome(NamedTuple):
 
     masked_count: int
     staying: list[str]  # as WORD (FILE:LINE)
+    keeps_story: bool  # false if a word that the diagnosis needs is masked all the same
 
 
 def mask_suspects(copy: Path, data: ClusterData, cleaner: BundleCleaner, zone: tzinfo | None) -> SuspectOutcome:
     """Mask the suspects in a copy that `cleaner` has made; `data` is that of the original."""
     suspects = suspects_in(copy, data, cleaner)
-    needed = _mask_all_but_needed(copy, sorted(suspects.to_mask), cleaner, zone) if suspects.to_mask else []
-    return SuspectOutcome(len(suspects.to_mask) - len(needed), _places_of({*suspects.to_list, *needed}, copy))
+    words = sorted(suspects.to_mask)
+    needed, keeps_story = _mask_all_but_needed(copy, words, cleaner, zone) if words else ([], True)
+    return SuspectOutcome(len(words) - len(needed), _places_of({*suspects.to_list, *needed}, copy), keeps_story)
 
 
-def _mask_all_but_needed(copy: Path, words: list[str], cleaner: BundleCleaner, zone: tzinfo | None) -> list[str]:
+def _mask_all_but_needed(
+    copy: Path, words: list[str], cleaner: BundleCleaner, zone: tzinfo | None
+) -> tuple[list[str], bool]:
+    """Return the words that stay, and whether the copy tells the same story in the end."""
     story = _story_of(copy, zone)
     unmasked = copy.rename(cleaner.scratch / "unmasked")
 
@@ -46,10 +51,9 @@ def _mask_all_but_needed(copy: Path, words: list[str], cleaner: BundleCleaner, z
         return _story_of(copy, zone) == story
 
     if keeps_story(words):
-        return []
+        return [], True
     needed = needed_words(words, keeps_story)
-    keeps_story([word for word in words if word not in needed])
-    return needed
+    return needed, keeps_story([word for word in words if word not in needed])
 
 
 def needed_words(words: list[str], keeps_story: Callable[[Sequence[str]], bool]) -> list[str]:

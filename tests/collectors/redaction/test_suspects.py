@@ -26,6 +26,10 @@ blob «q7/Zk2Lw9sBv4+TnEo0Rg5/data/Yh8Um1x9Jq7dPZ==» read
 tried «Autumn2031!», «Heron#77x», «BlueHeron2031» and «Tr0mb0ne»
 tried «Welcome123» and «Heron_2031!» and «Gr33n-H3ron» and «P@ssw0rd1»
 tried «heron2031!» and «Herons4Ever!»
+POST https://host1.example/dev/hook/«Vq7rTz2kLm9X» and http://[::1]/sys/«b8WqZx4Tk»
+GET /v1/devices/«Vq7rTz2kLm9X»/push
+GET /devices/«Vq7rTz2kLm9X»/push
+refused CORP\«nK7x2Qm9» and CORP\«tB4z8Wq1»
 sent live_«xKqZpWmRtYvB»
 typed «Her0nIsFlying» «Reiher4711» «Heron-Tulip-Marble9» «tr0mb0ne9» «k7x2m9q4»
 got «jQUECE8!G2FGTSHI» and «x7k2m9q4w8z1p5» and «JB5WY3DPEH7K3PXP»
@@ -38,6 +42,12 @@ ds:UpToDate/DUnknown WFBitMapS StandAlone PostgreSQL15 TLSv1.3 ECDHE-RSA-AES256-
 Zk2Lw9-sBv4-TnEo-0Rg5-Yh8U-m1x9-Jq7dPZ /dev/disk/by-id/ata-Disk_S3Z9Nb0K12 /var/lib/pacemaker/cib/cib.Zk2Lw9
 ******~kqzv12 host1x2 fail-count-prmDummy1#start_0 OCF_RESKEY_CRM_meta_timeout=20000
 Performing key=9:13:0:28084cbd-c3ba-43e2-ab90-569b4835e260 op=shop_start_0
+device=/dev/mapper/S3Z9Nb0K12 phy:/dev/S3Z9Nb0K12 ../../devices/S3Z9Nb0K12 first\\nStopped1\\tIPaddr2
+DEBUG: Sent: status
+DEBUG: Sent: logout
+DEBUG: Sent: user12
+DEBUG: Sent: ******~kqzv12
+DEBUG: Sent: olStatus 3
 the password is deprecated
 the password is incorrect
 checksum h0f1e2d3c4b5a69780f1e2d3c
@@ -56,6 +66,9 @@ logging in as user1 with «heron2031»
 connecting with user1:«tulips4ever»
 the new password is «marigold»
 the PIN was «83920174».
+fence_apc[3]: DEBUG: Sent: «walnutharbor»
+fence_apc[3]: Sent: «83920174»#015
+fence_apc[900] stderr: [ DEBUG:root:Sent: «tulips» ]
 ftp> PASS «marigold»
 POST https://host1/ping/«28084cbd-c3ba-43e2-ab90-569b4835e260» failed
 """
