@@ -157,3 +157,18 @@ def test_redact_masks_misspelt_referenced_and_embedded_passwords():
     reference = '<primitive id="b"><instance_attributes id="s"><nvpair id-ref="a-instance_attributes-panel" name="passwd"/></instance_attributes></primitive>'
     run("redact", written("cib.xml", cib(reference + own)), "copy.xml")
     assert staying("marigold snowdrop foxglove bluebell heron", Path("copy.xml").read_text()) == ["heron"]
+
+
+def test_a_list_of_arguments_keeps_its_commas():
+    shared("shop[3]: argv=['fence_ipmilan', '-p', 'marigold']")
+    assert re.search(rb"'-p', '\*{6}[~\w]*'\]", members()["messages"])
+
+
+def test_the_names_that_stay_include_those_that_only_the_configuration_has():
+    written("in/cib.xml", cib(primitive("proxy", "Dummy") + primitive("heron", "Dummy")))
+    written(
+        "in/crm_mon.txt",
+        "Stack: corosync\nCurrent DC: kyoto7 - partition with quorum\n\nOnline: [ kyoto7 ]\n\n"
+        "Full list of resources:\n\n proxy\t(ocf::heartbeat:Dummy):\tStarted kyoto7\n",
+    )
+    assert re.search(r"These names stay: [^.]*heron", shared())

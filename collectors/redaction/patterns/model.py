@@ -18,7 +18,8 @@ UP_TO_NEXT_PROGRAM = (
 # All of its name, without backtracking: each shorter part would search the rest of the command again.
 PROGRAM = rb"(?:[\w.-]{0,59}(?![\w.-])|[\w.-]{60})"
 # Between an option and its argument: a space, or what a list of quoted words has; or nothing, as with mysql -pSECRET.
-SEPARATE, ATTACHED, EITHER = rb"[\"']?,?[ \t=]*[ \t=,]", rb"(?=[^\s-])", rb"[\"']?,?[ \t=,]*"
+SEPARATE, EITHER = rb"[\"']?,?[ \t=]*[ \t=,]", rb"[\"']?,?[ \t=,]*"
+ATTACHED = rb"""(?=[^\s-])(?!', ?'|", ?")"""  # the comma between the words of a list is no argument
 
 
 class DecodedText(NamedTuple):
