@@ -22,8 +22,10 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
         return None
     fault = finding_on_fault(data, choice.subject)
     pending = next((each for each in own if each.claim.at_end.is_pending), None)
-    is_failover = fault is not None and fault.resource is None  # in which a start may only be slow
-    if pending and (pending.basis.names_cause or not is_failover):
+    is_failover = fault is not None and fault.resource is None
+    # While a lost node's services are taken over, a start without a known wait may only be slow.
+    is_held_up = pending and (pending.basis.names_cause or not is_failover)
+    if is_held_up:
         return None if pending is fault else pending
     # A status shows the resource as failed or blocked now.
     is_present_state = fault and fault.resource and fault.claim.depth is Depth.STATE
