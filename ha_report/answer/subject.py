@@ -84,9 +84,9 @@ def _is_unsettled(data: ClusterData, state: ServiceState) -> bool:
         return False
     present = present_state(data)
     is_unmanaged = any(fact.hold_cause is HoldCause.UNMANAGED for fact in present.facts(FactKind.HELD))
-    return bool(
-        state.has_trouble or is_unmanaged or present.facts(FactKind.MAINTENANCE) or resources_without_replica(data)
-    )
+    is_in_maintenance = is_unmanaged or bool(present.facts(FactKind.MAINTENANCE))
+    lacks_something = state.has_trouble or bool(resources_without_replica(data))
+    return is_in_maintenance or lacks_something
 
 
 def _most_urgent(

@@ -44,6 +44,12 @@ def states_between(data: ClusterData, resource: str, node: str, after_us: int, u
     return states[bisect_right(states, after_us, key=_TIME) : bisect_right(states, until_us, key=_TIME)]
 
 
+def caught_up_us(data: ClusterData, resource: str, node: str, after_us: int, until_us: int = END_OF_TIME) -> int | None:
+    """Return when a node's copy last came into sync within a period, if a line shows that."""
+    states = states_between(data, resource, node, after_us, until_us)
+    return max((copy.since_us for copy in states if copy.state is CopyState.IN_SYNC and copy.since_us), default=None)
+
+
 def copies_at(data: ClusterData, resource: str, time_us: int = END_OF_TIME) -> list[Copy]:
     """Return all copies of which the files say anything."""
     return [copy_at(data, resource, node, time_us) for node in copy_history(data, resource)]

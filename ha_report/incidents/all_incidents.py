@@ -347,7 +347,9 @@ def _stops_without_node(data: ClusterData, outage: ServiceOutage, request: Fact)
         if request.resource and is_meant_to_stop(data, outage, request, order_of(fact)):
             continue  # it stopped with what was disabled; the phases show any wait after that
         restarted_us = fact.end.earliest_us if fact.end else None
-        if restarted_us and (decision_to_strand(data, fact) or (request.resource and lost_prerequisite(data, fact))):
+        # No node could take it, or the request stopped something that it needs.
+        is_stranded = decision_to_strand(data, fact) or (request.resource and lost_prerequisite(data, fact))
+        if restarted_us and is_stranded:
             yield order_of(fact), restarted_us
 
 

@@ -161,10 +161,10 @@ def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | N
 
 def _is_side_effect(data: ClusterData, outage: ServiceOutage, hold: Fact) -> bool:
     """Say whether a service stopped only because a constraint ties it to something else that somebody disabled."""
-    if not (hold.is_intended and hold.resource and resource_of(data, hold.resource)):
+    if not (hold.is_intended and resource_of(data, str(hold.resource))):
         return False
     stopped = {outermost_resource(data, str(fact.resource)) for fact in outage.facts}
-    return outage.service in stopped and outermost_resource(data, hold.resource) != outage.service
+    return outage.service in stopped and outermost_resource(data, str(hold.resource)) != outage.service
 
 
 @per_cluster

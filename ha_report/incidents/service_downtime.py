@@ -35,7 +35,9 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
     by_service: dict[tuple[str, bool, bool], list[Fact]] = {}
     for fact in facts_of(data, *OUTAGES):
         service = fact.resource and service_of(data, fact.resource)
-        if service and _interrupts_service(data, fact) and not is_beside_service(data, service, fact):
+        if not service or is_beside_service(data, service, fact):
+            continue
+        if _interrupts_service(data, fact):
             by_service.setdefault((service.name, fact.is_intended, is_deletion(fact)), []).append(fact)
     outages: list[ServiceOutage] = []
     for (name, *_), facts in by_service.items():

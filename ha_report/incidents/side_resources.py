@@ -14,7 +14,8 @@ from ha_report.incidents.recorded_reasons import decision_to_strand
 def is_beside_service(data: ClusterData, service: ClientService, stop: Fact) -> bool:
     """Say whether a past stop is of a resource that only then joined the service, or whose disabling stranded it."""
     top = outermost_resource(data, str(stop.resource))
-    if top == service.name or stop.lasts or stop.follows:
+    is_past_and_orderly = not (stop.lasts or stop.follows)
+    if top == service.name or not is_past_and_orderly:
         return False
     if stop.is_intended:
         return _has_stranded(data, service, stop)

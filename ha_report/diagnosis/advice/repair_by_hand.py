@@ -20,13 +20,12 @@ from ha_report.copies.directories import data_directory
 from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.model import BROKEN, CopyState
-from ha_report.copies.states import copies_at, erased_primary, only_current_copy
+from ha_report.copies.states import caught_up_us, copies_at, erased_primary, only_current_copy
 from ha_report.diagnosis.advice.command_template import template_of
 from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases, storage
 from ha_report.diagnosis.advice.nodes import node_command, watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
-from ha_report.evidence.validity.errors import caught_up_us
 from ha_report.history.failure_onset import failure_times_us
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.present_state import present_state

@@ -51,7 +51,9 @@ def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
     """Drop the steps for a fault that is gone, because the operation that failed has since worked on the same node."""
     facts = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
     modes = {fact.failure_mode for fact in facts}
-    if not facts or None in modes or (FailureMode.TIMED_OUT in modes and _may_be_slow_again(finding)):
+    if not facts or None in modes:
+        return finding
+    if FailureMode.TIMED_OUT in modes and _may_be_slow_again(finding):
         return finding
     if finding.claim.over_us and all(fact.operation in (Operation.START, Operation.PROBE) for fact in facts):
         return finding._replace(steps=(), checks=())
@@ -65,9 +67,9 @@ def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
 
 def _may_be_slow_again(finding: Finding) -> bool:
     """Say whether a timeout can recur after a good run.  It cannot if the agent waited for a service that had given up."""
-    if not (finding.claim.over_us and finding.symptom and finding.basis.names_cause):
+    if not (finding.claim.over_us and finding.basis.names_cause):
         return True
-    return any(row.id == finding.symptom and row.waits for row in symptoms())
+    return finding.symptom is None or any(row.id == finding.symptom and row.waits for row in symptoms())
 
 
 def _is_repaired_probe(data: ClusterData, finding: Finding) -> bool:

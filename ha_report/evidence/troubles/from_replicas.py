@@ -9,8 +9,8 @@ from ha_report.cluster.service_names import service_names
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import REPLICA_RETRIES, SETTLED
 from ha_report.copies.model import ReplicationGap
+from ha_report.copies.states import caught_up_us
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
-from ha_report.evidence.validity.errors import caught_up_us
 
 
 @per_cluster

@@ -17,7 +17,7 @@ from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_tolerances import LONGEST_BLIP, ONE_MOMENT, RESTART_LOOP, ROUNDING, SERVICE_STARTUP
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.copies.model import BROKEN, CopyState
-from ha_report.copies.states import copies_at, states_between
+from ha_report.copies.states import caught_up_us, copies_at
 from ha_report.evidence.statements import is_addition, reports_crash
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.nodes.ended_units import unmonitored_exit
@@ -135,12 +135,6 @@ def _has_resynced(data: ClusterData, resource: str, error: LogMessage, time_us: 
     if any(copy.state in BROKEN for copy in own or copies):
         return False
     return any(caught_up_us(data, resource, copy.node, error.time_us + ROUNDING, time_us) for copy in own or copies)
-
-
-def caught_up_us(data: ClusterData, resource: str, node: str, after_us: int, until_us: int = END_OF_TIME) -> int | None:
-    """Return when a node's copy last came into sync within a period, if a line shows that."""
-    states = states_between(data, resource, node, after_us, until_us)
-    return max((copy.since_us for copy in states if copy.state is CopyState.IN_SYNC and copy.since_us), default=None)
 
 
 def is_of_earlier_run(data: ClusterData, trouble: Trouble, message: LogMessage, until_us: int) -> bool:

@@ -46,7 +46,9 @@ def _is_near(data: ClusterData, change: Fact, trouble: Fact) -> bool:
     if change.change_kind in NODE_KINDS:
         # What `crm resource ...` changed has links of its own.
         return change.node == trouble.node and not is_cluster_command(data, change)
-    if change.change_kind not in (*CONFIGURATION_KINDS, TICKET) or not (change.resource and trouble.resource):
+    if change.change_kind not in (*CONFIGURATION_KINDS, TICKET):
+        return False
+    if not (change.resource and trouble.resource):
         return False
     return family_of(data, change.resource) == family_of(data, trouble.resource)
 

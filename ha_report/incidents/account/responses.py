@@ -44,7 +44,7 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
     for service, outages in grouped(incident.outages, lambda outage: outage.service).items():
         ended = [outage for outage in outages if outage.end]
         recovery = _recovery_among(outages)
-        shown = (each for each in ended if each is ended[0] or each is recovery or each is ended[-1])
+        shown = (each for each in ended if each in (ended[0], recovery, ended[-1]))
         for outage in shown:  # the failures in between are counted in their own link
             if link := _arrival_link(data, outage, transfers):
                 is_outcome = service == main_service and outage is recovery
@@ -60,6 +60,7 @@ def _recovery_among(outages: Sequence[ServiceOutage]) -> ServiceOutage:
 
 
 def _is_orderly_move(outage: ServiceOutage) -> bool:
+    """Say whether an outage is over, and no failure or lost node had a part in it."""
     causes = {fact.stop_cause for fact in outage.facts}
     is_orderly = causes <= {StopCause.PLACEMENT, StopCause.DEPENDENCY, StopCause.REQUEST, None}
     return outage.end is not None and is_orderly and not any(fact.follows for fact in outage.facts)

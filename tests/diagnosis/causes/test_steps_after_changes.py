@@ -89,8 +89,10 @@ def cleaned_up(second, node):
 @pytest.mark.parametrize(("mode", "step"), [("750", "Plan a test on node02"), ("700", "Check that the same repair")])
 def test_a_repair_that_the_logs_show_on_both_nodes_only_needs_a_test(tmp_path, mode, step):
     repair = [sudo(650, "root", "/usr/bin/chmod 750 /srv/books"), cleaned_up(660, "node01"), cleaned_up(660, "node02")]
-    files = failed_restart("ocf:shop:tally", [*repair, result(665, "start", "app")])
+    error = "tally(app)[5]: ERROR: cannot open /srv/books: Permission denied"
+    files = failed_restart("ocf:shop:tally", [line(599, error), *repair, result(665, "start", "app")])
     files["node02/messages"] = [
+        line(604, error, "node02"),
         result(605, "start", "app", "node02", "error"),
         result(606, "stop", "app", "node02"),
         sudo(652, "root", f"/usr/bin/chmod {mode} /srv/books").replace("node01", "node02"),
