@@ -12,7 +12,6 @@ from ha_report.facts.model import Fact, FactKind, sorted_with_ids
 from ha_report.facts.of_outages import outages, run_end_us
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of
 from ha_report.facts.specifics import Relocation, StopCause
-from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import PeriodCause
 from ha_report.history.time_bounds import Bounds, first_bounds, is_later, is_same_or_later
 from ha_report.history.unobserved_runs import may_have_run_until
@@ -84,8 +83,7 @@ def double_run_facts(data: ClusterData) -> list[Fact]:
     facts: list[Fact] = []
     for name, runs in runs_of(data, FactKind.RAN).items():
         if name not in multi_node_resources(data) and is_user_service(data, name):
-            # In a gap of the logs, the earlier run may have been stopped unseen.
-            facts += (fact for fact in overlap_facts(runs) if not coverage_of(data).is_in_gap(*fact.span))
+            facts += overlap_facts(runs)
     return sorted_with_ids(facts)
 
 

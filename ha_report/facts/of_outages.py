@@ -13,7 +13,7 @@ from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, so
 from ha_report.facts.of_cluster import quorum_loss_facts
 from ha_report.facts.of_failures import last_failure
 from ha_report.facts.of_nodes import id_of_absence
-from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us, unanswered_start_us
+from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import StopCause
 from ha_report.facts.unseen_before_loss import split_at_loss, trouble_after_doubt, unplanned_absences
@@ -37,6 +37,7 @@ from ha_report.history.time_bounds import (
     within,
 )
 from ha_report.history.transitions import decision_to_stop
+from ha_report.history.unanswered_starts import unanswered_start_us
 from ha_report.history.unlogged_operations import are_unlogged_nodes_stopped, unlogged_spans
 from ha_report.history.unobserved_runs import is_observed, may_have_run_until
 

@@ -40,11 +40,10 @@ from ha_report.history.operations.monitor_durations import monitor_delay_us
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import recorded_operation_times
 from ha_report.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
+from ha_report.history.unanswered_starts import REQUEST_KINDS
 from ha_report.history.unanswered_stops import unanswered_stop_us
 from ha_report.history.unobserved_runs import unobserved_times
 
-_REQUEST_KINDS = ("action-requested", "operation-requested", "operation-started")
-_RESULT_KINDS = ("operation-result", "action-confirmed", "action-failed")
 _STARTING_OPERATIONS = {FactKind.RAN: ("start", "migrate_from"), FactKind.PROMOTED: ("promote",)}
 
 
@@ -180,7 +179,8 @@ def end_bounds(
     for period in following:
         if absence := _node_absence_causing(data, period):
             halt = absence.halt
-            if period is following[0] and halt.earliest_us:
+            is_after_gap = coverage_of(data).has_long_gap(last.confirmed_us or END_OF_TIME, halt.earliest_us or 0)
+            if period is following[0] and halt.earliest_us and not is_after_gap:
                 earliest_us = last_of(halt.earliest_us, last.begin_us)
             earliest_us = unanswered_stop_us(data, last, earliest_us) or earliest_us
             return within(earliest_us, halt.latest_us or _found_stopped_us(following))
@@ -326,25 +326,6 @@ def stop_finished_us(data: ClusterData, period: ResourcePeriod) -> int | None:
     return first_of(*(events[index].time_us for events, index in later if index < len(events))) or period.begin_us
 
 
-def unanswered_start_us(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
-    """Return when the last start in a period was requested, if the period has no result for it."""
-    lines_of_starts = _lines_of_starts(data, resource)
-    index = bisect_right(lines_of_starts, end_us, key=time_or_end)
-    last = lines_of_starts[index - 1] if index else None
-    if last and last.kind in _REQUEST_KINDS and time_or_end(last) >= begin_us:
-        return last.time_us
-    return None
-
-
-@per_cluster
-def _lines_of_starts(data: ClusterData, resource: str) -> list[Event]:
-    """Return the requests and results of a resource's starts in order; within one instant, results come last."""
-    starts = (
-        event for event in events_about(data, [resource], *_REQUEST_KINDS, *_RESULT_KINDS) if event.operation == "start"
-    )
-    return sorted(starts, key=lambda event: (time_or_end(event), event.kind in _RESULT_KINDS))
-
-
 class KilledStart(NamedTuple):
     """A start that failed because its systemd unit was killed."""
 
@@ -386,7 +367,7 @@ def _widen_for_maintenance(data: ClusterData, begin: Bounds, end: Bounds | None)
 @per_cluster
 def _requests_by_action(data: ClusterData, resource: str) -> dict[tuple[str | None, str | None], list[Event]]:
     return grouped(
-        events_about(data, [resource], *_REQUEST_KINDS), lambda event: (event.node or event.writer, event.operation)
+        events_about(data, [resource], *REQUEST_KINDS), lambda event: (event.node or event.writer, event.operation)
     )
 
 

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_COLLECTION, ROUNDING, STATUS_AGE
 from ha_report.history.coverage.sources import Coverage
@@ -97,6 +97,10 @@ class PeriodRecorder:
 
     def _add_result(self, result: Observation) -> None:
         before = self._last_period(result.resource, result.node)
+        if before and self._has_changed_unseen(before, result):
+            self._observe(
+                Observation(result.time_us, result.resource, result.node, State.UNKNOWN, None, is_exact=False)
+            )
         if (
             result.operation == "monitor"
             and result.state == State.RUNNING
@@ -108,6 +112,12 @@ class PeriodRecorder:
         self._observe(result)
         if result.state in RUNNING_STATES and result.resource not in self._clones:
             self._mark_other_nodes_unknown(result)
+
+    def _has_changed_unseen(self, last: ResourcePeriod, result: Observation) -> bool:
+        """Say whether a start or stop after a gap in the logs leads to the state that was last seen before it."""
+        if result.operation not in ("start", "stop") or result.state != last.state:
+            return False
+        return self._coverage.has_long_gap(last.confirmed_us or END_OF_TIME, result.time_us or START_OF_TIME)
 
     def _mark_other_nodes_unknown(self, result: Observation) -> None:
         """Mark the resource as unknown on other nodes without a log: the cluster probably stopped it there first."""
@@ -245,7 +255,9 @@ class PeriodRecorder:
         if status.time_us - before.begin_us <= STATUS_AGE:
             return True
         is_logged = before.operation is not None and before.state != State.POSSIBLY_RUNNING
-        return status.is_cib and is_logged and self._coverage.is_logged(before.node, status.time_us)
+        if not (status.is_cib and is_logged and self._coverage.is_logged(before.node, status.time_us)):
+            return False
+        return not self._coverage.has_long_gap(before.begin_us, status.time_us)
 
     def _observe(self, observation: Observation) -> None:
         name, node = observation.resource, observation.node
