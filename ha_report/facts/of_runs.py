@@ -179,9 +179,11 @@ def end_bounds(
     for period in following:
         if absence := _node_absence_causing(data, period):
             halt = absence.halt
-            is_after_gap = coverage_of(data).has_long_gap(last.confirmed_us or END_OF_TIME, halt.earliest_us or 0)
-            if period is following[0] and halt.earliest_us and not is_after_gap:
-                earliest_us = last_of(halt.earliest_us, last.begin_us)
+            if period is following[0] and halt.earliest_us:
+                gap_us = coverage_of(data).first_long_gap_us(last.confirmed_us or END_OF_TIME, halt.earliest_us)
+                earliest_us = (
+                    _last_monitored_us(data, last, gap_us) if gap_us else last_of(halt.earliest_us, last.begin_us)
+                )
             earliest_us = unanswered_stop_us(data, last, earliest_us) or earliest_us
             return within(earliest_us, halt.latest_us or _found_stopped_us(following))
         if period.state in INACTIVE_STATES or (period.state in RUNNING_STATES and not has_role(period)):

@@ -14,6 +14,11 @@ from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 _TAILS = (SERVICE_LOGS_FILE, "boot_ends.txt")
 
 
+def is_tail(log: InputFile) -> bool:
+    """Say whether a file holds the last lines of several logs or boots, whatever their times."""
+    return log.path.endswith(_TAILS)
+
+
 def recorded_period(data: ClusterData, log: InputFile) -> Window:
     """Return the period to which a log is known to be cut.  It has no end if the log was read up to the last status."""
     periods = [period for prefix, period in _recorded_periods(data) if log.path.startswith(prefix)]
@@ -66,7 +71,7 @@ def collected_since_us(data: ClusterData) -> int | None:
 
     Nor does a log that is given beside a bundle and has nothing about the cluster.
     """
-    logs = [entry for entry in data.inputs if entry.is_log and not entry.path.endswith(_TAILS)]
+    logs = [entry for entry in data.inputs if entry.is_log and not is_tail(entry)]
     beside = {entry.path for entry in logs if entry.path not in data.collected}
     if 0 < len(beside) < len(logs):
         unrelated = beside - _logs_about_cluster(data, beside)
@@ -92,7 +97,7 @@ def _logs_about_cluster(data: ClusterData, paths: set[str]) -> set[str]:
 @per_cluster
 def has_older_events(data: ClusterData) -> bool:
     """Say whether a tail with events is older than the logs, which were therefore cut where they begin."""
-    tails = (entry for entry in data.inputs if entry.events and entry.path.endswith(_TAILS))
+    tails = (entry for entry in data.inputs if entry.events and is_tail(entry))
     return any(is_later(collected_since_us(data), entry.first_time_us or END_OF_TIME) for entry in tails)
 
 

@@ -13,11 +13,12 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_of
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_of, written_by
 from ha_report.cluster.model.core import InputFile
+from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, LONGEST_COLLECTION, ONE_COLLECTION, SETTLED
 from ha_report.files.rotation import file_order, is_next_in_rotation
-from ha_report.history.coverage.collected_period import collected_since_us, has_older_events, recorded_period
+from ha_report.history.coverage.collected_period import collected_since_us, has_older_events, is_tail, recorded_period
 from ha_report.history.coverage.silences import RecordedActivity
 from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
 from ha_report.history.time_bounds import is_same_or_later
@@ -88,8 +89,13 @@ class Coverage:
 
     def has_long_gap(self, begin_us: int, end_us: int) -> bool:
         """Say whether the logs of all nodes break off between two times, for long enough to miss a recovery."""
+        return self.first_long_gap_us(begin_us, end_us) is not None
+
+    def first_long_gap_us(self, begin_us: int, end_us: int) -> int | None:
+        """Return when the first such gap between two times begins."""
         gaps = self._gaps.overlapping(begin_us, end_us)
-        return any(min(last_us, end_us) - max(first_us, begin_us) > SETTLED for first_us, last_us in gaps)
+        parts = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in gaps)
+        return next((first_us for first_us, last_us in parts if last_us - first_us > SETTLED), None)
 
     @cached_property
     def _gaps(self) -> TimeIndex[SpanUs]:
@@ -102,7 +108,11 @@ class Coverage:
         return {node: merge_spans(self._spans_of(node)) for node in self._logs}
 
     def _spans_of(self, node: str) -> Iterator[SpanUs]:
-        logs = self._logs[node]
+        logs = [log for log in self._logs[node] if not is_tail(log.file)]
+        if tails := {log.file.path for log in self._logs[node] if is_tail(log.file)}:
+            # The ends of several boots follow each other in one file, without the lines in between.
+            events = (event for event in written_by(self._data, node, CONTROLLER_EVENTS) if event.file in tails)
+            yield from merge_spans(((time_us, time_us) for time_us in known_times(events)), SETTLED)
         for log in logs:
             holes = (gap for gap in log.file.gaps_us if not self._activity.allows(node, gap))
             yield from subtract_spans([(self._begin_us(node, log), self._end_us(node, log))], holes)
@@ -123,9 +133,8 @@ class Coverage:
 
     def _end_us(self, node: str, log: _NodeLog) -> int:
         data = self._data
-        has_status = (
-            node in self._nodes_with_status and self.logged_until(node, log.last_us) == self._logged[node][-1][1]
-        )
+        is_latest = self.logged_until(node, log.last_us) == self._logged[node][-1][1]
+        has_status = is_latest and node in self._nodes_with_status
         read_us = END_OF_TIME if has_status else log.last_us + LONGEST_COLLECTION
         end_us = min(read_us, recorded_period(data, log.file).end_us or END_OF_TIME)
         last_status_us = self._last_status_us or log.last_us

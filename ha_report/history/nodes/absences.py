@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.configured_tolerances import consensus_wait_us, longest_detection_us, loss_detection_us
-from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_about, logged_by
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES, join_times
@@ -17,10 +17,10 @@ from ha_report.cluster.time_tolerances import (
     FENCING_PENDING,
     LONG_TRANSITION,
     LOSS_REPORTED,
-    NEW_MEMBERSHIP,
     ONE_MOMENT,
     ROUNDING,
 )
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import Membership, NodePeriod
 from ha_report.history.nodes.away_periods import (
     AwayPeriods,
@@ -28,6 +28,7 @@ from ha_report.history.nodes.away_periods import (
     away_periods,
     is_only_in_fencing_history,
     just_before_rejoin_us,
+    prompt_return_us,
     split_by_absence,
 )
 from ha_report.history.nodes.boots import boots_by_node
@@ -151,7 +152,7 @@ def absence_at(data: ClusterData, node: str | None, time_us: int | None) -> Abse
     if not node:
         return None
     node_absences = absences_of(data, node)
-    index = 0 if time_us is None else bisect_right(node_absences, time_us, key=_end_us)
+    index = 0 if time_us is None else bisect_right(_ends_us(data, node), time_us)
     if index == len(node_absences):
         return None
     absence = node_absences[index]
@@ -172,10 +173,12 @@ def is_view_of_minority(data: ClusterData, absence: Absence) -> bool:
     ) > len(nodes)
 
 
-def _end_us(absence: Absence) -> int:
-    if absence.end and absence.end.latest_us:
-        return absence.end.latest_us
-    return END_OF_TIME
+@per_cluster
+def _ends_us(data: ClusterData, node: str) -> list[int]:
+    """Return up to when moments belong to each absence.  One that is lost from sight does not take in the later ones."""
+    ends = (absence.end and absence.end.latest_us for absence in absences_of(data, node))
+    limits_us = absence_end_times(list(away_periods(data, node)))
+    return [end_us or limit_us for end_us, limit_us in zip(ends, limits_us, strict=False)]
 
 
 def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: list[Fencing]) -> Absence:
@@ -369,25 +372,17 @@ def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds
     if after.state == Membership.UNKNOWN:
         return Bounds(away_us, None)
     if after.begin_us is None or not after.is_exact or last.state == Membership.UNKNOWN:
-        return within(away_us, _prompt_return_us(data, last, after) or after.begin_us)
+        return within(away_us, prompt_return_us(data, last, after) or after.begin_us)
     if is_only_in_fencing_history(data, run):  # it may have been back long before another node reported it
         return within(absence.noticed_us, after.begin_us)
+    if away_us and coverage_of(data).has_long_gap(away_us, after.begin_us):
+        return within(away_us, after.begin_us)
     joins = join_times(data, absence.node)
     index = 0 if absence.noticed_us is None else bisect_right(joins, absence.noticed_us + ROUNDING)
     back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[index : index + 1]), None)
     if back_us is None or abs(back_us - after.begin_us) > LOSS_REPORTED:
         return at(after.begin_us)
     return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it may elect itself first
-
-
-def _prompt_return_us(data: ClusterData, last: NodePeriod, after: NodePeriod) -> int | None:
-    """Return when a node joined right after the result of its fencing, if it then stayed until a status shows it."""
-    if last.state != Membership.FENCED or last.begin_us is None or after.begin_us is None:
-        return None
-    states = logged_about(data, last.node, last.begin_us + 1, after.begin_us, "node-state")
-    if states and states[-1].value == "member" and states[-1].time_us - last.begin_us <= NEW_MEMBERSHIP:
-        return states[-1].time_us
-    return None
 
 
 @per_cluster

@@ -6,10 +6,10 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_of
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_of, logged_about
 from ha_report.cluster.grouping import Row, in_runs
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import ROUNDING, SETTLED
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING, SETTLED
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import Membership, NodePeriod, begin_order
 from ha_report.history.nodes.partitions import Partition, partitions
@@ -60,7 +60,8 @@ def _follows_gap(data: ClusterData, last: NodePeriod, period: NodePeriod) -> boo
     if last.begin_us is None or period.begin_us is None or not period.is_exact:
         return False
     is_departure = period.state in (Membership.FENCED, Membership.LOST, Membership.SHUT_DOWN)
-    return is_departure and coverage_of(data).has_long_gap(last.begin_us, period.begin_us)
+    is_new_boot = period.state is Membership.BOOTED and last.state not in (Membership.FENCED, Membership.SHUT_DOWN)
+    return (is_departure or is_new_boot) and coverage_of(data).has_long_gap(last.begin_us, period.begin_us)
 
 
 def _is_in_own_log(data: ClusterData, period: NodePeriod) -> bool:
@@ -152,3 +153,13 @@ def split_by_absence(ends_us: list[int], rows: Sequence[Row], time_of: Callable[
 def just_before_rejoin_us(run: AwayPeriods) -> int | None:
     """Return the last time that surely precedes the node's return; None if that is not known."""
     return run.after.begin_us - ROUNDING if run.after and run.after.begin_us else None
+
+
+def prompt_return_us(data: ClusterData, last: NodePeriod, after: NodePeriod) -> int | None:
+    """Return when a node joined right after the result of its fencing, if it then stayed until a status shows it."""
+    if last.state != Membership.FENCED or last.begin_us is None or after.begin_us is None:
+        return None
+    states = logged_about(data, last.node, last.begin_us + 1, after.begin_us, "node-state")
+    if states and states[-1].value == "member" and states[-1].time_us - last.begin_us <= NEW_MEMBERSHIP:
+        return states[-1].time_us
+    return None

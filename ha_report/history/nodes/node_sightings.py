@@ -22,7 +22,14 @@ from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, OcfRc, Sourc
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.membership_changes import LOST_STATES
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, LOSS_REPORTED, NEW_MEMBERSHIP, ROUNDING
+from ha_report.cluster.time_tolerances import (
+    CLOCK_SKEW,
+    FENCING_PENDING,
+    LOSS_REPORTED,
+    NEW_MEMBERSHIP,
+    ONE_COLLECTION,
+    ROUNDING,
+)
 from ha_report.history.coverage.sources import CONTROLLER_EVENTS, Coverage
 from ha_report.history.log_times import corrected_time
 from ha_report.history.model import AWAY_STATES, Membership
@@ -32,7 +39,7 @@ from ha_report.history.nodes.departure_reports import confirmed_start
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.history.nodes.lone_starts import is_alone
-from ha_report.history.nodes.node_views import separate_memberships
+from ha_report.history.nodes.node_views import last_views, separate_memberships
 from ha_report.history.nodes.partitions import departures_of_absent, is_reported_only_by_cut_off_nodes, partitions
 from ha_report.history.statuses import ClusterStatus, statuses
 
@@ -202,6 +209,8 @@ def _from_fencing(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
             )
             if is_partial_view and coverage.is_logged(event.node, event.time_us):
                 continue  # the node's own log knows better than a partition without quorum, or a node that has just started
+            if _has_not_seen_peer(data, event) and _was_just_seen_online(data, event.node, event.time_us):
+                continue  # the files of that node were only collected a little earlier
             yield _sighting_from(event, event.node, Membership.UNCLEAN, LOGGED, event.time_us)
     for fencing in fencings(data):
         since_us = fencing.end_us - FENCING_PENDING  # a status dates it by its result, which can follow the boot
@@ -242,6 +251,12 @@ def _has_not_seen_peer(data: ClusterData, event: TimedEvent) -> bool:
     )
     last = next((logged for logged in earlier if logged.kind == "stack-started" or logged.node == event.node), None)
     return last is not None and last.kind == "stack-started"
+
+
+def _was_just_seen_online(data: ClusterData, node: str, time_us: int) -> bool:
+    """Say whether a node showed itself as a member with quorum, in a status of the same collection."""
+    views = (view for view in last_views(data) if view.node == node and view.snapshot.cluster.quorum)
+    return any(view.shows_itself_as_member and view.is_after(time_us - ONE_COLLECTION) for view in views)
 
 
 def _is_result_after_restart(data: ClusterData, fencing: Fencing) -> bool:

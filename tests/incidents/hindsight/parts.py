@@ -19,7 +19,7 @@ from tests.incidents.hindsight.retelling import is_outage
 from tests.incidents.hindsight.rows import Listing, listing_in
 from tests.lab.truth.spans import NEVER, Moment
 
-_CUT_FILES = {*LOGS, "service_logs.txt", "boot_ends.txt"}
+_CUT_FILES = {*LOGS, "service_logs.txt"}
 
 
 class Part(NamedTuple):
