@@ -22,7 +22,7 @@ def split_at_loss(data: ClusterData, fact: Fact) -> Iterator[Fact]:
     The log of a lost node is usually missing, so the last line about its services can be months old.
     """
     if fact.kind is not FactKind.UNSEEN:
-        yield fact
+        yield fact if fact.lasts else _apart_from_later_losses(data, fact)
     elif fact.lasts:
         yield from _split_open_doubt(data, fact)
     else:
@@ -45,14 +45,21 @@ def _loss_at_end(data: ClusterData, doubt: Fact) -> Fact | None:
     return next(last, None)
 
 
+def _losses_after_gap(data: ClusterData, outage: Fact) -> list[Fact]:
+    since_us = order_of(outage)
+    losses = unplanned_absences(data).overlapping(since_us, outage.span[1] + LOSS_REPORTED)
+    return [loss for loss in losses if long_gaps(data, since_us, loss.span[0])]
+
+
+def _apart_from_later_losses(data: ClusterData, outage: Fact) -> Fact:
+    is_across_gap = any(loss.id == outage.follows for loss in _losses_after_gap(data, outage))
+    return outage._replace(follows=None) if is_across_gap else outage
+
+
 def _split_past_doubt(data: ClusterData, doubt: Fact) -> Iterator[Fact]:
-    since_us = order_of(doubt)
-    losses = unplanned_absences(data).overlapping(since_us, doubt.span[1] + LOSS_REPORTED)
-    after_gap = [loss for loss in losses if long_gaps(data, since_us, loss.span[0])]
-    if any(loss.id == doubt.follows for loss in after_gap):
-        doubt = doubt._replace(follows=None)
+    doubt = _apart_from_later_losses(data, doubt)
     loss = _loss_at_end(data, doubt)
-    if loss is None or loss not in after_gap:
+    if loss is None or loss not in _losses_after_gap(data, doubt):
         yield doubt
         return
     yield doubt._replace(end=loss.begin)
