@@ -15,7 +15,7 @@ galera_query="SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_ready', 'wsrep_l
   'wsrep_last_committed', 'wsrep_flow_control_active', 'wsrep_flow_control_requested', 'Threads_connected');
 SHOW GLOBAL VARIABLES LIKE 'max_connections'"
 
-reserved_connections=3  # the default of superuser_reserved_connections
+usual_reserved_slots=3  # the default of superuser_reserved_connections
 
 sample_of_postgresql() (
     owner=$(database_parameter pgdba "$(database_parameter system_user postgres)")
@@ -35,14 +35,16 @@ sample_of_postgresql() (
 # Prints what the processes of the server $1 show, and ends the sample if they take all ordinary slots.  The other
 # arguments are its owner, the directories of its programs and its data, and the previous result.
 require_postgresql_slot() {
-    local slot_processes slot_control slot_limit
+    local slot_processes slot_control slot_limit slot_reserve
     slot_processes=$(postgresql_processes "$1")
     printf '%s\n' "$slot_processes" | matching '^connections \|^suspended \|^suspect '
     slot_control=$(run_client "$2" PGPASSWORD '' "$3/pg_controldata" "$4" | tr -s ' ')
     slot_limit=$(value_in "$slot_control" 'max_connections setting:')
     if [ "$5" != full ]; then
-        case $slot_limit in '' | *[!0-9]*) return 0 ;; esac
-        [ "$(value_in "$slot_processes" connections)" -ge $((slot_limit - reserved_connections)) ] || return 0
+        is_count "$slot_limit" || slot_limit=$(postgresql_setting "$1" "$2" "$3" max_connections) || return 0
+        slot_reserve=$(reserved_postgresql_slots "$1" "$2" "$3")
+        [ "$(value_in "$slot_processes" connections)" -ge $((slot_limit - ${slot_reserve:-$usual_reserved_slots})) ] || return 0
+        [ -n "$slot_reserve" ] || unasked 'it may have no connection to spare'
         # A standby records the limit of its primary, and its own may be higher.
         case $slot_control in *'state: in production'*) ;; *) unasked 'it may have no connection to spare' ;; esac
     fi
@@ -85,6 +87,7 @@ sample_of_redis() (
     count_sockets "$server"
     [ "$1" != full ] || end_as_full
     file=$(database_parameter config "$(first_existing /etc/redis.conf /etc/redis/redis.conf)")
+    require_redis_slot "$server" "$file"
     answer=$(run_client "$(database_parameter user redis)" REDISCLI_AUTH "$(last_setting "$file" 'requirepass[[:blank:]]')" \
         "$(database_parameter client_bin /usr/bin/redis-cli)" -s "$folder/$(database_parameter socket_name redis.sock)" INFO) ||
         end_unanswered $? "$answer"
@@ -135,6 +138,7 @@ sample_of_galera() (
     require_server "$server"
     count_sockets "$server"
     [ "$1" != full ] || end_as_full
+    require_galera_slot "$server"
     socket=$(database_parameter socket "$(first_existing /var/lib/mysql/mysql.sock /var/run/mysqld/mysqld.sock)")
     [ -n "$socket" ] || unasked 'it has no Unix socket'
     file=$(first_existing /etc/sysconfig/clustercheck /etc/default/clustercheck)

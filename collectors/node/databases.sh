@@ -1,6 +1,6 @@
 #!/bin/sh
 # Asks the local servers of PostgreSQL, Redis and Galera for their status.  Part of the node program; see node.sh.  It
-# uses database_kinds.sh, pending.sh, resources.sh, service_files.sh and safe_reading.sh.
+# uses database_kinds.sh, database_slots.sh, pending.sh, resources.sh, service_files.sh and safe_reading.sh.
 #
 # Each sample stands below "==> RESOURCE KIND", as lines "NAME VALUE".  Its `result` is answered, silent, full, or
 # unasked with a reason.  Only a sample with the line "suspect" is followed by a second one.

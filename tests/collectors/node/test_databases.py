@@ -3,7 +3,9 @@
 import os
 import re
 import signal
+import socket
 import subprocess
+from contextlib import ExitStack
 
 import pytest
 
@@ -26,13 +28,15 @@ class Database(Node):
         self.write("bin/cibadmin", f"#!/bin/sh\necho '{history}'\n", 0o755)
         control = f"Database cluster state:   in production\nmax_connections setting:   {slots}"
         self.write("bin/pg_controldata", f"#!/bin/sh\necho '{control}'\n", 0o755)
+        self.write("bin/postgres", f"#!/bin/sh\ncat {root}/$2\n", 0o755)
+        self.write("bin/my_print_defaults", f"#!/bin/sh\necho --max-connections={slots}\ncat {root}/options\n", 0o755)
         self.write("postmaster.pid", f"{self.server.pid}\n{root}\n1\n5433\n{sockets}\n")
         self.configure(
             f'class="ocf" provider="heartbeat" type="{agent}"',
             user="root", system_user="root", rundir=root, pgdata=root, bindir=root / "bin", socket=root / "socket",
             client_bin=program, client_binary=program, check_passwd=PASSWORD,
             pid=self.write("redis-server.pid", f"{self.server.pid}\n"),
-            config=self.write("redis.conf", f'# requirepass old\nrequirepass  "{PASSWORD}"\n'),
+            config=self.write("redis.conf", f'maxclients {slots}\n# requirepass old\nrequirepass  "{PASSWORD}"\n'),
         )  # fmt: skip
         code = f"with_databases={switch} between_samples_s=0 query_limit_s=60; databases"
         return self.run(code, shell, path=f"{root}/bin:{os.environ['PATH']}"), calls.read_text().splitlines()
@@ -85,7 +89,7 @@ def test_a_server_that_proves_full_gets_no_second_connection(node):
     ("options", "result"),
     [
         ({"history": PENDING}, "unasked: an operation is pending"),
-        ({"slots": 3}, "full"),
+        ({"slots": 3}, "unasked: it may have no connection to spare"),
         ({"sockets": ""}, "unasked: it has no Unix socket"),
     ],
 )
@@ -121,3 +125,36 @@ def test_psql_cannot_prompt_and_runs_under_a_time_limit(node):
 
 def test_a_client_runs_as_the_owner_of_its_server(node):
     assert node.run("cd /; query_limit_s=60; run_client nobody X '' id -un") == "nobody\n"
+
+
+@pytest.mark.parametrize(
+    ("slots", "superusers", "roles", "is_full"), [(3, 3, "", True), (10, 6, 4, True), (3, 0, "", False)]
+)
+def test_the_reserved_slots_are_those_of_the_configuration(node, slots, superusers, roles, is_full):
+    node.write("superuser_reserved_connections", f"{superusers}\n")
+    node.write("reserved_connections", f"{roles}\n")
+    text, calls = node.ask("pgsql", "true", slots=slots)
+    assert (text.count("result full"), len(calls)) == ((2, 0) if is_full else (0, 1))
+
+
+@pytest.fixture
+def node_with_four_clients(tmp_path):
+    node, held = Database(tmp_path), []
+    with ExitStack() as stack:
+        for family, address in ((socket.AF_UNIX, str(tmp_path / "s")), (socket.AF_INET, ("127.0.0.1", 0))):
+            listener = stack.enter_context(socket.create_server(address, family=family))
+            held.append(listener.fileno())
+            for _ in range(2):
+                stack.enter_context(socket.socket(family)).connect(listener.getsockname())
+                held.append(stack.enter_context(listener.accept()[0]).fileno())
+        node.write("options", f"--port={listener.getsockname()[1]}\n")
+        node.server = stack.enter_context(subprocess.Popen(["sleep", "600"], pass_fds=held))
+        yield node
+        node.server.kill()
+
+
+@pytest.mark.parametrize("agent", ["redis", "galera"])
+@pytest.mark.parametrize(("slots", "is_full"), [(4, True), (5, False), (2, False)], ids=["full", "free", "raised"])
+def test_a_server_whose_sockets_show_it_full_is_not_asked(node_with_four_clients, agent, slots, is_full):
+    text, calls = node_with_four_clients.ask(agent, f"{INFO} 10", slots=slots)
+    assert (text.count("result full"), len(calls)) == ((2, 0) if is_full else (0, 1))
