@@ -20,7 +20,7 @@ from ha_report.evidence.repeated_errors import collected_us
 from ha_report.evidence.unnoticed.model import Ailment, UnnoticedFault
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.model import has_exact_begin
-from ha_report.history.nodes.last_look import is_current, processes_of
+from ha_report.history.nodes.last_look import is_current, processes_of, suspended_twice
 from ha_report.history.periods import history_of
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.message import LogMessage
@@ -38,15 +38,21 @@ _READ_ONLY_TYPES = ("iso9660", "squashfs", "udf", "erofs")
 
 
 def process_faults(data: ClusterData, resource: str, node: str) -> Iterator[UnnoticedFault]:
-    """Yield what one list of processes proves.  Any commit waits for a moment, so that alone is no fault."""
-    processes = processes_of(data, resource, node)
-    suspended = [each for each in processes if each.state.startswith("T")]
+    """Yield what the lists of processes prove.
+
+    Any commit waits for a moment, and all do while a standby reconnects, so that alone is no fault.  Nor is a suspended
+    job that the service has merely started.
+    """
+    processes, own_pids = processes_of(data, resource, node), set(needs_of(data, node, resource).pids)
+    programs = {each.program for each in processes if each.pid in own_pids}
+    suspended = [each for each in processes if each.program in programs and each.pid in suspended_twice(data, node)]
     servers = [each for each in processes if each.program == "postgres"]
     waiting = [each for each in servers if _WAITING_COMMIT.search(each.command)]
     senders = [each for each in servers if _WAL_SENDER.search(each.command)]
-    stuck = [each for each in senders if each.state.startswith("T")]
-    has_piled_up = bool(stuck) and 2 * len(waiting) > len(servers)  # the standby may have a second sender by now
-    if has_piled_up or (waiting and stuck == senders):
+    stuck = [each for each in senders if each.pid in suspended_twice(data, node)]
+    has_piled_up = 2 * len(waiting) > len(servers)  # the standby may have a second sender by now
+    is_held_up = has_piled_up or stuck == senders
+    if stuck and waiting and is_held_up:
         proof = tuple(each.line for each in (*stuck, waiting[0]))
         yield UnnoticedFault(Ailment.COMMITS_WAIT, proof, pids=tuple(str(each.pid) for each in stuck))
     if suspended:

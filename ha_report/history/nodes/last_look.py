@@ -17,6 +17,9 @@ _PS_ROW = lazy_compile(
     r" *(?P<pid>\d{1,9}) +(?P<parent>\d{1,9})(?: +\S+){4} +(?P<state>\S+) +(?P<channel>\S+)(?: +\S+){9}"
     r" (?:[ |]*\\_ )?(?P<command>\S.*)"
 )
+_SUSPENDED_IN_TOP = lazy_compile(r" *(?P<pid>\d{1,9})(?: +\S+){6} +T +\d")
+# In the usual formats of ps and top, the command follows the processor time.
+_AFTER_TIME = lazy_compile(r"\d:\d\d(?:[.,]\d\d)? [ |]*(?:\\_ )?(?P<program>[^\s\d|]\S*)")
 
 
 class ListedProcess(NamedTuple):
@@ -107,5 +110,18 @@ def processes_of(data: ClusterData, resource: str, node: str) -> list[ListedProc
 
 
 def running_programs(data: ClusterData, node: str) -> list[str]:
-    """Return the names of a node's programs; none if its list of processes is not from our collector."""
-    return [process.program for process in _processes(data, node).values()]
+    """Return the names of a node's programs; none if its list of processes has an unknown format."""
+    if processes := _processes(data, node):
+        return [process.program for process in processes.values()]
+    lines = process_lines(data, node)
+    if not (lines and lines[0].text.split()[-2].startswith("TIME")):
+        return []
+    rows = (_AFTER_TIME.search(line.text) for line in lines)
+    return [row["program"].rpartition("/")[2] for row in rows if row]
+
+
+@per_cluster
+def suspended_twice(data: ClusterData, node: str) -> set[int]:
+    """Return the IDs of the processes that ps shows as suspended, and top after it."""
+    in_top = {int(row["pid"]) for line in process_lines(data, node) if (row := _SUSPENDED_IN_TOP.match(line.text))}
+    return in_top & {pid for pid, process in _processes(data, node).items() if process.state.startswith("T")}

@@ -38,7 +38,11 @@ def processes(*rows):
         f" {pid} {1 if pid == 70 else 70} db TS - 0 {state} - 0.0 0.0 9 Mon May  4 09:00:00 2026 00:00:00 {command}\n"
         for pid, (state, command) in enumerate(rows, 70)
     )
-    return {"sysstats": PS_HEADER + "".join(lines), "needs": "# ha-report: needs\nprocess\tdb\t70 db\n"}
+    top = (f" {pid} db 20 0 9 9 9 {state[0]} 0.0 0.0 0:00.00 db\n" for pid, (state, _) in enumerate(rows, 70))
+    return {
+        "sysstats": "".join([PS_HEADER, *lines, "$ top -b -n 1\n", *top]),
+        "needs": "# ha-report: needs\nprocess\tdb\t70 db\n",
+    }
 
 
 class GreenCluster:

@@ -107,3 +107,15 @@ def test_a_setting_pauses_the_replay_until_the_next_start(tmp_path):
 @pytest.mark.parametrize("first", ["waiting_commit 7 1", "result silent", "result full; connections 98"])
 def test_a_server_that_ends_up_full_gets_no_all_clear(tmp_path, first):
     assert "no connection slot left" in GreenCluster(tmp_path).answering(first, "result full; connections 97").says()
+
+
+@pytest.mark.parametrize("rows", [[WAITING], [WAITING] * 5, [("T", "gzip")]])
+def test_what_may_be_harmless_in_a_list_of_processes_is_no_alarm(tmp_path, rows):
+    assert GreenCluster(tmp_path).having(**processes(SERVER, *rows)).says().startswith("Nothing is down")
+
+
+@pytest.mark.parametrize(("in_top", "words"), [("T", "Running, but"), ("S", "Nothing is down")])
+def test_a_suspended_process_must_be_seen_twice(tmp_path, in_top, words):
+    files = processes(SERVER, ("Ts", "postgres: checkpointer"))
+    files["sysstats"] = files["sysstats"].replace(" T ", f" {in_top} ")
+    assert GreenCluster(tmp_path).having(**files).says().startswith(words)

@@ -57,3 +57,10 @@ def test_a_slow_stop_counts_from_its_beginning(tmp_path):
         "since 10:01:10"
         in GreenCluster(tmp_path, "systemd:db", UNMANAGED, stopping + STOP, group="maintenance=true").says()
     )
+
+
+@pytest.mark.parametrize(("program", "is_down"), [(r" \_ /usr/bin/postgres", False), ("vim /etc/postgres/a", True)])
+def test_only_the_program_counts_in_the_list_of_another_collector(tmp_path, program, is_down):
+    listing = f"USER PID STAT START TIME COMMAND\npostgres 70 S 09:00 0:00 {program}\n"
+    cluster = GreenCluster(tmp_path, state=UNMANAGED, group="maintenance=true").having(sysstats=listing)
+    assert cluster.says().startswith("Down now") == is_down

@@ -26,13 +26,16 @@ LOCK = "==> waits db stop\nlock 5 flock 08-01-7\n==> holders 08-01-7\n"
         (f"{LOCK}70 db - /run/a", "which db (pid 70) holds", "Make db (pid 70) on red let go of /run/a."),
         ("==> waits db stop\nconnection 5 curl 9 192.0.2.7 443", "192.0.2.7 does not answer on port 443", "firewall"),
         (f"{LOCK}6 corosync corosync.service /run/a", "corosync.service holds", "let go of"),
+        (f"{LOCK}71 worker - /run/a", "worker (pid 71) holds", "let go of"),
         ("==> users db\n6 bash - /srv/a", "bash (pid 6) keeps /srv/a busy", "$ kill 6"),
         ("==> waits other stop\nconnection 5 curl 9 192.0.2.7 443", "on red (cause not known)", "log"),
     ],
 )
 def test_the_wait_is_named_with_a_step(tmp_path, pending, reason, step):
     cluster = GreenCluster(tmp_path, state="Stopping red", log=REQUEST)
-    screen = cluster.having(pending=f"# ha-report: pending\n{pending}\n", **processes(("Ss", "db"))).says()
+    screen = cluster.having(
+        pending=f"# ha-report: pending\n{pending}\n", **processes(("Ss", "db"), ("S", "worker"))
+    ).says()
     assert "The stop operation of db has not finished on red" in screen
     assert "Nothing is down" not in screen
     assert step in screen.partition(reason)[2]
