@@ -4,6 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from io import BytesIO
 from pathlib import Path
 
 from collectors.node import collected_items, stream
@@ -109,6 +110,11 @@ class NodeReceiver:
     def hold(self, name: str, read: Callable[[int], bytes], mtime: float) -> None:
         """Keep a file until all secrets are known."""
         self.files[name] = compressed_files.receive(self.redactor, self.store, name, read, mtime)
+
+    def adopt(self, name: str, content: bytes, mtime: float) -> None:
+        """Take an item that the node has sent in an earlier session."""
+        self.hold(name, BytesIO(content).read, mtime)
+        self.status[name] = ("0", None, "")
 
     def join_pieces(self, name: str) -> None:
         """Make a file of the pieces of a log that have come."""

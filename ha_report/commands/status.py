@@ -14,10 +14,10 @@ from ha_report.commands.live_cluster import collected_logs, logs_scope, problems
 from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.show import Printout, ViewOptions, answer_on, print_and_exit
 from ha_report.commands.status_concerns import unconcerned_resources
-from ha_report.commands.status_databases import has_suspect_answer, with_database_answers
+from ha_report.commands.status_databases import has_suspect_answer, kept_answers, with_database_answers
 from ha_report.commands.status_first_line import has_changed, state_line, state_parts
 from ha_report.commands.status_queries import LiveState, live_state, state_of_quorate_peer
-from ha_report.commands.status_scope import Scope, may_overwrite_copy, needs_look_at_nodes
+from ha_report.commands.status_scope import Scope, may_overwrite_copy, needs_look_at_nodes, shows_failure
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
@@ -97,7 +97,7 @@ def _examine(
             view = view._replace(asked_us=live.time_us)
         if view.asked_us and asked.ask_databases and not _needs_logs(live, view):
             live = open_files.enter_context(with_database_answers(folder, live))
-            asked = asked._replace(ask_databases=has_suspect_answer(live.data))
+            asked = asked._replace(ask_databases=False, database_answers=kept_answers(folder))
         if view.asked_us and (healthy := _healthy_answer(live, view)):
             note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
             return _with_note(healthy, note, view), live.problems
@@ -107,6 +107,9 @@ def _examine(
             _print_state(live, view)
         view = view._replace(told=state_parts(live))
         answer, problems = _explanation(folder, login, live, asked, view, choice)
+        if view.asked_us and _is_extra_look(live):
+            print_problems(f"not looked at in full: {each}" for each in problems if each not in live.problems)
+            problems = live.problems
         if view.form == "text":
             answer = _with_later_state(folder, live, answer._replace(text=f"\n{answer.text}"), view)
         return answer, problems
@@ -123,7 +126,7 @@ def _explanation(
 ) -> tuple[Printout, list[str]]:
     """Return the answer from the logs.  If none can be had, it rests on the CIB."""
     scope = logs_scope(folder, login, live, None if asked.begin is None else asked)
-    scope = scope._replace(ask_databases=asked.ask_databases)
+    scope = scope._replace(ask_databases=asked.ask_databases, database_answers=asked.database_answers)
     if view.asked_us and not view.everything and not live.is_own_view:
         scope = scope._replace(unconcerned=unconcerned_resources(live.data))
     try:
@@ -146,6 +149,13 @@ def _with_later_state(folder: Path, first: LiveState, answer: Printout, view: Vi
 def _needs_logs(live: LiveState, view: ViewOptions) -> bool:
     is_unsure = needs_look_at_nodes(live.data, if_pending=view.form not in ("nagios", "prometheus"))
     return bool(live.data.failed_operations) or live.is_own_view or is_unsure
+
+
+def _is_extra_look(live: LiveState) -> bool:
+    """Say whether the nodes are asked only for what Pacemaker cannot see.  Lack of access then changes no exit status."""
+    if live.is_own_view or shows_failure(live.data):
+        return False
+    return needs_look_at_nodes(live.data) or has_suspect_answer(live.data)
 
 
 def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:

@@ -41,7 +41,9 @@ def collect(dest: Path, scope: Scope, cib: bytes | None, login: Login) -> Manife
     access = replace(access, addresses=manifest.asked.get("addresses", {}), lost_nodes=scope.lost)
     wanted = replace(job.scope, unconcerned=scope.unconcerned)
     redactor = Redactor()
-    run = CollectionRun(wanted, access, redactor, lambda _: None, here=job.local_node)
+    run = CollectionRun(
+        wanted, access, redactor, lambda _: None, here=job.local_node, database_answers=scope.database_answers or {}
+    )
     manifest.nodes = run.run(job.items_by_node, dest, meanwhile=load_diagnosis)
     if all(node.state == UNREACHABLE for node in manifest.nodes):
         raise UserError("\n".join(f"{node.name}: {node.problem}" for node in manifest.nodes))

@@ -49,3 +49,8 @@ def _unreached(resources: Iterable[str]) -> bytes:
 def has_suspect_answer(data: ClusterData) -> bool:
     """Say whether an answer needs the logs to be explained."""
     return bool(database_looks(data) and (unnoticed_faults(data) or lasting_gaps(data)))
+
+
+def kept_answers(folder: Path) -> dict[str, bytes]:
+    """Return what `with_database_answers` has left in `folder`, by node.  It is not masked yet."""
+    return {file.parent.name: file.read_bytes() for file in sorted((folder / _FOLDER).glob(f"*/{DATABASES_FILE}"))}

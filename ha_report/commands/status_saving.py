@@ -2,7 +2,6 @@
 
 import os
 from contextlib import closing
-from io import BytesIO
 from pathlib import Path
 
 from collectors.archives.pack import pack_new
@@ -18,11 +17,12 @@ from ha_report.commands.collect_job import repeated_options
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.live_cluster import BUNDLE_FOLDER
 from ha_report.commands.status_collection import ALL_ITEMS, MASKING_WARNINGS
+from ha_report.commands.status_databases import kept_answers
 from ha_report.commands.status_queries import LiveState
 from ha_report.common.times import SECOND, instant
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files import bundle_format
-from ha_report.files.bundle_format import Manifest, NodeRecord, NotExamined
+from ha_report.files.bundle_format import DATABASES_FILE, Manifest, NodeRecord, NotExamined
 from ha_report.files.destination import refuse_links, write_private
 
 _CIB = "cib.xml"
@@ -38,12 +38,12 @@ def check_destination(archive: Path) -> None:
 
 
 def save(folder: Path, live: LiveState | None, archive: Path) -> list[str]:
-    """Archive the bundle that was collected into `folder`, or else the CIB alone; return what went wrong."""
+    """Archive the bundle that was collected into `folder`, or else the CIB and the databases' answers; return what went wrong."""
     bundle = folder / BUNDLE_FOLDER
     try:
         if live and not bundle_format.is_bundle(bundle):
             bundle = folder / "cib-only"
-            _write_bundle_of_cib(live, bundle)
+            _write_bundle_of_cib(live, kept_answers(folder), bundle)
         else:
             print_problems((folder / MASKING_WARNINGS).read_text("utf-8").splitlines())
         write_private(bundle / bundle_format.DESCRIPTION, description(bundle_format.load(bundle)))
@@ -53,7 +53,10 @@ def save(folder: Path, live: LiveState | None, archive: Path) -> list[str]:
     return []
 
 
-def _write_bundle_of_cib(live: LiveState, bundle: Path) -> None:
+def _write_bundle_of_cib(live: LiveState, answers: dict[str, bytes], bundle: Path) -> None:
+    files = {live.node: {_CIB: live.cib}}
+    for node, content in answers.items():
+        files.setdefault(node, {})[DATABASES_FILE] = content
     time = instant(live.time_us).astimezone()
     Manifest(
         version=__version__,
@@ -62,26 +65,29 @@ def _write_bundle_of_cib(live: LiveState, bundle: Path) -> None:
         end=time,
         created=time,
         asked=repeated_options(parse_options(["--quick", "--service-config=none"])),
-        nodes=[_write_masked_cib(live, bundle)],
+        nodes=_write_masked(live, files, bundle),
         not_examined=NotExamined(
-            nodes=[node.name for node in live.data.nodes if node.name != live.node],
-            items=sorted(ALL_ITEMS - {_CIB}),
+            nodes=[node.name for node in live.data.nodes if node.name not in files],
+            items=sorted(ALL_ITEMS.difference(*files.values())),
         ),
     ).save(bundle)
 
 
-def _write_masked_cib(live: LiveState, bundle: Path) -> NodeRecord:
-    """Pass the CIB through the collector, so that it is masked and checked like any other."""
-    node, redactor = ssh.check_name(live.node), Redactor()
-    here = None if live.login.from_node else node
+def _write_masked(live: LiveState, files: dict[str, dict[str, bytes]], bundle: Path) -> list[NodeRecord]:
+    """Pass the files of each node through the collector, so that they are masked and checked like any other."""
+    redactor = Redactor()
+    here = None if live.login.from_node else live.node
     run = CollectionRun(CollectionScope(0, 0, 0), live.login.access, redactor, lambda _: None, here=here)
     with closing(BlockStore(bundle)) as store:
-        receiver = run.new_receiver(node, bundle / node, store)
-        receiver.record.state = bundle_format.COMPLETE
-        receiver.hold(_CIB, BytesIO(live.cib).read, live.time_us / SECOND)
-        receiver.status[_CIB] = ("0", None, "")
-        receiver.write_files({_CIB})
+        receivers = {node: run.new_receiver(ssh.check_name(node), bundle / node, store) for node in files}
+        for node, receiver in receivers.items():
+            receiver.record.state = bundle_format.COMPLETE
+            for name, content in files[node].items():
+                receiver.adopt(name, content, live.time_us / SECOND)
+        for node, receiver in receivers.items():
+            receiver.write_files(files[node])
         run.check_files(bundle, redactor)
-        run.update_record(receiver, {_CIB}, written=True)
+        for node, receiver in receivers.items():
+            run.update_record(receiver, files[node], written=True)
     print_problems([*redactor.warnings, *run.check.warnings()])
-    return receiver.record
+    return [receiver.record for receiver in receivers.values()]

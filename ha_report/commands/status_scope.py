@@ -28,6 +28,7 @@ class Scope(NamedTuple):
     lost: frozenset[str] = frozenset()  # nodes that get only a short time to answer
     unconcerned: frozenset[str] = frozenset()  # resources whose agents, units and files are not examined
     ask_databases: bool = False
+    database_answers: Mapping[str, bytes] | None = None  # by node, if they have been asked already
 
 
 def has_absent_node(data: ClusterData) -> bool:
@@ -41,6 +42,13 @@ def needs_look_at_nodes(data: ClusterData, *, if_pending: bool = True) -> bool:
     if if_pending:
         unsure += [row for row in data.resources if row.role in OPERATIONS_BY_ROLE]
     return any(is_user_service(data, base_name(row.id)) for row in unsure)
+
+
+def shows_failure(data: ClusterData) -> bool:
+    """Say whether a CIB has a failed operation, an absent node, or an outage with no operation under way."""
+    is_changing = any(row.role in OPERATIONS_BY_ROLE for row in data.resources)
+    is_down = bool(service_state(data).outages) and not is_changing
+    return bool(data.failed_operations) or has_absent_node(data) or is_down
 
 
 def lost_nodes(data: ClusterData) -> frozenset[str]:
