@@ -52,7 +52,8 @@ def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], u
         yield from _starts_without_stop(data, name).overlapping(stopped_us, until_us + SERVICE_STARTUP)
     is_unexplained = first.follows is None and decision_to_stop(data, first.resource, stopped_us) is None
     follows_failed_start = first.follows and fact_with_id(data, first.follows).operation is Operation.START
-    if first.node and (is_unexplained or follows_failed_start):
+    may_have_been_down = is_unexplained or follows_failed_start
+    if first.node and may_have_been_down:
         # The logs begin in the middle of a transition, or only a CIB records the stop.
         gaps = blind_spans(data, first.node).overlapping(stopped_us - LASTING_STATE, stopped_us)
         yield from ((begin_us, stopped_us) for begin_us, end_us in gaps if end_us - begin_us > SETTLED)
