@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.of_failures import failures_by_fact
 from ha_report.facts.specifics import StopCause
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.coverage.spans import SpanUs
@@ -73,7 +73,6 @@ def _is_present_apart(data: ClusterData, resource: str | None) -> bool:
     if not doubts or not _leads_to_present(data, doubts[-1]):
         return False
     stop = doubts[-1]
-    failures = [failure for failure, fact in failed_facts(data).items() if fact.id == stop.follows]
-    if failures:
-        return is_cleaned_up(data, failures[0])
+    if failure := failures_by_fact(data).get(stop.follows or ""):
+        return is_cleaned_up(data, failure)
     return coverage_of(data).has_long_gap(order_of(stop), stop.span[1])

@@ -101,7 +101,7 @@ def check_reports(cleaner: BundleCleaner, page: Path, *texts: Path) -> list[str]
 def names_that_stay(data: ClusterData, cleaner: BundleCleaner) -> list[str]:
     """Return the names of the cluster, its nodes, resources, groups and clones that get no pseudonym."""
     resources = [base_name(resource.id) for resource in data.resources]
-    resources += dict.fromkeys(resource.id for resource in configured_resources(data))
+    resources += dict.fromkeys(resource.id for resource in configured_resources(data) if resource.agent)
     parents = [parent.id for name in resources for parent in parents_of(data, name)]
     parents += [base_name(resource.parent) for resource in data.resources if resource.parent]
     names = [data.cluster.name, *known_nodes(data), *resources, *parents]
