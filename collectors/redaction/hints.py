@@ -39,7 +39,7 @@ _HINT_BY_LITERAL = {
     b"onnect(": rb"onnect\(" + _anything_but(b"/dev/shm/"),  # the same
     b"connect to ": rb"connect to \S+ [uU]",
     **{word: word + rb"(?:\w+ )?[\w$#]+/" for word in (b"connect ", b"CONNECT ", b"conn ", b"CONN ")},
-    b"://": rb"://\S*[@?]",
+    b"://": rb"://\S*(?:[@?]|hooks?/)",
     b"line ": rb"line \d",
     b"432:": rb":\d\d?432:",
     b"]:25": rb"\]:25\d?[ \t]",
