@@ -70,7 +70,7 @@ def state_lines_of(
         *outage_lines(data, state.outages),
         *ailing_lines(data, state),
         *node_lines(data, state.members.down),
-        *_starting_lines(state),
+        *_starting_lines(data, state),
         *degraded_lines(data, state),
         *overall_lines(data, state, is_sure=is_sure),
         *count_lines(data, state),
@@ -128,9 +128,10 @@ def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[State
             yield _line_with_start_times(data, "bad", label, facts)
 
 
-def _starting_lines(state: ServiceState) -> Iterator[StateLine]:
-    if state.members.starting:
-        yield StateLine("doubtful", Phrase("Starting, not yet joined"), list_text(state.members.starting))
+def _starting_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    if nodes := state.members.starting:
+        facts = present_state(data).facts_of_nodes(nodes, FactKind.MEMBER, FactKind.ABSENT)
+        yield StateLine("doubtful", Phrase("Starting, not yet joined"), list_text(nodes), ids_of(*facts))
 
 
 def degraded_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
