@@ -50,7 +50,7 @@ WORK = {
         "move": move("g_shop"),
     },
     "pgsql": {
-        "writes": f"pgbench -U postgres -iq; pgbench -U postgres -n -N -c 12 -T {WORK_S}",
+        "writes": f"pgbench -U postgres -iq app; pgbench -U postgres -n -N -c 12 -T {WORK_S} app",
         "backup": repeated(
             f"pg_dump -U postgres app; pg_basebackup -U postgres -D - -Ft -X none -c fast; {PSQL} -c checkpoint"
         ),
