@@ -54,3 +54,9 @@ def test_the_wait_is_named_with_a_step(tmp_path, pending, reason, step):
 def test_a_path_is_judged_by_the_user_of_its_command(lines, is_root):
     settings = tuple(UnitSetting(*line.split("=", 1), Source("units.txt", 1), None) for line in lines)
     assert Unit("db.service", {}, settings, is_whole=True).is_used_only_as_root("/run/a") == is_root
+
+
+def test_a_requested_stop_that_is_under_way_gives_no_all_clear(tmp_path):
+    screen = GreenCluster(tmp_path, state="Stopping red", log=REQUEST, group="target-role=Stopped").says()
+    assert "Being stopped: db" in screen
+    assert "Nothing is down" not in screen
