@@ -11,6 +11,7 @@ from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.seen_spans import seen_from_us, seen_until_us
 from ha_report.facts.specifics import Operation, StopCause
+from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.coverage.spans import SpanUs, merge_spans
 from ha_report.history.statuses import statuses
@@ -50,6 +51,8 @@ def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], u
     stopped_us = order_of(first)
     for name in parts:
         yield from _starts_without_stop(data, name).overlapping(stopped_us, until_us + SERVICE_STARTUP)
+    if not unwatched_lines(data).isdisjoint(first.sources):
+        return  # somebody stopped it by hand, so it was running
     is_unexplained = first.follows is None and decision_to_stop(data, first.resource, stopped_us) is None
     follows_failed_start = first.follows and fact_with_id(data, first.follows).operation is Operation.START
     may_have_been_down = is_unexplained or follows_failed_start
