@@ -21,7 +21,7 @@ CAUSES = {
     ),
     "full-spool-hung-stop": ("/var/spool/shop/journal: No space left on device", "/var/spool/shop"),
     "logrotate-signal": ("each failure came just after the scheduled job logrotate ran", "/etc/logrotate.d/shop"),
-    "maintenance-forgotten": ("shows it as started: the cluster is in maintenance", "turn off maintenance mode"),
+    "maintenance-forgotten": ("shows it as started: the cluster is in maintenance", "hand it back to the cluster"),
     "memcached-listen-drift": ("as cache listens on 127.0.0.1 only", "Make cache listen on 192.168.200.50"),
     "nats-new-option": ('unknown field "logfile_max_num"', "line 3 of /etc/nats-server.conf"),
     "nginx-module-removed": ("the package libnginx-mod-stream was removed", "Install libnginx-mod-stream"),
