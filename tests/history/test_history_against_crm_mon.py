@@ -58,6 +58,7 @@ def test_our_cibs_give_the_same_state_as_crm_mon():
     assert [line for cib, status in statuses.items() for line in differences(cib, status)] == []
 
 
+@pytest.mark.sweeps
 @pytest.mark.long
 @pytest.mark.commands
 def test_a_cib_of_pacemakers_tests_gives_what_crm_mon_gives(scheduler_cases, tmp_path):

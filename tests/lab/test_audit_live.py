@@ -44,6 +44,7 @@ STALE = {  # the units of spares.sh
 }
 
 
+@pytest.mark.sweeps
 def test_on_nodes_with_systemd_it_names_what_is_stale_on_the_spare_and_a_refused_fence_login():
     units = "".join(f'<primitive id="{name}" class="systemd" type="{name}"/>' for name in ("sound", *STALE))
     home = '<rsc_location id="home" rsc-pattern=".*" node="node01" score="50"/>'

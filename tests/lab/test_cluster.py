@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.sweeps]
 
 HALAB = Path(__file__).with_name("halab")
 LAB = os.environ | {"HALAB_DIR": f"/run/halab-test-{os.getpid()}"}  # a lab of its own beside a developer's

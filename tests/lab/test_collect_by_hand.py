@@ -37,6 +37,7 @@ def test_an_existing_directory_is_refused_as_a_bundle_name(pair, arguments):
     assert "cannot be the name of a bundle" in done.stderr
 
 
+@pytest.mark.sweeps
 def test_an_ordinary_user_is_warned_of_root_only_files_and_the_advised_command_gets_them(gatherer, tmp_path):
     done = gatherer.collect("-n", "node01", "-u", "gatherer", "-Q", "-d", tmp_path / "got")
     assert done.returncode == 3
@@ -49,6 +50,7 @@ def test_an_ordinary_user_is_warned_of_root_only_files_and_the_advised_command_g
     assert {"cib.xml", "crm_mon.txt", "pacemaker.log"} <= {path.name for path in (tmp_path / "got/node01").iterdir()}
 
 
+@pytest.mark.sweeps
 def test_on_a_node_of_the_cluster_sudo_counts_for_the_node_itself(gatherer):
     wanted = ("collect", "-S", "-Q", "-d", "-Z", OWN)
     alone = gatherer.run_on("node01", *wanted, user="gatherer")
@@ -100,6 +102,7 @@ def test_ctrl_c_while_it_collects_keeps_what_came_and_says_where(slow_node, tmp_
     assert (tmp_path / "got/index.html").exists()
 
 
+@pytest.mark.sweeps
 def test_ctrl_c_while_it_reports_keeps_the_folder_and_says_how_to_report(pair, tmp_path):
     def reports(_lines):
         """The manifest is the last that is written before the report."""
@@ -116,6 +119,7 @@ def test_ctrl_c_while_it_reports_keeps_the_folder_and_says_how_to_report(pair, t
     assert words == ["analyze", str(tmp_path / "got")]
 
 
+@pytest.mark.sweeps
 def test_a_log_that_no_node_has_is_named(pair, tmp_path):
     done = pair.collect(
         "-n", "node01 node02", "-Q", "-d", "-E", "/var/log/nope.log", "-E", "/var/log/syslog", tmp_path / "got"
@@ -133,6 +137,7 @@ def test_a_workstation_with_the_sample_configuration_of_corosync_is_in_no_cluste
     assert "No cluster runs on this machine" in done.stderr
 
 
+@pytest.mark.sweeps
 def test_collected_from_a_machine_alone_the_verdict_is_that_no_cluster_runs(pair):
     pair("cluster", "node02", "stop")
     try:

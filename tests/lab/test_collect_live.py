@@ -55,16 +55,21 @@ def first_finding(folder):
     return finding["rule"], base(finding["resource"]), finding["node"]
 
 
-@pytest.mark.parametrize("scenario", [name for name in FAILURES if name not in WITH_THREE])
+@pytest.mark.parametrize(
+    "scenario",
+    ["nic-missing", *(pytest.param(name, marks=pytest.mark.sweeps) for name in ("monitor-ip", "promote-fail"))],
+)
 def test_with_two_nodes_the_page_says_what_failed(two, scenario, tmp_path):
     check_scenario(two, scenario, tmp_path / "got")
 
 
+@pytest.mark.sweeps
 @pytest.mark.parametrize("scenario", WITH_THREE)
 def test_with_three_nodes_the_page_says_what_failed(three, scenario, tmp_path):
     check_scenario(three, scenario, tmp_path / "got")
 
 
+@pytest.mark.sweeps
 def test_all_that_crm_report_collects_is_in_the_bundle(pair, tmp_path):
     """Its analysis and events are the report's business; .dot files can be made of the transition inputs."""
     pair(
@@ -101,6 +106,7 @@ def test_all_that_crm_report_collects_is_in_the_bundle(pair, tmp_path):
         ], path
 
 
+@pytest.mark.sweeps
 def test_a_huge_log_is_cut_by_seeking(pair, tmp_path):
     """2 GB with ten minutes of it in the window.  A shell that reads it all takes longer than the item may."""
     script = """
@@ -173,6 +179,7 @@ def test_a_user_who_is_not_root_collects_by_sudo(pair, tmp_path):
     assert "sudo" in nodes_of(tmp_path / "got")["node02"]["problem"]
 
 
+@pytest.mark.sweeps
 def test_a_transition_may_end_before_the_snapshot(pair, tmp_path):
     """Two resources that are stopped one after the other; the snapshot is to show them both stopped."""
     pair.clear()

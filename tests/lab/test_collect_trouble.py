@@ -31,6 +31,7 @@ def test_a_node_without_power_is_named_and_a_retry_brings_it(pair, tmp_path):
     assert nodes_of(tmp_path / "got")["node02"]["state"] == "complete"
 
 
+@pytest.mark.sweeps
 def test_a_frozen_node_of_three_does_not_hold_up_the_others(three, tmp_path):
     """They are done while it is still waited for; then it wakes up, and is collected from, too."""
     pid = three("exec", "node02", "cat", "/run/sshd.pid").strip()
@@ -50,6 +51,7 @@ def test_a_frozen_node_of_three_does_not_hold_up_the_others(three, tmp_path):
     assert {node["state"] for node in nodes_of(tmp_path / "got").values()} == {"complete"}
 
 
+@pytest.mark.sweeps
 def test_a_node_whose_sshd_takes_longer_than_the_timeout_to_connect_is_waited_for(pair, tmp_path):
     pid = pair("exec", "node02", "cat", "/run/sshd.pid").strip()
     pair("exec", "node02", "kill", "-STOP", pid)
@@ -64,6 +66,7 @@ def test_a_node_whose_sshd_takes_longer_than_the_timeout_to_connect_is_waited_fo
     assert process.returncode == 0, said
 
 
+@pytest.mark.sweeps
 def test_a_link_that_is_a_black_hole_costs_only_its_own_node(three, tmp_path):
     three("link", "node02", "down")
     try:
@@ -77,6 +80,7 @@ def test_a_link_that_is_a_black_hole_costs_only_its_own_node(three, tmp_path):
     }  # fmt: skip
 
 
+@pytest.mark.sweeps
 def test_partial_data_is_kept_if_a_node_loses_power(pair, tmp_path):
     """Its CIB manager hangs, so that the cluster's tools wait; what came is whole, and a retry brings the rest."""
     patience = ("--ssh-timeout", "2")  # it takes 15 times as long to give up a node that has answered
@@ -105,6 +109,7 @@ def test_partial_data_is_kept_if_a_node_loses_power(pair, tmp_path):
     assert nodes_of(tmp_path / "got")["node02"]["state"] == "complete"
 
 
+@pytest.mark.sweeps
 @pytest.mark.usefixtures("with_pcs")
 def test_a_cluster_that_is_down_gives_what_is_on_the_disk(pair, tmp_path):
     pair("cluster", "node02", "stop")
@@ -143,6 +148,7 @@ def assert_same(lab, node, before, within_s=120):
     assert sorted(set(after) ^ set(before)) == []
 
 
+@pytest.mark.sweeps
 @pytest.mark.usefixtures("with_pcs")
 def test_nothing_is_left_on_a_node(pair, tmp_path):
     before = leftovers(pair, "node02")

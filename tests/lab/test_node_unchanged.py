@@ -93,6 +93,7 @@ def test_a_collection_changes_nothing_on_the_node(pair, tmp_path):
     assert settled_changes(pair, "node02", before) == []
 
 
+@pytest.mark.sweeps
 def test_the_cluster_does_not_log_that_an_ordinary_user_asked(pair, tmp_path):
     pair("exec", "node02", "sh", "-c", ADD_USER)
     before = look(pair, "node02")

@@ -33,6 +33,7 @@ def test_a_failed_start_is_explained_from_the_files_of_the_nodes_and_none_is_lef
     assert "Permission denied" not in without_root.stdout
 
 
+@pytest.mark.sweeps
 def test_why_and_list_read_the_running_cluster(pair):
     try:
         pair("fail", "nic-none-one")

@@ -25,6 +25,7 @@ def wait_for(lab, condition):
         time.sleep(2)
 
 
+@pytest.mark.sweeps
 def test_collect_during_an_automatic_collection_gives_a_sound_bundle(tmp_path):
     with live.cluster("twice", 2, live.UNITLAB) as lab:
         lab("shop")

@@ -100,6 +100,7 @@ def test_it_is_not_switched_on_where_a_node_lacks_the_program(pair):
     assert pair.run_on("node01", "watch", "off").returncode == 0
 
 
+@pytest.mark.sweeps
 def test_sudo_is_tried_and_requiretty_is_named_only_where_it_is_set(pair):
     """sudo-rs does not know that setting."""
     ours, other = "/etc/sudoers.d/ha-report", "/etc/sudoers.d/other"
@@ -118,6 +119,7 @@ def test_sudo_is_tried_and_requiretty_is_named_only_where_it_is_set(pair):
         pair.run_on("node01", "watch", "off")
 
 
+@pytest.mark.sweeps
 def test_a_shutdown_is_no_failure(pair, request):
     lab = pair
     for node in NODES:

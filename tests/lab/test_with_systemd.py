@@ -163,6 +163,7 @@ def test_the_bundle_has_the_unit_and_the_configuration_and_owners_of_the_failed_
     assert "systemd-tmpfiles-clean.timer" in (broken / "node02/jobs.txt").read_text()
 
 
+@pytest.mark.sweeps
 def test_an_agent_s_good_start_before_the_window_is_collected_and_compared(lab, tmp_path):
     agent = "/usr/lib/ocf/resource.d/heartbeat/till"
     lab("exec", "node02", "sh", "-c", f"cat >{agent}; chmod +x {agent}", data=TILL_AGENT)
@@ -196,6 +197,7 @@ def test_the_recorder_names_what_a_unit_s_stop_waited_for_and_is_removed_again(l
     assert [lab("exec", node, "sh", "-c", left, check=False) for node in NODES] == ["", ""]
 
 
+@pytest.mark.sweeps
 def test_a_fenced_node_boots_again_and_keeps_its_journal(lab):
     before = lab("exec", "node02", "sh", "-c", f"journalctl --sync; cat {BOOT_ID}")
     lab("exec", "node01", "stonith_admin", "--reboot", "node02")

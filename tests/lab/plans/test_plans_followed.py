@@ -14,7 +14,7 @@ from tests.lab.plans.labs import Labs
 pytestmark = pytest.mark.cluster
 
 SCENARIOS = {each.name: each for source in (of_halab, of_unitlab, of_histories, of_kinds) for each in source.SCENARIOS}
-IN_CI = ("halab-nic-missing", "halab-stop-block")
+IN_CI = ("halab-nic-missing",)
 
 
 @pytest.fixture(scope="module")
