@@ -168,7 +168,7 @@ def _with_earlier_obstacles(answer: Answer, choice: Choice) -> Answer:
             answer = answer._replace(other_troubles=(*answer.other_troubles, finding))
         else:
             answer = answer._replace(
-                related_troubles=(*answer.related_troubles, RelatedTrouble(Phrase("Still in the way"), finding))
+                related_troubles=(*answer.related_troubles, RelatedTrouble(Phrase("Also blocking"), finding))
             )
     return answer
 

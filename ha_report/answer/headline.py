@@ -72,10 +72,10 @@ def related_troubles_of(data: ClusterData, subject: Subject, fault: Finding | No
         explains_more = not explained.issuperset(finding.claim.outages)
         explained.update(finding.claim.outages)
         if not is_about_fault(data, subject.incident, finding):
-            yield RelatedTrouble(Phrase("Still in the way") if finding.claim.outages else Phrase("Then"), finding)
+            yield RelatedTrouble(Phrase("Also blocking") if finding.claim.outages else Phrase("Then"), finding)
         elif explains_more and root_of(finding, subject.findings) is not fault:  # else it repeats the headline
             is_obstacle = finding.claim.topic is Topic.HELD_BACK
-            yield RelatedTrouble(Phrase("Still in the way") if is_obstacle else Phrase("Also"), finding)
+            yield RelatedTrouble(Phrase("Also blocking") if is_obstacle else Phrase("Also"), finding)
 
 
 def _unresolved(findings: Sequence[Finding], fault: Finding | None) -> list[Finding]:

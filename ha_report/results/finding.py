@@ -10,7 +10,7 @@ from ha_report.results.step import Purpose, StepKind, Steps, lines_of
 from ha_report.results.trouble_evidence import TroubleEvidence, TroubleId
 
 SEVERITIES = ("error", "warning", "notice")
-WHAT_LED_TO_IT = Phrase("what led to that is not known")  # the most general open question
+WHAT_LED_TO_IT = Phrase("root cause unknown")  # the most general open question
 _RENAMED_FIELDS = {
     "faulty": "faulty_object",
     "quoted": "quoted_messages",
@@ -225,7 +225,9 @@ class Finding(NamedTuple):
     # The decision sets `cause`, and a rule adds parts.  In a finished finding, `parts` and `cause` each have the full text.
     parts: tuple[Part, ...] = ()
     observed: TroubleEvidence | None = None  # added for reports, by answer/chosen_evidence.py
-    outcome: str | None = None  # how things stand at the end of the files, shown beside the title: "over by 10:20:04"
+    outcome: str | None = (
+        None  # how things stand at the end of the files, shown beside the title: "resolved by 10:20:04"
+    )
     open_question: str | None = None  # if the title gives part of the cause: "why the process crashed is not known"
 
     @property

@@ -144,9 +144,9 @@ def change_sentence(section: str, change: ChangedValue, direction: str) -> str:
     if section == PLACEMENT:
         if not is_worse:
             return f"{change.subject} runs again, on {change.after}"
-        past = "is new, and runs nowhere"
+        past = "is new, and is not running"
         if change.before:
-            past = f"runs nowhere now; before, it ran on {change.before}"
+            past = f"is not running now; before, it ran on {change.before}"
         return f"{change.subject} {past}"
     if change.name == "quorum":
         return "The cluster lost quorum" if is_worse else "The cluster has quorum again"

@@ -125,7 +125,7 @@ def short_title(title: str, most: int = LONGEST_TITLE) -> str:
 def certainty_label(finding: Finding) -> str:
     """Return how sure the cause of a finding is, as a text to translate."""
     if finding.basis is Basis.QUOTED:
-        return Phrase("in the program's words")
+        return Phrase("unconfirmed")
     if finding.basis is Basis.NONE:
         return finding.open_question or Phrase("cause not known")
     return finding.confidence

@@ -47,7 +47,7 @@ STATE_TEXTS = {
     "clone": "on several nodes",
     "multi-primary": "promoted on several nodes",
     "promoted-twice": "promoted on several nodes",
-    "down": "runs nowhere",
+    "down": "not running",
     "possibly": "possibly running on {node}",
     "unsure": "not known to be running",
     "disabled": "stopped on purpose",

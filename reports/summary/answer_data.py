@@ -51,7 +51,7 @@ class Headline(NamedTuple):
 class RelatedTrouble(NamedTuple):
     """A further trouble of the headline's incident: how it began, or one that is not over."""
 
-    label: str  # "Still in the way"
+    label: str  # "Also blocking"
     finding: Finding
 
     @property
@@ -128,7 +128,7 @@ class Answer(NamedTuple):
         """The same answer with the first fault as its headline, as the postmortem and the verdict have it."""
         if self.first_fault is None:
             return self
-        label = Phrase("Then") if self.data_loss else Phrase("Still in the way")
+        label = Phrase("Then") if self.data_loss else Phrase("Also blocking")
         leading = [RelatedTrouble(label, self.headline.finding)] if self.headline.finding else []
         later = (each for each in self.related_troubles if each.finding is not self.first_fault.finding)
         return self._replace(headline=self.first_fault, first_fault=None, related_troubles=(*leading, *later))

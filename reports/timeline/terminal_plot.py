@@ -55,7 +55,7 @@ SIGN_MEANINGS = {
     "!": "fencing failed",
     "o": "stopped on purpose",
     "?": "possibly running",
-    "_": "runs nowhere",
+    "_": "not running",
     "+": "on several nodes",
     "2": "runs or is promoted more than once",
     "~": "many changes",

@@ -79,7 +79,7 @@ def without_ticket(tmp_path_factory):
 
 def test_why_it_runs_nowhere_lands_on_the_open_answer(no_scripts, without_ticket):
     no_scripts.get(without_ticket)
-    no_scripts.find_element(By.LINK_TEXT, "Why it runs nowhere").click()
+    no_scripts.find_element(By.LINK_TEXT, "Why it is not running").click()
     assert "site-berlin" in seen(no_scripts, "tr:target details p")[0].text
 
 

@@ -44,7 +44,7 @@ def test_a_citation_opens_its_line_among_its_neighbours_and_the_facts(browser, a
     assert "Permission denied" in selected(browser)
     assert "Started shop.service" in "".join(lines_in_view(browser))
     assert "shop failed to start on node02" in texts(browser, ".landmark .message")
-    assert "node01: standby · runs nowhere: shop" in texts(browser, "#selected-line")[0]
+    assert "node01: standby · not running: shop" in texts(browser, "#selected-line")[0]
     until(browser, lambda: "node02 shop[436]: /usr/local" in texts(browser, "#selected-line")[0])
     links = "return haReport.all(':is(#verdict, #story) .place').map((it) => (it.querySelector('a') ?? it).hash)"
     assert {link[:6] for link in browser.execute_script(links)} == {"#line="}

@@ -28,7 +28,7 @@ def test_a_link_to_a_moment_shows_the_cluster_and_story_at_that_time(browser, pa
     opened(browser, f"{pages['demo nic']}#{AFTER_FAILURE}")
     [node, _] = texts(browser, ".cluster .node")
     assert "nothing runs here" in node
-    assert "runs nowhere: r_ip" in found(browser, "#timeline .moment").text
+    assert "not running: r_ip" in found(browser, "#timeline .moment").text
     assert "r_ip failed to start" in "".join(texts(browser, "#story li:not(.later)"))
     assert ["r_ip started on node01" in text for text in texts(browser, "#story li.later")] == [True]
 

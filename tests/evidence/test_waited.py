@@ -142,14 +142,14 @@ LOSS = {
 }
 LOSSES = {
     "kept running, but was cut off": ticks(100, 124),
-    "stood still for 26 s": ticks(126, 126, "lateness=26 cpu_pressure=99"),
+    "was frozen for 26 s": ticks(126, 126, "lateness=26 cpu_pressure=99"),
     "starved of processor time; hog": ticks(118, 118, "lateness=18 queued=17"),
     "starved of disk I/O; hog": ticks(118, 118, "lateness=18 io_pressure=95"),
     "starved of memory; hog": [*ticks(100, 100, "memory_pressure=80"), BOOT],
     "corosync did not run from 10:01:40": ticks(100, 120, "corosync=still"),
     "but corosync was suspended": [*ticks(100, 120, "corosync=stopped"), *looks("wait=stopped", heading="by=corosync")],
     "ended abruptly": [(112, "start uptime=5"), *ticks(114, 124)],
-    "stood still or lost power": [(900, "start uptime=5")],
+    "hung or lost power": [(900, "start uptime=5")],
 }
 UNEXPLAINED_LOSSES = {
     "the record was collected too early": [],

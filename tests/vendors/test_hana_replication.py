@@ -303,7 +303,7 @@ def test_a_refused_takeover_does_not_pass_for_the_reason_why_the_primary_was_los
     assert "lost contact with node01" in fault
     assert "(cause not known" in fault
     assert "out of sync" not in fault
-    assert obstacle.startswith("- Still in the way")
+    assert obstacle.startswith("- Also blocking")
     assert "out of sync" in obstacle
 
 

@@ -242,7 +242,7 @@ def _loss_cause(data: ClusterData, trouble: NodeTrouble, result: Cause) -> Cause
         seconds = silence.lines[0].number("lateness")
         steps = stall_steps(data, trouble.node, seconds, silence.lines[0].time_us)
         return cause._replace(
-            clause=Phrase("the whole node stood still for {length}", length=duration_text(seconds)), fix=tuple(steps)
+            clause=Phrase("the whole node was frozen for {length}", length=duration_text(seconds)), fix=tuple(steps)
         )
     if silence.kind is SilenceKind.COROSYNC_HELD:
         return _held_corosync(
@@ -313,5 +313,5 @@ def _sudden_stop(trouble: NodeTrouble, silence: NodeSilence, cause: Cause) -> Ca
     if boot_time_us(start) < own_boot_until_us:
         clause = Phrase("it ended abruptly and booted again, as after a crash or a reset")
     else:
-        clause = Phrase("the whole node suddenly stood still or lost power")
+        clause = Phrase("the whole node suddenly hung or lost power")
     return cause._replace(basis=Basis.NONE, confidence=CAUSE_UNKNOWN, clause=clause)

@@ -154,7 +154,7 @@ def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause) -> Cause:
             row = row._replace(culprit=match.groups["parameter"], fix=(step,), verify=(), also_on=())
         details = ""
         if symptom.error_class in _SELF_EVIDENT_CLASSES:
-            details = Phrase.joined([Phrase("By that message, {fault}.", fault=row.clause), row.details])
+            details = Phrase.joined([Phrase("The message suggests that {fault}.", fault=row.clause), row.details])
         return row._replace(basis=Basis.QUOTED, clause="", details=details, restates=False)
     if row.restates:
         return _as_ending(inquiry, row)

@@ -30,7 +30,7 @@ def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
         lasting = finding._replace(claim=finding.claim._replace(over_us=None))
         return lasting._replace(steps=without_needless_changes(data, lasting))
     back_us = outage.end.latest_us if outage and outage.end and _is_ended_by(data, finding, outage) else None
-    outcome = Phrase("over by {time}", time=format_time(back_us or _in_service_us(data, finding, end_us)))
+    outcome = Phrase("resolved by {time}", time=format_time(back_us or _in_service_us(data, finding, end_us)))
     return finding._replace(outcome=outcome, steps=_harmless_steps(data, finding))
 
 

@@ -83,7 +83,7 @@ def test_the_terminal_shows_the_end_of_a_long_quotation_in_its_headline(tmp_path
         failed_start(f"ledgerd[7]: {'while opening the books: ' * 6}ledger is corrupt", EXITED.format("1/FAILURE"))
     )
     shown = " ".join(CliRunner().invoke(show, [str(tmp_path)]).output.split())
-    assert "ledger is corrupt (in the program's words)" in shown
+    assert "ledger is corrupt (unconfirmed)" in shown
 
 
 @pytest.mark.parametrize(("written", "is_named"), [(1795399510, True), (1, False)])

@@ -49,9 +49,9 @@ def test_an_outage_makes_the_headline_before_a_warning_and_what_is_worse_before_
         "Findings", (ChangedValue("warning", "quorum", None, "Quorum was lost"), ChangedValue("error", "x", "y", None))
     )
     outage = DiffSection("Placement", (ChangedValue("r_ip", "runs on", "node01", "no node"),))
-    assert headline([warning, outage]) == "r_ip runs nowhere now; before, it ran on node01"
+    assert headline([warning, outage]) == "r_ip is not running now; before, it ran on node01"
     new = DiffSection("Placement", (ChangedValue("r_new", "runs on", None, "no node"),))
-    assert headline([new]) == "r_new is new, and runs nowhere"
+    assert headline([new]) == "r_new is new, and is not running"
     assert headline([warning]) == "New: Quorum was lost"
     assert headline([DiffSection("Versions", (ChangedValue("crmsh", "version", "4.4", None),))]) is None
 

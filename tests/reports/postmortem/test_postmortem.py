@@ -232,7 +232,7 @@ def test_the_cause_of_the_first_failure_comes_before_that_of_a_later_one(section
         ]
     )
     summary = found["Summary"]
-    assert summary.index("wget") < summary.index("Still in the way") < summary.index("web.conf")
+    assert summary.index("wget") < summary.index("Also blocking") < summary.index("web.conf")
 
 
 def test_lost_contact_is_a_fact_and_the_network_its_likely_cause():

@@ -135,11 +135,11 @@ def test_a_name_that_just_fits_stays_whole():
     [
         (
             web(bar(0, 10), bar(10, 20), bar(20, 30, "down"), bar(30, 60)),
-            [("on node01", "done"), ("runs nowhere for 10 s", "crit"), ("on node01", "active")],
+            [("on node01", "done"), ("not running for 10 s", "crit"), ("on node01", "active")],
         ),
         (web(bar(0, 10), bar(20, 30)), [("on node01", "done"), ("on node01", "done")]),
         (web(bar(0, 1), bar(30, 30.9)), [("on node01", "done")]),
-        (web(bar(-10, 10, "down"), bar(50, 70, "down")), [("runs nowhere", "crit"), ("runs nowhere", "crit")]),
+        (web(bar(-10, 10, "down"), bar(50, 70, "down")), [("not running", "crit"), ("not running", "crit")]),
         (web(bar(-10, 0, "down")), []),
         (web(marks=[failed(5)]), [("failed start of web on node01", "milestone, crit")]),
         (web(marks=[failed(5), failed(9)]), [("failed start of web on node01, 2 times", "milestone, crit")]),
@@ -152,7 +152,7 @@ def test_a_chart_has_a_row_for_each_state_and_failure(lane, expected):
 
 def test_a_full_section_of_a_chart_keeps_what_went_wrong():
     rows = chart_rows(web(*(bar(time, time + 2) for time in range(0, 45, 5)), bar(50, 60, "down")))
-    assert rows == [("on node01", "done")] * 7 + [("runs nowhere", "crit")]
+    assert rows == [("on node01", "done")] * 7 + [("not running", "crit")]
 
 
 def test_a_chart_has_the_lanes_in_trouble_until_it_is_full():

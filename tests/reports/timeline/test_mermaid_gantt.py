@@ -55,7 +55,7 @@ def test_an_outage_is_red_between_where_the_resource_ran_and_where_it_runs():
     assert "    section r_ip" in lines
     assert tasks(lines) == [
         ("on node01", "done"),
-        ("runs nowhere for 12 s", "crit"),
+        ("not running for 12 s", "crit"),
         ("failed start of r_ip on node01", "milestone, crit"),
         ("on node02", "active"),
     ]
@@ -77,7 +77,7 @@ def test_rows_without_trouble_are_left_out():
 def test_the_chart_shows_the_time_of_the_incident_only():
     lines = chart(outage(), focus=(at(15), at(30)))
     assert tasks(lines)[0] == ("on node01", "done")
-    assert tasks(lines)[1] == ("runs nowhere", "crit")
+    assert tasks(lines)[1] == ("not running", "crit")
     assert {time for line in lines for time in re.findall(TIME, line)} >= {
         "2026-11-23 01:00:15.000",
         "2026-11-23 01:00:30.000",
