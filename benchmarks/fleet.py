@@ -31,7 +31,7 @@ from ha_report.reading.read_sources import read_cluster_data
 ROOT = Path(__file__).resolve().parent.parent
 LAB = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared") / "lab"
 CORES = 2
-NO_PROFILE = "DASK_DISTRIBUTED__WORKER__PROFILE__ENABLED"  # as docs/fleet.md advises
+NO_PROFILE = "DASK_DISTRIBUTED__WORKER__PROFILE__ENABLED"  # as docs/reference/fleet.md advises
 LAST_DAY = date(2026, 11, 22)
 CAPTURED = date(2026, 11, 23)
 KINDS = "web db mail file erp dns ldap batch".split()

@@ -1,4 +1,4 @@
-"""Prints the time and peak memory of this checkout beside ripgrep and lnav, for docs/performance.md.
+"""Prints the time and peak memory of this checkout beside ripgrep and lnav, for docs/reference/performance.md.
 
 python benchmarks/peers.py --inputs /var/tmp/bench      shares its inputs with table.py
 python benchmarks/peers.py --scale 0.1

@@ -280,7 +280,7 @@ PARTS = (startup, imports, sparse, searchers, naive, compressed, window, memory,
 
 
 def report(bench):
-    """Print the results as a table for docs/performance.md."""
+    """Print the results as a table for docs/reference/performance.md."""
     print(
         f"\n{time.strftime('%Y-%m-%d')}, {cores()} cores, Python {platform.python_version()}, medians of {bench.rounds}\n"
     )

@@ -1,4 +1,4 @@
-"""The examples of docs/knowledge.md, and a way to run the program."""
+"""The examples of the pages on symptoms, and a way to run the program."""
 
 import re
 
@@ -7,7 +7,7 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from tests.support.paths import ROOT
 
-PAGE = (ROOT / "docs/knowledge.md").read_text()
+PAGE = (ROOT / "docs/knowledge.md").read_text() + (ROOT / "docs/reference/symptoms.md").read_text()
 LOG, AGENT, SESSION, DAEMON, CANDIDATES, VARIANT = re.findall(r"^```\w+\n(.*?)^```", PAGE, re.DOTALL | re.MULTILINE)
 
 

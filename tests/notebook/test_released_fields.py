@@ -35,7 +35,7 @@ def test_a_class_has_its_released_fields(line):
 
 def test_each_table_has_the_columns_that_the_documentation_lists():
     loaded = ha_report.load(ROOT / "ha_report/demo/nic")
-    rows = re.findall(r"^\| `(\w+)` \|.*\| (`.*`) \|$", (ROOT / "docs/python.md").read_text(), re.MULTILINE)
+    rows = re.findall(r"^\| `(\w+)` \|.*\| (`.*`) \|$", (ROOT / "docs/reference/python.md").read_text(), re.MULTILINE)
     assert len(rows) >= 9
     for table, columns in rows:
         assert set(re.findall(r"\w+", columns)) <= set(getattr(loaded, table).columns), table

@@ -59,7 +59,7 @@ def test_the_pages_of_formats_are_current():
 def test_the_readme_or_the_index_of_the_reference_lists_every_page_of_the_manual():
     indexes = (ROOT / "README.md", ROOT / "docs/reference/README.md")
     listed = {index.parent / link for index in indexes for link in re.findall(r"\]\(([^)#]+)", index.read_text())}
-    assert set((ROOT / "docs").rglob("*.md")) - listed == set()
+    assert set((ROOT / "docs").rglob("*.md")) - {page.resolve() for page in listed} == set()
 
 
 def test_the_readme_opens_with_the_picture_four_commands_and_how_to_install_and_test():

@@ -110,7 +110,7 @@ def test_nothing_is_asked_if_that_is_turned_off(node):
     assert node.ask("redis", "true", switch="") == ("", [])
 
 
-@pytest.mark.parametrize("page", ["SECURITY.md", "docs/bundle.md"])
+@pytest.mark.parametrize("page", ["SECURITY.md", "docs/reference/bundle.md"])
 def test_the_exact_queries_are_documented(page):
     postgresql, galera = re.findall(r'_query="([^"]+)"', (ROOT / "collectors/node/database_kinds.sh").read_text())
     assert postgresql in (ROOT / page).read_text()
