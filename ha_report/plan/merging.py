@@ -37,7 +37,7 @@ def is_repeat(step: Step, steps: Iterable[Step]) -> bool:
 
 def _clean_up_key(step: Step) -> tuple[bool, Hashable]:
     is_plain = step.is_clean_up and not step.alternatives and all(each.effect == "changes" for each in step.commands)
-    return is_plain, step.purpose
+    return is_plain, (step.purpose, step.restores)
 
 
 def _distinct(steps: Iterable[Step]) -> Iterator[Step]:
@@ -99,7 +99,7 @@ def _one_clean_up(data: ClusterData, steps: Sequence[Step]) -> Step:
     if not others and len(first.commands) == 1:
         return first
     step = advice.clean_up_step(*_fewest_clean_ups(data, [*commands_in(steps)]))
-    return replace(step, purpose=first.purpose, subject=first.subject)
+    return step.in_place_of(first)
 
 
 def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Command]:

@@ -41,7 +41,7 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
         if not choices:
             continue
         alternatives = tuple(_with_possible_interruptions(data, other, state) for other in choices[1:])
-        first = replace(choices[0], purpose=step.purpose, subject=step.subject, alternatives=alternatives)
+        first = replace(choices[0].in_place_of(step), alternatives=alternatives)
         after = state.after_each(first.actions)
         is_decisive = state.is_certain or any(action.settles_fencing for action in first.actions)
         if can_promise and is_decisive and after and after.is_certain:

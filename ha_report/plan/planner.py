@@ -1,6 +1,6 @@
 """Makes the plan of an answer: protect the data, restore each service, repair the rest, prevent a repeat, verify."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -44,13 +44,15 @@ def plan_of(
     own: Sequence[Finding],
     others: Sequence[Finding],
     findings: Sequence[Finding],
+    only: Collection[str] | None = None,
 ) -> Steps:
     """Return the plan for an incident.
 
     `own` are its findings, the leading one first.  The answer's `others` only get their services and nodes back, and
-    any of all `findings` may know the cause of an obstacle.
+    any of all `findings` may know the cause of an obstacle.  With `only`, no service is restored that has none of these
+    primitives.
     """
-    planner = _Planner(data, own, others, findings, undoing_steps(data, account, own) if account else ())
+    planner = _Planner(data, own, others, findings, undoing_steps(data, account, own) if account else (), only)
     steps = [*planner.rehearsed_ways(), *planner.other_ways(), *planner.rejoining(), *planner.repairs()]
     steps = with_way_without_dead_nodes(data, steps, [*own, *others], findings)
     if account:
@@ -73,12 +75,15 @@ class _Planner:
         others: Sequence[Finding],
         findings: Sequence[Finding],
         undoing: Steps,
+        only: Collection[str] | None,
     ) -> None:
         self._data, self._own, self._undoing = data, own, undoing
         self._shown = [*own, *others]
         self._findings = [*{id(each): each for each in (*findings, *self._shown)}.values()]
         leading = {name for finding in own[:1] for name in finding.claim.outages}
         services = down_services(data) if self._shown else []
+        if only is not None:
+            services = [service for service in services if not set(service.resources).isdisjoint(only)]
         self._down = sorted(services, key=lambda service: leading.isdisjoint(service.resources))
         self._state = starting_state(data) if self._down else None
         self._restored: set[str] = set()  # resources
@@ -99,7 +104,7 @@ class _Planner:
             service, *waiting = waiting
             if way := WayFinder(self._data, removals, state, service).best():
                 back = [service, *(other for other in waiting if _is_up(way.end, other))]
-                yield from _for(Purpose.RESTORE, way.steps, listed(each.name for each in back))
+                yield from _restoring(back, way.steps)
                 self._restored.update(name for each in back for name in each.resources)
                 self._repaired.update(map(id, way.findings))
                 self._started |= started_nodes(way.steps)
@@ -134,7 +139,7 @@ class _Planner:
         services = [service for service in services if not affected.isdisjoint(service.resources)]
         steps += self._what_is_left(services, steps)
         self._started |= started_nodes(steps)
-        return _for(Purpose.RESTORE, steps, listed(service.name for service in services) or None)
+        return _restoring(services, steps)
 
     def _keeps_down(self, finding: Finding, down: set[str]) -> bool:
         if finding.claim.over_us is not None or id(finding) in self._repaired:
@@ -240,9 +245,14 @@ def _is_repair_of_machine(step: Step) -> bool:
     return is_on_machine and step.kind is StepKind.TASK and not any(map(affects_placement, step.actions))
 
 
-def _for(purpose: Purpose, steps: Iterable[Step], subject: str | None = None) -> Steps:
-    keeps_subject = purpose is not Purpose.RESTORE
-    return tuple(replace(step, purpose=purpose, subject=step.subject if keeps_subject else subject) for step in steps)
+def _for(purpose: Purpose, steps: Iterable[Step]) -> Steps:
+    return tuple(step.with_purpose(purpose) for step in steps)
+
+
+def _restoring(services: Sequence[ClientService], steps: Iterable[Step]) -> Steps:
+    subject = listed(service.name for service in services) or None
+    resources = tuple(name for service in services for name in service.resources)
+    return tuple(replace(step, purpose=Purpose.RESTORE, subject=subject, restores=resources) for step in steps)
 
 
 def _check(findings: Sequence[Finding], plan: Steps) -> Steps:

@@ -6,7 +6,6 @@ present; `quorum_unblock_cmd()` of pcs, for the order of the commands; cman_tool
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -53,7 +52,7 @@ def with_way_without_dead_nodes(
         if started_nodes([step]) & {*missing, None}:
             return [*steps[:index], step.or_else(offer), *steps[index + 1 :]]
     if end := sum(step.purpose is Purpose.RESTORE for step in steps):
-        return [*steps[:end], replace(offer, purpose=Purpose.RESTORE, subject=steps[end - 1].subject), *steps[end:]]
+        return [*steps[:end], offer.in_place_of(steps[end - 1]).with_purpose(Purpose.RESTORE), *steps[end:]]
     return [*steps, offer]
 
 

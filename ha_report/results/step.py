@@ -61,6 +61,7 @@ class Step:
     outcome: Outcome | None = None
     only_tidies: bool = False  # what it removes keeps nothing from running
     doubted_value: str | None = None  # its sentence says that it applies only if this value is right
+    restores: tuple[str, ...] = ()  # in a plan: the primitives that it helps to bring back
 
     @classmethod
     def run(cls, sentence: str, *commands: Command | None) -> Step:
@@ -123,6 +124,10 @@ class Step:
         """Return the same step with another purpose."""
         return replace(self, purpose=purpose)
 
+    def in_place_of(self, other: Step) -> Step:
+        """Return the same step with the purpose, the subject and the services of another."""
+        return replace(self, purpose=other.purpose, subject=other.subject, restores=other.restores)
+
     def with_commands(self, change: Callable[[Command], Command | None]) -> Step:
         """Change each command, also in the alternatives.  One for which `change` returns None is dropped."""
         commands = tuple(filter(None, map(change, self.commands)))
@@ -146,7 +151,7 @@ def without_void(steps: Iterable[Step]) -> Steps:
     for step in steps:
         if choices := [choice for choice in (step, *step.alternatives) if not choice.is_void]:
             first, *others = choices
-            kept.append(replace(first, purpose=step.purpose, subject=step.subject, alternatives=tuple(others)))
+            kept.append(replace(first.in_place_of(step), alternatives=tuple(others)))
     return tuple(kept)
 
 
