@@ -17,7 +17,7 @@ def alike_troubles(answer: Answer) -> Iterator[AlikeTroubles]:
         if others := tuple(each for each in later if id(each) in besides and each.resource != first.resource):
             names = listed([str(each.resource) for each in others], len(others))
             sentence = Phrase("{names} failed in the same way as {resource}", names=names, resource=first.resource)
-            yield AlikeTroubles(others, sentence)
+            yield AlikeTroubles(first, others, sentence)
 
 
 def _is_explained(finding: Finding) -> bool:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.answer import data_at_risk, events
 from ha_report.answer.alike_troubles import alike_troubles
+from ha_report.answer.blocks import blocks_of
 from ha_report.answer.double_promotions import double_promotion_warnings
 from ha_report.answer.file_gaps import gaps_for
 from ha_report.answer.headline import finding_on_fault, headline_of, related_troubles_of
@@ -78,8 +79,10 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         )
     elif answer.headline.severity != "error":
         answer = answer._replace(events=events.planned_events(data))
-    answer = answer._replace(plan=plan_of(data, account, own, answer.other_troubles, findings))
-    return _with_most_urgent_first(data, choice, answer)
+    only = subject.down_resources if choice.is_chosen else None
+    answer = answer._replace(plan=plan_of(data, account, own, answer.other_troubles, findings, only))
+    answer = _with_most_urgent_first(data, choice, answer)
+    return answer._replace(blocks=blocks_of(data, choice, answer, state))
 
 
 def _with_most_urgent_first(data: ClusterData, choice: Choice, answer: Answer) -> Answer:
@@ -161,7 +164,8 @@ def _with_earlier_obstacles(answer: Answer, choice: Choice) -> Answer:
     restored = {name for finding in own if finding.restores_service for name in finding.claim.outages}
     down = {fact.resource for outage in incident.outages for fact in outage.facts} if incident else set()
     for finding in (each for each in choice.considered if each.restores_service):
-        if restored.issuperset(finding.claim.outages):
+        is_off_topic = choice.is_chosen and down.isdisjoint(finding.claim.outages)
+        if is_off_topic or restored.issuperset(finding.claim.outages):
             continue
         restored.update(finding.claim.outages)
         if down.isdisjoint(finding.claim.outages):

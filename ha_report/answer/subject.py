@@ -44,6 +44,12 @@ class Subject(NamedTuple):
     incident: Incident | None = None
     findings: Sequence[Finding] = ()  # all of the incident, or that on the trouble
 
+    @property
+    def down_resources(self) -> set[str]:
+        """The resources that are still out of service in its incident."""
+        outages = self.incident.outages if self.incident else ()
+        return {fact.resource for outage in outages for fact in outage.facts if fact.resource and fact.lasts}
+
 
 class Choice(NamedTuple):
     """What an answer is about, and what else it has to mention."""
@@ -52,6 +58,7 @@ class Choice(NamedTuple):
     others: Sequence[Subject] = ()  # that are going on at the same time
     considered: Sequence[Finding] = ()  # all findings that were in question
     is_about_present: bool = False  # nobody asked what happened before
+    is_chosen: bool = False  # the user has named the incident
 
     def with_each_finding(self, replaced: Callable[[Finding], Finding]) -> "Choice":
         """Return the same choice with other versions of its findings, such as those that carry their evidence."""
@@ -70,7 +77,7 @@ def choose_subject(
     """Return the incident that the user has chosen, or else the first subject in the order of urgency."""
     if chosen := question.incident:
         subject = Subject(chosen, findings_by_number(data, findings).get(chosen.number, ()))
-        return Choice(subject, considered=findings if chosen.lasts else ())
+        return Choice(subject, considered=findings if chosen.lasts else (), is_chosen=True)
     if question.asked_us is None and _is_unsettled(data, state):
         present = _most_urgent(data, findings, state, data.window_us[1])
         if present.subject.findings:

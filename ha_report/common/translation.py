@@ -94,9 +94,15 @@ def with_words(text: str, change: Callable[[str], str]) -> str:
     words = {name: with_words(word, change) if isinstance(word, str) else word for name, word in text.words.items()}
     if all(word is text.words[name] for name, word in words.items()):
         return text
+    return with_template(text, str, words)
+
+
+def with_template(text: Phrase, change: Callable[[str], str], words: Mapping[str, Any]) -> Phrase:
+    """Apply `change` to the template of a phrase and to its plural, and fill them with `words`."""
+    template = change(text.template or "")
     if text.plural is None or text.number is None:
-        return Phrase(text.template, **words)
-    return Phrase.counted(text.template, text.plural, text.number, **words)
+        return Phrase(template, **words)
+    return Phrase.counted(template, change(text.plural), text.number, **words)
 
 
 def words_in(texts: Iterable[object]) -> list[str]:
@@ -135,8 +141,14 @@ def pieces(text: str, translate: Translate, gap: str = "") -> Iterator[Piece]:
             yield from pieces(part, translate, separator if number else gap)
     else:
         template = translate(text.template, text.plural, text.number)
+        if template is None:  # a clause may have been capitalised
+            template = translate(_as_clause(text.template), text.plural and _as_clause(text.plural), text.number)
         wording = str(text) if template is None else _fill_translation(template, text.words, translate)
         yield Piece(wording, template is not None, gap)
+
+
+def _as_clause(template: str) -> str:
+    return template[:1].lower() + template[1:]
 
 
 def _translate_punctuation(text: str, translate: Translate) -> str:

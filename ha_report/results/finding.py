@@ -205,6 +205,15 @@ class Part(NamedTuple):
     is_trigger: bool = False  # of a change: the files connect it with the failure
 
 
+class Gist(NamedTuple):
+    """What a title says, in the pieces that a report shows apart."""
+
+    headline: str = ""  # the cause alone; without one, how the operation ended
+    failure: str | None = None  # what failed where, if the headline leaves that out
+    quotation: Part | None = None  # the message that the headline rests on
+    told_messages: tuple[str, ...] = ()  # those that add nothing to the headline
+
+
 class Finding(NamedTuple):
     """What a rule concluded: what failed, where, why, and what to do about it."""
 
@@ -229,6 +238,12 @@ class Finding(NamedTuple):
         None  # how things stand at the end of the files, shown beside the title: "resolved by 10:20:04"
     )
     open_question: str | None = None  # if the title gives part of the cause: "why the process crashed is not known"
+    gist: Gist = Gist()
+
+    @property
+    def headline(self) -> str:
+        """The cause alone; without one, what happened."""
+        return self.gist.headline or self.title
 
     @property
     def remedy(self) -> tuple[str, ...]:

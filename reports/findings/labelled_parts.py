@@ -62,7 +62,7 @@ def parts_not_in_state_lines(subject: Finding | Headline, summary: Summary) -> l
     def is_reported(part: Part) -> bool:
         return part.aspect is Aspect.IMPACT and bool(part.facts) and summary.wrong_now.issuperset(part.facts)
 
-    return _without_parts(labelled_parts(subject), is_reported)
+    return without_parts(labelled_parts(subject), is_reported)
 
 
 def parts_not_in_account(groups: list[LabelledParts], links: Sequence[AccountLink]) -> list[LabelledParts]:
@@ -75,18 +75,18 @@ def parts_not_in_account(groups: list[LabelledParts], links: Sequence[AccountLin
             return any((line.file, line.line) in lines for line in part.proof[:1])
         return part.aspect is Aspect.IMPACT and bool(part.facts) and facts.issuperset(part.facts)
 
-    return _without_parts(groups, is_shown_already)
+    return without_parts(groups, is_shown_already)
 
 
 def parts_not_in_proof(subject: Finding | Headline, summary: Summary) -> list[LabelledParts]:
     """Return the explanation without what the state lines and the deciding line already show."""
     shown = "".join(line.text for line in summary.proof(subject.evidence).deciding)
-    return _without_parts(
+    return without_parts(
         parts_not_in_state_lines(subject, summary), lambda part: bool(part.words and part.words in shown)
     )
 
 
-def _without_parts(groups: list[LabelledParts], is_redundant: Callable[[Part], bool]) -> list[LabelledParts]:
+def without_parts(groups: list[LabelledParts], is_redundant: Callable[[Part], bool]) -> list[LabelledParts]:
     """Remove the redundant parts, and the groups that this leaves empty."""
     trimmed = (group._replace(parts=tuple(filterfalse(is_redundant, group.parts))) for group in groups)
     return [group for group in trimmed if group.parts]

@@ -47,6 +47,11 @@ class Headline(NamedTuple):
     is_healthy: bool = False  # a status output shows that all is well
     reminder: Finding | None = None  # of a healthy cluster: what an administrator may want to end, such as a standby
 
+    @property
+    def text(self) -> str:
+        """The cause alone, where `sentence` also has what failed and a program's words."""
+        return self.finding.headline if self.finding else self.sentence
+
 
 class RelatedTrouble(NamedTuple):
     """A further trouble of the headline's incident: how it began, or one that is not over."""
@@ -64,6 +69,7 @@ class RelatedTrouble(NamedTuple):
 class AlikeTroubles(NamedTuple):
     """The findings on resources that failed in the same way as one that the answer explains."""
 
+    first: Finding
     others: tuple[Finding, ...]
     sentence: str  # that stands for them
 
@@ -73,6 +79,23 @@ class DataLoss(NamedTuple):
 
     warning: str  # one of the answer's warnings on data
     brief: str  # what stands for that warning above the headline
+
+
+class Block(NamedTuple):
+    """One cause, with the services that it keeps down and their steps."""
+
+    incident: int | None
+    services: tuple[str, ...]  # empty if nothing is down because of it
+    state: StateLine | None  # of these services, or of those that were down
+    headline: Headline
+    related_troubles: tuple[RelatedTrouble, ...] = ()
+    steps: Steps = ()  # in the order of the plan; a step is in each block that needs it
+    resources: tuple[str, ...] = ()  # those that are down
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        """The findings that it shows, the headline's first."""
+        return *filter(None, [self.headline.finding]), *(related.finding for related in self.related_troubles)
 
 
 class Answer(NamedTuple):
@@ -94,6 +117,7 @@ class Answer(NamedTuple):
     other_incidents: str | None = None  # a sentence
     gaps: tuple[str, ...] = ()  # what the files lack
     alike: tuple[AlikeTroubles, ...] = ()
+    blocks: tuple[Block, ...] = ()  # the first has the headline, the events and the notes
 
     @property
     def warnings_above_headline(self) -> list[str]:
@@ -116,6 +140,12 @@ class Answer(NamedTuple):
         """The other troubles, without those that a sentence of `alike` stands for."""
         told = {id(finding) for group in self.alike for finding in group.others}
         return [finding for finding in self.other_troubles if id(finding) not in told]
+
+    @property
+    def remaining_troubles(self) -> list[Finding]:
+        """The other troubles that no block tells."""
+        told = {id(finding) for block in self.blocks for finding in block.findings}
+        return [finding for finding in self.distinct_troubles if id(finding) not in told]
 
     @property
     def findings(self) -> tuple[Finding, ...]:

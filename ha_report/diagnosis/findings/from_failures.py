@@ -21,6 +21,7 @@ from ha_report.diagnosis.causes.triggers.search import triggers_of
 from ha_report.diagnosis.causes.triggers.wording import trigger_clause, trigger_parts, with_trigger_step
 from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, series_ends_by_failure
 from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_support
+from ha_report.diagnosis.findings.gist import gist_of_failures
 from ha_report.diagnosis.findings.postponed_failures import are_postponed
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.same_cause import group_by_cause
@@ -220,7 +221,8 @@ def _finding_of(
     """Word the decision on failures that have one cause."""
     trigger = next(iter(triggers_of(data, decision)), None)
     title = title_of_failures(data, failures, decision, trigger)
-    finding = completed(data, draft, decision, _frame(data, failures, decision.cause), title, peers)
+    gist = gist_of_failures(data, failures, decision, trigger)
+    finding = completed(data, draft, decision, _frame(data, failures, decision.cause), title, peers, gist=gist)
     if trigger:
         finding = finding._replace(
             parts=(*finding.parts, *trigger_parts(data, trigger, decision.trouble)),

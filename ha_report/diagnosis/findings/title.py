@@ -28,14 +28,14 @@ def title_of_failures(data: ClusterData, failures: list[Failure], decision: Deci
     How they ended gives way first, and then the trigger.  A quotation and a fact that was found are never cut.
     """
     if decision.cause.headline:
-        return _with_fencing(data, failures, decision.cause.headline)
+        return with_fencing(data, failures, decision.cause.headline)
     titles = [
-        _with_quotation(_framed(failures, why, occasion), quotation)
+        _with_quotation(framed(failures, why, occasion), quotation)
         for occasion in dict.fromkeys((trigger_clause(trigger, decision), None))
         for why, quotation in _reasons(decision)
     ]
     fitting = (title for title in titles if len(title) <= LONGEST_HEADLINE)
-    return _with_fencing(data, failures, next(fitting, titles[-1]))
+    return with_fencing(data, failures, next(fitting, titles[-1]))
 
 
 def open_question_of(decision: Decision, *, names_change: bool) -> str | None:
@@ -78,14 +78,18 @@ def cause_clause(decision: Decision, frame: FindingFrame) -> str:
     return title
 
 
+def failure_clause(decision: Decision) -> str:
+    """Return why an operation failed, in our own words; empty if there is only a quotation."""
+    cause = decision.cause
+    if not cause.clause and (cause.longer_timeout_may_help or decision.trouble.timed_out):
+        return decision.ending
+    return with_reason(decision.ending, cause.clause) if cause.longer_timeout_may_help else cause.clause
+
+
 def _reasons(decision: Decision) -> Iterator[tuple[str, ProgramMessage | None]]:
     """Yield the ways to say why an operation failed, the fullest first: a clause, and a message to quote after it."""
     cause, quotation = decision.cause, decision.cause.quotation
-    clause = cause.clause
-    if not clause and (cause.longer_timeout_may_help or decision.trouble.timed_out):
-        clause = decision.ending
-    elif cause.longer_timeout_may_help:
-        clause = with_reason(decision.ending, clause)
+    clause = failure_clause(decision)
     if decision.fact and decision.fact.clause:
         if quotation:
             yield decision.fact.clause, quotation
@@ -99,14 +103,15 @@ def _reasons(decision: Decision) -> Iterator[tuple[str, ProgramMessage | None]]:
         yield quotation_clause(quotation), None
 
 
-def _framed(failures: list[Failure], why: str, trigger: str | None) -> str:
+def framed(failures: list[Failure], why: str, trigger: str | None) -> str:
+    """Return what failed where, after which trigger, and why."""
     title = failure_title(failures, why, trigger)
     if failures[0].is_fence_device:
         return Phrase("The fence device {title}", title=title)
     return title
 
 
-def _with_fencing(data: ClusterData, failures: list[Failure], title: str) -> str:
+def with_fencing(data: ClusterData, failures: list[Failure], title: str) -> str:
     """Name the nodes to be fenced because of the failures.
 
     Fencing is expected after a failed stop or demote, so it is mentioned only if no fact reports a fencing request.

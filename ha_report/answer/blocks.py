@@ -1,0 +1,144 @@
+"""Divides an answer into blocks: one for each cause that keeps services down."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from ha_report.answer.headline import headline_of, headline_on
+from ha_report.answer.outage_names import service_name
+from ha_report.answer.past_outages import recovered_lines
+from ha_report.answer.state_lines import outage_lines
+from ha_report.answer.subject import Choice, Subject
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.grouping import grouped
+from ha_report.common.translation import Phrase
+from ha_report.history.service_state_model import Outage, ServiceState
+from ha_report.incidents.their_findings import incidents_about
+from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, Step
+from reports.summary.answer_data import Answer, Block, Headline, RelatedTrouble
+
+_OUT_OF_SERVICE = ("down", "not promoted")
+
+
+class _DownService(NamedTuple):
+    name: str
+    outages: Sequence[Outage]
+    resources: frozenset[str]  # those that are down
+
+
+@dataclass(eq=False)
+class _Draft:
+    """A cause, with the services that it keeps down."""
+
+    headline: Headline
+    incident: int | None
+    services: list[_DownService] = field(default_factory=list)
+    related_troubles: list[RelatedTrouble] = field(default_factory=list)
+    steps: list[Step] = field(default_factory=list)
+
+
+def blocks_of(data: ClusterData, choice: Choice, answer: Answer, state: ServiceState) -> tuple[Block, ...]:
+    """Return the block of the headline, and then the others in the order in which the plan restores them."""
+    division = _Division(data, choice, answer)
+    for service in _down_services(data, state):
+        if not choice.is_chosen or service.resources & choice.subject.down_resources:
+            division.add(service)
+    division.share_out_troubles()
+    division.share_out_steps()
+    return tuple(_block(data, choice, draft) for draft in division.in_order())
+
+
+def _down_services(data: ClusterData, state: ServiceState) -> list[_DownService]:
+    outages = (outage for outage in state.outages if outage.trouble in _OUT_OF_SERVICE)
+    services = []
+    for name, own in grouped(outages, lambda outage: service_name(data, outage.name)).items():
+        resources = frozenset(each for outage in own for each in (outage.name, *primitives_in(data, outage.name)))
+        services.append(_DownService(name, own, resources))
+    return services
+
+
+class _Division:
+    """Gives each service, trouble and step of an answer to the block of its cause."""
+
+    def __init__(self, data: ClusterData, choice: Choice, answer: Answer) -> None:
+        self._data, self._choice, self._answer = data, choice, answer
+        self._leading = _Draft(answer.headline, answer.incident)
+        self._by_cause = {id(answer.headline.finding or choice.subject): self._leading}
+        self._by_resource: dict[str, _Draft] = {}
+        self._first_alike = {id(other): alike.first for alike in answer.alike for other in alike.others}
+
+    def add(self, service: _DownService) -> None:
+        """Put a service into the block of its cause."""
+        finding = next((each for each in self._answer.findings if service.resources & {*each.claim.outages}), None)
+        if draft := self._draft_on(finding) if finding else self._draft_of_incident(service):
+            draft.services.append(service)
+            self._by_resource |= dict.fromkeys(service.resources, draft)
+
+    def _draft_on(self, finding: Finding) -> _Draft:
+        finding = self._first_alike.get(id(finding), finding)
+        if self._follows_from_headline(finding):
+            return self._leading
+        numbers = [incident.number for incident in incidents_about(self._data, finding)]
+        number = self._answer.incident if self._choice.is_chosen else next(reversed(numbers), None)
+        return self._by_cause.setdefault(id(finding), _Draft(headline_on(finding), number))
+
+    def _follows_from_headline(self, finding: Finding) -> bool:
+        """Say whether the headline caused a trouble, or has no outage but those of the later troubles of its incident."""
+        leading, cause = self._answer.headline.finding, finding.claim.links.caused_by
+        if leading and cause is not None and cause == leading.claim.links.number:
+            return True
+        has_own_outage = leading and leading.claim.outages
+        return not has_own_outage and any(finding is each.finding for each in self._answer.related_troubles)
+
+    def _draft_of_incident(self, service: _DownService) -> _Draft | None:
+        """Return the block for a service that no finding claims to keep down."""
+        subjects = self._choice.subject, *self._choice.others
+        subject = next((each for each in subjects if service.resources & each.down_resources), Subject())
+        if subject is self._choice.subject or not self._answer.keeps_down:
+            return self._leading
+        headline = headline_of(self._data, subject)
+        if headline is None or subject.incident is None:
+            return None
+        return self._by_cause.setdefault(id(headline.finding or subject), _Draft(headline, subject.incident.number))
+
+    def share_out_troubles(self) -> None:
+        """Put each trouble that heads no block beside the cause of the service that it also keeps down."""
+        for related in self._answer.related_troubles:
+            if id(related.finding) not in self._by_cause:
+                drafts = self._drafts_of(related.finding.claim.outages) or [self._leading]
+                drafts[0].related_troubles.append(related)
+        for finding in self._answer.distinct_troubles:
+            if id(finding) not in self._by_cause and (drafts := self._drafts_of(finding.claim.outages)):
+                drafts[0].related_troubles.append(RelatedTrouble(Phrase("Also"), finding))
+
+    def share_out_steps(self) -> None:
+        """Give each block the steps that restore its services, after those that protect data."""
+        for step in self._answer.plan:
+            drafts = [*self._by_cause.values()] if step.purpose is Purpose.PROTECT else self._drafts_of(step.restores)
+            for draft in drafts or [self._leading]:
+                draft.steps.append(step)
+
+    def in_order(self) -> list[_Draft]:
+        """Return the leading block, those with steps, and the rest."""
+        restored = (draft for step in self._answer.plan for draft in self._drafts_of(step.restores))
+        return list(dict.fromkeys((self._leading, *restored, *self._by_cause.values())))
+
+    def _drafts_of(self, resources: Sequence[str]) -> list[_Draft]:
+        return list(dict.fromkeys(self._by_resource[name] for name in resources if name in self._by_resource))
+
+
+def _block(data: ClusterData, choice: Choice, draft: _Draft) -> Block:
+    states = outage_lines(data, [outage for service in draft.services for outage in service.outages])
+    if not draft.services and choice.subject.incident:
+        states = recovered_lines(data, choice.subject.incident, is_healthy=False)
+    return Block(
+        incident=draft.incident,
+        services=tuple(service.name for service in draft.services),
+        state=next(states, None),
+        headline=draft.headline,
+        related_troubles=tuple(draft.related_troubles),
+        steps=tuple(draft.steps),
+        resources=tuple(sorted(name for service in draft.services for name in service.resources)),
+    )
