@@ -44,6 +44,7 @@ class Access:
     # The cluster has lost these or is about to fence them, so nobody waits long for them.
     lost_nodes: frozenset[str] = frozenset()
     idle_factor: int = IDLE_TIMEOUT_FACTOR
+    sharing_options: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # by node; see shared_login.py
 
     def for_node(self, node: str | None) -> "Access":
         """Return the settings for one node."""
@@ -174,7 +175,7 @@ def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session
 
 def ssh_argv(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
     """Return the ssh command line for `node`; the user's options come first, since ssh uses the first value it gets."""
-    argv = [*shlex.split(access.command), *access.chosen_options]
+    argv = [*shlex.split(access.command), *access.chosen_options, *access.sharing_options.get(node, ())]
     batch_mode = "no" if access.asks_password else "yes"
     argv += ["-T", "-a", "-x", "-o", f"BatchMode={batch_mode}"]
     timeout_s = access.idle_timeout_s if is_slow else access.timeout_s

@@ -6,6 +6,7 @@ from pathlib import Path
 from collectors.cluster_members import nodes_of_cib
 from collectors.collect import CollectionRun, this_node
 from collectors.node import collected_items
+from collectors.node.shared_login import shared_logins
 from collectors.node.ssh import Access
 from collectors.redaction.mask_file import Redactor
 from ha_report.cluster.canonical_names import aliases_among
@@ -41,10 +42,11 @@ def collect(dest: Path, scope: Scope, cib: bytes | None, login: Login) -> Manife
     access = replace(access, addresses=manifest.asked.get("addresses", {}), lost_nodes=scope.lost)
     wanted = replace(job.scope, unconcerned=scope.unconcerned)
     redactor = Redactor()
-    run = CollectionRun(
-        wanted, access, redactor, lambda _: None, here=job.local_node, database_answers=scope.database_answers or {}
-    )
-    manifest.nodes = run.run(job.items_by_node, dest, meanwhile=load_diagnosis)
+    with shared_logins(access, job.items_by_node.keys() - {job.local_node, *scope.lost}) as shared:
+        run = CollectionRun(
+            wanted, shared, redactor, lambda _: None, here=job.local_node, database_answers=scope.database_answers or {}
+        )
+        manifest.nodes = run.run(job.items_by_node, dest, meanwhile=load_diagnosis)
     if all(node.state == UNREACHABLE for node in manifest.nodes):
         raise UserError("\n".join(f"{node.name}: {node.problem}" for node in manifest.nodes))
     if job.window_ends_now and run.status_received_at:

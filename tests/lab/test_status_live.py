@@ -1,6 +1,13 @@
 """`ha-report status` on the nodes of a real cluster."""
 
+import subprocess
+from pathlib import Path
+
 import pytest
+
+from collectors.node.shared_login import shared_logins
+from collectors.node.ssh import Access, ssh_argv
+from tests.lab.live import SSH_TIMEOUT_S
 
 pytestmark = pytest.mark.cluster
 
@@ -44,3 +51,22 @@ def test_why_and_list_read_the_running_cluster(pair):
     assert "node02: may not run" in why.stdout
     assert "192.168.200" in why.stdout
     assert "r_ip could not start on node02" in listed.stdout
+
+
+def test_the_sessions_with_a_node_share_one_connection_which_ends_with_them(pair):
+    access = Access(config=f"{pair.folder}/ssh_config", timeout_s=SSH_TIMEOUT_S)
+
+    def server_process(settings):
+        argv = ssh_argv(settings, "node02")
+        return int(subprocess.run(argv, input=b"echo $PPID", stdout=subprocess.PIPE, check=True).stdout)
+
+    with shared_logins(access, ["node02"]) as shared:
+        first, second = server_process(shared), server_process(shared)
+    assert first == second != server_process(access)
+    assert not Path(shared.sharing_options["node02"][-1]).exists()
+
+
+def test_connections_that_the_user_shares_already_are_left_alone(tmp_path):
+    (tmp_path / "config").write_text("Host node01\nControlPath ~/.ssh/%C\n")
+    with shared_logins(Access(config=str(tmp_path / "config")), ["node01", "node02"]) as shared:
+        assert list(shared.sharing_options) == ["node02"]
