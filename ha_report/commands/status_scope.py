@@ -59,7 +59,12 @@ def lost_nodes(data: ClusterData) -> frozenset[str]:
 def may_overwrite_copy(data: ClusterData, findings: Iterable[Finding]) -> bool:
     """Say whether a step may let a copy of replicated data rejoin.  Only the logs show if it has changes of its own."""
     actions = (action for finding in findings for step in finding.steps for action in step.actions)
-    return bool(replicated_resources(data)) and any(action.releases for action in actions)
+    return _has_idle_copy(data) and any(action.releases for action in actions)
+
+
+def _has_idle_copy(data: ClusterData) -> bool:
+    running = {(base_name(row.id), row.node) for row in data.resources if row.runs}
+    return any((name, node.name) not in running for name in replicated_resources(data) for node in data.nodes)
 
 
 def scope_of(data: ClusterData, fenced_us: Mapping[str, int]) -> Scope:

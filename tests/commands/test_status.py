@@ -42,6 +42,17 @@ def test_the_logs_are_read_before_a_copy_of_data_is_told_to_rejoin(status, monke
     assert Path("sent").exists()
 
 
+def test_advice_on_a_database_whose_copies_all_run_needs_no_logs(status, monkeypatch):
+    """The usual migration-threshold=1 gets the advice to set a failure-timeout, which could let a copy rejoin."""
+    cib = fake_node_module.CIB.replace("Dummy", "galera").replace('"start"', '"promote"')
+    settings = '<nvpair id="p" name="promotable" value="true"/><nvpair id="t" name="migration-threshold" value="1"/>'
+    cib = cib.replace("<resources>", f'<resources><clone id="db"><meta_attributes id="m">{settings}</meta_attributes>')
+    monkeypatch.setattr(fake_node_module, "CIB", cib.replace("</resources>", "</clone></resources>"))
+    screen = status("--no-ask-databases", "--all").stdout
+    assert "failure-timeout" in screen
+    assert "The logs were not read" in screen
+
+
 def test_no_note_spoils_the_formats_for_programs(status):
     assert json.loads(status("--format", "json").stdout)
 
