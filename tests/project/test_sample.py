@@ -57,7 +57,7 @@ def run(tmp_path):
     (tmp_path / "pytest.ini").write_text("[pytest]\nmarkers = sweeps\n")
     (tmp_path / "test_it.py").write_text(TESTS)
     return lambda *options: subprocess.run(
-        [sys.executable, "-m", "pytest", *options],
+        [sys.executable, "-m", "pytest", "--basetemp=scratch", *options],  # or it deletes the files of earlier runs
         env=os.environ | {"PYTHONPATH": str(ROOT)}, cwd=tmp_path, capture_output=True, text=True, check=False,
     ).stdout  # fmt: skip
 
