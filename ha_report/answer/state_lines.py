@@ -24,7 +24,6 @@ from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
-from ha_report.incidents.trouble_pieces import much_later_loss
 from ha_report.wording.times import common_since_phrase, since_phrase, time_formatter
 from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import CERTAIN_TROUBLES, is_state_unknown
@@ -183,7 +182,7 @@ def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapp
 
 def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     """Return when the first of some facts began; None if only the last status shows it."""
-    first = min((fact for fact in facts if not _is_mere_gap(data, fact)), key=order_of, default=None)
+    first = min((fact for fact in facts if not _is_mere_gap(fact)), key=order_of, default=None)
     if first is None or first.time_us is None:
         return None
     status_times = known_times(snapshot for snapshot in data.snapshots if snapshot.format != "cib")
@@ -214,10 +213,10 @@ def _failures_before(data: ClusterData, facts: Sequence[Fact], first: Fact) -> I
                 yield Bounds(good_us, failure.span[1])
 
 
-def _is_mere_gap(data: ClusterData, fact: Fact) -> bool:
+def _is_mere_gap(fact: Fact) -> bool:
     """Say whether the files only lose sight of a resource, as when it moves to a node whose log is missing."""
     has_no_reason = fact.follows is None and fact.stop_cause is None
-    return (fact.kind is FactKind.UNSEEN and has_no_reason) or much_later_loss(data, fact) is not None
+    return fact.kind is FactKind.UNSEEN and has_no_reason
 
 
 def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:

@@ -4,10 +4,11 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_about
-from ha_report.cluster.time_tolerances import LOSS_REPORTED
+from ha_report.cluster.time_tolerances import LOSS_REPORTED, SETTLED
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.specifics import StopCause
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import PeriodCause, ResourcePeriod, State
 from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.periods import history_of
@@ -48,7 +49,12 @@ def _loss_at_end(data: ClusterData, doubt: Fact) -> Fact | None:
 def _losses_after_gap(data: ClusterData, outage: Fact) -> list[Fact]:
     since_us = order_of(outage)
     losses = unplanned_absences(data).overlapping(since_us, outage.span[1] + LOSS_REPORTED)
-    return [loss for loss in losses if long_gaps(data, since_us, loss.span[0])]
+    return [loss for loss in losses if _is_gap_between(data, since_us, loss.begin.earliest_us or order_of(loss))]
+
+
+def _is_gap_between(data: ClusterData, begin_us: int, end_us: int) -> bool:
+    """Say whether the logs miss much of a period, also if that is because they begin late."""
+    return begin_us + SETTLED < coverage_of(data).begin_us <= end_us or bool(long_gaps(data, begin_us, end_us))
 
 
 def _apart_from_later_losses(data: ClusterData, outage: Fact) -> Fact:
@@ -62,14 +68,18 @@ def _split_past_doubt(data: ClusterData, doubt: Fact) -> Iterator[Fact]:
     if loss is None or loss not in _losses_after_gap(data, doubt):
         yield doubt
         return
-    yield doubt._replace(end=loss.begin)
+    yield from _split_doubt(data, doubt, loss)
+
+
+def _split_doubt(data: ClusterData, doubt: Fact, loss: Fact) -> Iterator[Fact]:
+    yield doubt._replace(end=loss.begin if loss.begin.earliest_us else at(order_of(loss)))
     lost = doubt._replace(begin=loss.begin, node=None, specifics=None, follows=loss.id, sources=loss.sources[:1])
-    if was_on_lost_node(data, doubt, loss):
+    if _was_on_lost_node(data, doubt, loss):
         lost = lost._replace(node=loss.node, specifics=StopCause.LOST_NODE)
     yield lost
 
 
-def was_on_lost_node(data: ClusterData, doubt: Fact, loss: Fact) -> bool:
+def _was_on_lost_node(data: ClusterData, doubt: Fact, loss: Fact) -> bool:
     """Say whether the scheduler planned to take a resource off a lost node, although no log shows its start there."""
     plans = between(events_about(data, [str(doubt.resource)], "action-planned"), order_of(loss), doubt.span[1])
     return any(origin_of(plan) == loss.node for plan in plans)
@@ -80,7 +90,8 @@ def _split_open_doubt(data: ClusterData, fact: Fact) -> Iterator[Fact]:
     absence = lost and absence_at(data, lost.node, lost.begin_us)
     lost_us = first_of(*absence.begin) if absence else None
     if lost is None or lost_us is None or fact.time_us is None or not is_later(lost_us, fact.time_us):
-        yield fact
+        loss = next((loss for loss in _losses_after_gap(data, fact) if loss.id == fact.follows), None)
+        yield from _split_doubt(data, fact._replace(follows=None), loss) if loss else [fact]
         return
     absence_id = id_of_absence(data, lost.node, lost.begin_us)
     yield fact._replace(end=at(lost_us), follows=None if fact.follows == absence_id else fact.follows)

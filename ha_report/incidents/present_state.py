@@ -28,7 +28,6 @@ from ha_report.history.run_intervals import concurrent_runs
 from ha_report.history.service_state_model import Outage, OutageKind
 from ha_report.history.time_bounds import first_of
 from ha_report.incidents.resource_downtime import OutagePeriod, outage_periods
-from ha_report.incidents.trouble_pieces import much_later_loss
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.reason import Reason
 
@@ -137,8 +136,7 @@ class PresentState(FinalResources):
             lasting = (second for first, second in concurrent_runs(self._data) if first.end_us is second.end_us is None)
             return outage._replace(since_us=first_of(*(run.begin_us for run in lasting if run.resource in members)))
         periods = filter(None, (_lasting_period(self._data, member) for member in members))
-        own = (period for period in periods if not much_later_loss(self._data, period.fact))
-        first = min(own, key=lambda period: (not period.has_run, period.begin_us), default=None)
+        first = min(periods, key=lambda period: (not period.has_run, period.begin_us), default=None)
         facts = [first.fact] if first else self.facts_of_services(members, FactKind.DOWN, FactKind.UNSEEN)
         cause = _CAUSES.get(facts[0].stop_cause) if facts else None
         # A resource that never got past its failed start has no time at which it went down.

@@ -15,7 +15,6 @@ from ha_report.facts.of_runs import last_healthy_us
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.seen_spans import seen_span
 from ha_report.facts.specifics import Operation, StopCause
-from ha_report.facts.unseen_before_loss import was_on_lost_node
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, first_of, within
 from ha_report.history.unobserved_runs import is_observed
@@ -23,7 +22,7 @@ from ha_report.incidents.client_services import service_of
 from ha_report.incidents.leftover_parts import is_stop_of_leftover
 from ha_report.incidents.model import Incident, ServiceOutage, is_deletion, total_length
 from ha_report.incidents.side_resources import is_beside_service
-from ha_report.incidents.trouble_pieces import is_sign_of_outage, much_later_loss, onset_us
+from ha_report.incidents.trouble_pieces import is_sign_of_outage, onset_us
 from ha_report.incidents.unproven_recoveries import with_unproven_recoveries
 from ha_report.incidents.unseen_bounds import with_unseen_bounds
 from ha_report.placement.intended_stops import stopped_as_configured
@@ -156,8 +155,6 @@ def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whol
     counted = [since_failed_check(data, _since_failed_start(data, fact)) for fact in facts]
     if _failed_start_after_unseen_stop(data, facts[0]):
         whole = whole._replace(begin=counted[0].begin)
-    if lost_since := _loss_after_last_record(data, facts) or _loss_after_unseen_run(data, facts[0]):
-        counted[0], whole = counted[0]._replace(begin=lost_since), whole._replace(begin=lost_since)
     if dead_since := _failure_without_outage(data, facts):
         counted[0], whole = counted[0]._replace(begin=dead_since), whole._replace(begin=dead_since)
     begin = within(
@@ -176,27 +173,6 @@ def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whol
         elapsed=elapsed,
         stopwatch=whole.stopwatch,
     )
-
-
-def _loss_after_last_record(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
-    """Return when a service went down with its node, if one part is unseen only because the logs begin late.
-
-    The other parts ran until then, so the outage does not reach back to that part's last record.
-    """
-    first, *others = facts
-    logs_begin_us = data.collected_since_us
-    if not others or logs_begin_us is None:
-        return None
-    lost = others[0]
-    is_same_loss = lost.follows == first.follows and lost.stop_cause is StopCause.LOST_NODE
-    is_unseen_before_logs = first.kind is FactKind.UNSEEN and order_of(first) < logs_begin_us <= lost.span[0]
-    return lost.begin if is_same_loss and is_unseen_before_logs else None
-
-
-def _loss_after_unseen_run(data: ClusterData, outage: Fact) -> Bounds | None:
-    """Return when a node was lost, if the scheduler says that it ran a resource whose start no log shows."""
-    loss = much_later_loss(data, outage)
-    return loss.begin if loss and was_on_lost_node(data, outage, loss) else None
 
 
 def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:

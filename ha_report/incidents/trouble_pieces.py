@@ -9,7 +9,7 @@ from ha_report.cluster.configured_tolerances import attribute_reaction_us
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import RETRY_PAUSE, ROUNDING, SETTLED, WIDEST_RANGE
-from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
+from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
 from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
@@ -55,28 +55,18 @@ def trouble_pieces(data: ClusterData) -> list[TroublePiece]:
 
 
 def outage_piece(data: ClusterData, outage: ServiceOutage) -> TroublePiece:
-    """Return the piece for an outage.  If a service was only out of sight until a node was lost, it begins with that."""
+    """Return the piece for an outage."""
     first = outage.facts[0]
-    loss = much_later_loss(data, first)
     end = first.begin if is_deletion(first) else outage.end
     end_us = end.time_us if end else None
     return TroublePiece(
-        begin_us=order_of(loss) if loss else last_of(onset_us(outage.begin), outage.seen_from_us),
+        begin_us=last_of(onset_us(outage.begin), outage.seen_from_us),
         end_us=first_of(outage.seen_until_us, end_us) or END_OF_TIME,
         subjects=frozenset({family_of(data, outage.service)}),
         shared=outage.facts,
         outage=outage,
         lasts=end is None,
     )
-
-
-def much_later_loss(data: ClusterData, outage: Fact) -> Fact | None:
-    """Return the loss of a node that ended a long time in which the files do not show whether a resource ran."""
-    if outage.kind is not FactKind.UNSEEN or outage.follows is None:
-        return None
-    loss = fact_with_id(data, outage.follows)
-    is_much_later = loss.time_us is not None and order_of(outage) + SETTLED < onset_us(loss.begin)
-    return loss if loss.kind is FactKind.ABSENT and is_much_later else None
 
 
 def onset_us(begin: Bounds) -> int:

@@ -84,4 +84,5 @@ def test_a_doubt_dates_from_the_loss_of_a_node_unless_the_service_had_failed_bef
 
     [outage] = present_state(data).outages
     assert outage.since_us == data.window_us[0] + since * SECOND
-    assert any(line.startswith("May be down: web, since") for line in state_lines(data)) is has_failed
+    assert ("May be down: web, since 10:15:00 or earlier" in state_lines(data)) is not has_failed
+    assert any(line.startswith("May be down: web, since") for line in state_lines(data))
