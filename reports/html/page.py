@@ -70,7 +70,7 @@ SCRIPTS = (
     "page_data.js", "address.js", "folds.js", "menus.js", "panel.js", "copy.js", "tables.js", "story.js", "time_links.js", "keys.js", "download.js",
     "timeline_axis.js", "timeline_lanes.js", "timeline_view.js", "timeline_details.js", "timeline_scope.js",
     "timeline_state.js", "timeline_moment.js", "timeline.js",
-    "logs_data.js", "logs_search.js", "logs_rows.js", "logs_list.js", "logs_filters.js", "logs_context.js", "logs.js",
+    "logs_data.js", "logs_patterns.js", "logs_search.js", "logs_rows.js", "logs_list.js", "logs_filters.js", "logs_context.js", "logs.js",
     "files_compare.js", "files.js", "files_search.js", "citations.js", "event_pins.js", "incidents.js", "time_zone.js", "picture.js", "print.js",
 )  # fmt: skip
 NODE_COLOURS = 8  # in the style sheet; the ninth node has the first colour again

@@ -17,7 +17,8 @@ const [words, done] = arguments;
 const field = document.querySelector("[data-for=events-table] [data-filter=text]");
 field.value = words;
 field.dispatchEvent(new Event("input", {bubbles: true}));
-haReport.block("headers-data").then(() => requestAnimationFrame(() => requestAnimationFrame(done)));
+const wait = () => (document.querySelector("[aria-busy=true]") ? setTimeout(wait, 10) : done());
+wait();
 """
 RESULTS = {
     "pgsql.*failed": "a",
@@ -61,3 +62,12 @@ def test_the_match_of_a_pattern_with_groups_is_marked_and_the_line_stays_whole(b
     results(browser, r"(took)\s(\d+)")
     assert texts(browser, ".events mark") == ["took 42"]
     assert MESSAGES["b"][1] in "".join(texts(browser, ".events .message"))
+
+
+def test_a_pattern_that_would_never_end_is_given_up_and_the_next_one_works(browser, address):
+    opened(browser, address)
+    assert results(browser, r"(.+.?)+timeout") == ""
+    assert "took too long" in texts(browser, "#slow-search")[0]
+    assert texts(browser, "#no-lines") == []
+    assert results(browser, "pgsql.*failed") == "a"
+    assert texts(browser, "#slow-search") == []

@@ -107,6 +107,9 @@
       ),
     );
 
+  const texts = () =>
+    [...files.values()].flatMap(({ node, path, lines }) => [node ?? "", path, ...lines]).map((it) => it.toLowerCase());
+
   const start = (embedded) => {
     embedded.forEach((file) => files.set(shortPath(file.name), { ...file, path: shortPath(file.name) }));
     chosen.append(...[...files.keys()].sort().map((path) => new Option(path, path)));
@@ -114,7 +117,7 @@
     other.addEventListener("change", draw);
     dialog.querySelector("[data-close]").addEventListener("click", () => dialog.close());
     dialog.addEventListener("close", () => has(...address.pathAndLine(address.get("line"))) && address.set("line", null));
-    return { show, has, find, close: () => dialog.close() };
+    return { show, has, find, texts, close: () => dialog.close() };
   };
 
   haReport.fileView = block("files-data").then(start, () => undefined); // the logs say that this browser cannot unpack

@@ -12,8 +12,8 @@ Promise.all([haReport.logView, haReport.fileView]).then(([view, files]) => {
   const matching = (terms) =>
     files.find((file, text) =>
       terms.every(({ field = "text", choices, not }) => {
-        const searched = { text, node: file.node, file: file.path }[field] ?? "";
-        const isFound = ({ value, pattern }) => searched.toLowerCase().includes(value) || pattern?.test(searched);
+        const searched = ({ text, node: file.node, file: file.path }[field] ?? "").toLowerCase();
+        const isFound = ({ value, pattern }) => searched.includes(value) || haReport.patterns.test(pattern, searched);
         return choices.some(isFound) !== not;
       }),
     );
@@ -21,7 +21,7 @@ Promise.all([haReport.logView, haReport.fileView]).then(([view, files]) => {
   const itemOf = ({ path, line, text }, patterns) => {
     const link = Object.assign(made("a", "place", `${path}:${line}`), { href: address.ofLine(`${path}:${line}`) });
     const code = made("code", "", visible(text.trim().slice(0, LONGEST)));
-    logRows.mark(code, patterns);
+    logRows.mark(code, patterns(text));
     return made("li", "", link, " ", code);
   };
 

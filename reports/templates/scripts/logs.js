@@ -4,7 +4,7 @@
 "use strict";
 
 (() => {
-  const { address, all, block, logRows, panel, search, thousands } = haReport;
+  const { address, all, block, logRows, panel, patterns, search, thousands } = haReport;
   const table = document.getElementById("events-table");
   if (!table) {
     return;
@@ -67,16 +67,39 @@
   const nodesIn = () =>
     [...new Set(rows.filter((row) => logs.isLine(row)).map((row) => logs.value("node", row)))].filter(Boolean).sort();
 
-  const refresh = () => {
-    if (logs.lacksHeaders && search.needsHeaders(filters.query())) {
-      block("headers-data").then((headers) => logs.lacksHeaders && (logs.addHeaders(headers), refresh()));
+  let whenSearched = null;
+
+  // Fetches what the search still needs, and then searches again.
+  const completeSearch = async () => {
+    if (logs.lacksHeaders) {
+      logs.addHeaders(await block("headers-data"));
     }
+    const files = await haReport.fileView;
+    const sources = search.patternsIn(logs, filters.query());
+    if (!sources.every(patterns.hasRun)) {
+      await new Promise((done) => patterns.run(sources, () => search.textsOf(logs).concat(files?.texts() ?? []), done));
+    }
+    refresh();
+    document.dispatchEvent(new Event("ha-report:search"));
+    whenSearched?.();
+    whenSearched = null;
+  };
+
+  const refresh = () => {
+    const sources = search.patternsIn(logs, filters.query());
+    const isWaiting = (logs.lacksHeaders && search.needsHeaders(filters.query())) || !sources.every(patterns.hasRun);
+    const isGivenUp = sources.some(patterns.isGivenUp);
+    if (isWaiting) {
+      completeSearch();
+    }
+    frame.setAttribute("aria-busy", isWaiting);
+    document.getElementById("slow-search").hidden = !isGivenUp;
     rows = filters.apply();
     layout.patterns = search.marks(logs, filters.field.value);
     const nodes = sideBySide.checked && !narrow.matches ? nodesIn() : [];
     layout.nodes = nodes.length > 0 ? nodes : null;
     logRows.drawHead(layout);
-    document.getElementById("no-lines").hidden = rows.length > 0;
+    document.getElementById("no-lines").hidden = rows.length > 0 || isWaiting || isGivenUp;
     inContext.hidden = !filters.isSearch();
     context.slider.max = Math.max(rows.length - 1, 0);
     context.drawMap(rows);
@@ -290,7 +313,16 @@
   };
 
   // A shared address may hold both a search and one of its results.
-  const showAsShared = (row) => (filters.isSearch() && rows.includes(row) ? (open(), goTo(itemOf(row))) : show(row));
+  const showAsShared = (row) => {
+    if (frame.getAttribute("aria-busy") === "true") {
+      whenSearched = () => showAsShared(row);
+    } else if (filters.isSearch() && rows.includes(row)) {
+      open();
+      goTo(itemOf(row));
+    } else {
+      show(row);
+    }
+  };
 
   const start = ([events, lines, colours]) => {
     logs = haReport.readLogs(events, lines, table.dataset);

@@ -123,9 +123,10 @@
     line.classList.toggle("cited", logs.cited.has(row));
     line.classList.toggle("xml", logs.isXml(row) && !layout.patterns);
     if (layout.patterns) {
-      const hasMatch = (cell) => layout.patterns.some((pattern) => cell.textContent.search(pattern) >= 0);
+      const patterns = layout.patterns(logs.value("text", row));
+      const hasMatch = (cell) => patterns.some((pattern) => cell.textContent.search(pattern) >= 0);
       const cells = all("td:not(.num)", line).filter(hasMatch);
-      cells.forEach((cell) => mark(cell, layout.patterns));
+      cells.forEach((cell) => mark(cell, patterns));
     }
     return line;
   };

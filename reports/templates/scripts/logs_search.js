@@ -3,7 +3,9 @@
 "use strict";
 
 (() => {
+  const { patterns } = haReport;
   const SEVERITIES = ["notice", "warning", "error"];
+  const LONGEST_MARK = 2000; // characters: browsers limit the size of an expression
   const FIELDS = "node|program|kind|severity|resource|file";
   const GROUP = /\((?:[^\s()]|\([^\s()]*\))*\)/; // its bars do not end a choice
   const CHOICE = new RegExp(String.raw`"([^"]*)"?|((?:\\\S|${GROUP.source}|[^\s|])+)`, "g");
@@ -12,9 +14,9 @@
   const BEGUN = new RegExp(`^-?(?:(?:${FIELDS}):)?$`); // a term that is still being typed
   const AS_IN_HEADER = /[[\]()]|:$|\d:\d\d/; // "shop[436]", "ERROR:", "04:30:55"
 
-  const compiled = (source) => {
+  const validSource = (source) => {
     try {
-      return new RegExp(source, "i");
+      return new RegExp(source).source;
     } catch {
       return null; // it is searched as text
     }
@@ -23,7 +25,7 @@
   // A `value` is the text in lower case; `pattern` is null unless it can also be read as a regular expression.
   const choiceOf = ([, quoted, plain]) => ({
     value: (quoted ?? plain).toLowerCase(),
-    pattern: plain && OPERATOR.test(plain) ? compiled(plain) : null,
+    pattern: plain && OPERATOR.test(plain) ? validSource(plain) : null,
   });
 
   // "node:db1 -a|b" is [{field: "node", choices: [db1], not: false}, {choices: [a, b], not: true}].
@@ -41,7 +43,7 @@
   const term = (field, value) => `${field}:${/[\s"|]/.test(value) ? `"${value.replaceAll('"', "")}"` : value}`;
 
   const needsHeaders = (text) =>
-    terms(text).some(({ field, choices }) => !field && choices.some((it) => it.pattern || AS_IN_HEADER.test(it.value)));
+    terms(text).some(({ field, choices }) => choices.some((it) => it.pattern || (!field && AS_IN_HEADER.test(it.value))));
 
   // Each distinct value is tested once, however many rows have it.
 
@@ -113,9 +115,24 @@
     };
   };
 
-  // A pattern matches the message, or the message with what precedes it in its line.
+  // A message with what precedes it in its line
+  const wholeLine = (logs, row) => {
+    const writer = `${logs.value("node", row) ?? ""} ${logs.value("program", row) ?? ""}:`;
+    return `${logs.headers?.values[logs.headers.codes[row]]?.trimEnd() || writer} ${logs.value("text", row)}`;
+  };
+
+  // All that `matching` can ask about
+  const textsOf = (logs) => [
+    ...SEVERITIES,
+    ...Object.values(logs.columns).flatMap(lowerCase),
+    ...logs.order.filter((row) => logs.isLine(row)).map((row) => wholeLine(logs, row)),
+  ];
+
+  const patternsIn = (logs, text) =>
+    termsFor(logs, text).flatMap(({ choices }) => choices.map(({ pattern }) => pattern).filter(Boolean));
+
   const matching = (logs, field, pattern) => {
-    const test = (text) => pattern.test(text);
+    const test = (text) => patterns.test(pattern, text);
     if (field === "severity") {
       return (row) => test(SEVERITIES[logs.severity[row]]);
     }
@@ -123,9 +140,7 @@
       return field === "file" ? inFile(logs, test) : holding(logs.columns[field], test);
     }
     const inMessage = holding(logs.columns.text, test);
-    const writerOf = (row) => `${logs.value("node", row) ?? ""} ${logs.value("program", row) ?? ""}:`;
-    const headerOf = (row) => logs.headers?.values[logs.headers.codes[row]]?.trimEnd() || writerOf(row);
-    return (row) => inMessage(row) || test(`${headerOf(row)} ${logs.value("text", row)}`);
+    return (row) => inMessage(row) || test(wholeLine(logs, row));
   };
 
   const testOf = (logs, field, { value, pattern }) => {
@@ -155,17 +170,21 @@
       return wanted.not ? (row) => !test(row) : test;
     });
 
-  // The expressions that highlight the search terms, the longest first; null if there are none.
+  const literal = (word) => new RegExp(word.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"), "gi");
+
+  // Returns the function that gives what to highlight in a line, the longest first; null if there is nothing.
   const marks = (logs, text) => {
-    const patterns = termsFor(logs, text)
+    const choices = termsFor(logs, text)
       .filter(({ field, not }) => !not && (!field || field === "resource"))
-      .flatMap(({ choices }) => choices)
-      .filter(({ value }) => !/^\w$/.test(value)) // a single letter would make thousands of marks
-      .sort((a, b) => b.value.length - a.value.length)
-      .flatMap(({ value, pattern }) => [value.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"), pattern])
-      .filter(Boolean);
-    return patterns.length ? patterns.map((pattern) => new RegExp(pattern, "gi")) : null;
+      .flatMap((wanted) => wanted.choices)
+      .filter(({ value }) => !/^\w$/.test(value)); // a single letter would make thousands of marks
+    const marksIn = (line) => {
+      const words = choices.flatMap(({ value, pattern }) => [value, ...patterns.matchesIn(pattern, line.toLowerCase())]);
+      const short = new Set(words.filter(Boolean).map((word) => word.slice(0, LONGEST_MARK)));
+      return [...short].sort((a, b) => b.length - a.length).map(literal);
+    };
+    return choices.length > 0 ? marksIn : null;
   };
 
-  haReport.search = { lowerCase, marks, needsHeaders, term, terms, termsFor, tests };
+  haReport.search = { lowerCase, marks, needsHeaders, patternsIn, term, terms, termsFor, tests, textsOf };
 })();
