@@ -35,7 +35,7 @@ KNOWN = {
     "night": ["^lost: .*postgres"],  # it ran again before its maintenance ended, which makes the stop planned work
     "third-night": [
         "^no longer held back .*svc_docs",  # the same stop by hand, as the first monitor after the maintenance found it
-        "operation-waits",  # a miss: once the start has succeeded, the lock that it waited for is no longer told
+        "operation-waits",  # once the start has succeeded, the lock is told as a part of the crash before it
         "fencing-unconfigured",  # the same disabled device, by the rule on failed fencings
     ],
 }
@@ -153,3 +153,10 @@ def test_each_incident_keeps_the_cause_that_its_own_bundle_gave(name):
     known = KNOWN.get(series, []) if name in WHOLE else []
     assert len(found) == len(known), "\n".join(found)
     assert all(map(re.search, known, found)), "\n".join(found)
+
+
+def test_the_lock_that_held_up_a_recovery_is_still_told_afterwards():
+    sources = sorted(map(str, SHARED.glob("field/third-night/0[67]-*/in/*.tar.xz")))
+    with read_cluster_data(sources, None, lambda _: None, jobs=1) as (data, _):
+        told_of = [each.resource for each in findings_of(data) if "lock on /run/lock/erp-backup.lock" in each.cause]
+    assert told_of == ["svc_erp"]

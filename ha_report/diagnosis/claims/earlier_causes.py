@@ -1,6 +1,7 @@
 """Gives a claim the cause that an earlier bundle shows: that bundle saw the nodes before they were repaired."""
 
 from collections.abc import Callable, Iterator, Sequence
+from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData, EarlierBundle
 from ha_report.cluster.nodes.node_system import system_of
@@ -29,9 +30,24 @@ def with_earlier_cause(data: ClusterData, finding: Finding, claims_of: ClaimsOf)
         if earlier.claim.topic is finding.claim.topic and _explains(bundle.data, earlier, fact)
     )
     best = min(offers, key=lambda offer: _strength(offer[1]), default=None)
-    if best is None or not _is_better(best[1], finding):
-        return finding
-    return _with_cause_of(data, finding, *best)
+    if best and _is_better(best[1], finding):
+        finding = _with_cause_of(data, finding, *best)
+    return finding._replace(parts=(*finding.parts, *islice(_waits_in_recovery(data, finding, fact, claims_of), 1)))
+
+
+def _waits_in_recovery(data: ClusterData, finding: Finding, fact: Fact, claims_of: ClaimsOf) -> Iterator[Part]:
+    """Yield what held up the recovery from a past failure.  Only a bundle of that moment shows it."""
+    over_us = finding.claim.over_us
+    if over_us is None or not finding.claim.failures:
+        return
+    during = (bundle for _, bundle in _witnesses(data, fact, over_us) if bundle.time_us <= over_us)
+    for bundle in during:
+        for earlier in claims_of(bundle.data):
+            is_explained_wait = earlier.claim.at_end.is_pending and earlier.basis.names_cause
+            if is_explained_wait and earlier.resource == finding.resource:
+                time = format_date_time(bundle.time_us)
+                sentence = Phrase("As of {time}: {finding}.", time=time, finding=earlier.title)
+                yield Part(Aspect.CAUSE, sentence, data.series.citing_kept_files(earlier.evidence))
 
 
 def _is_on_trouble(finding: Finding) -> bool:
