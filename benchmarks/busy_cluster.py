@@ -39,10 +39,12 @@ def print_rows(table: Table) -> None:
         programs = _install(lab, table)
         status = {name: f"{program} status" for name, program in programs.items()}
         collect = {name: f"{program} collect --force /root/bundle" for name, program in programs.items()}
-        table.row("`status` on a busy cluster, by the clock", "4 × pcs", _measure(lab, status | PCS, table.seconds))
-        table.row("`collect` there, by the clock", "0.6 × 9e9783c3", _measure(lab, collect, table.seconds))
+        table.row(
+            "`status` on a busy cluster, by the clock", "0.85 × 93c11803", _measure(lab, status | PCS, table.seconds)
+        )
+        table.row("`collect` there, by the clock", "1.05", _measure(lab, collect, table.seconds))
         _add_services(lab)
-        table.row("`status` with 200 resources, by the clock", "10 × pcs", _measure(lab, status | PCS, table.seconds))
+        table.row("`status` with 200 resources, by the clock", "1.05", _measure(lab, status | PCS, table.seconds))
 
 
 @contextmanager
