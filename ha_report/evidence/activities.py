@@ -71,7 +71,9 @@ def activities_before(data: ClusterData, node: str, end_us: int, since_us: int =
     scripts = collected_sections(data, node, "culprits.txt")
     for activity in activities:
         activity.texts += [
-            ActivityText(Phrase("its script mentions {words}", words=line.text), Source(line.file, line.line))
+            ActivityText(
+                Phrase("its script mentions {words}", words=", ".join(line.text.split())), Source(line.file, line.line)
+            )
             for line in scripts.get(f"job {activity.name}", ())
         ]
     return sorted(activities, key=lambda activity: activity.begin_us)

@@ -69,6 +69,8 @@ class _Comparison:
             own = PathStatus(path, exists=True, source=text.source, kind="file")
         if own is None or not is_as_it_was(self.data, self.trouble, own, self.until_us):
             return []
+        if own.kind == "other" and is_below(path, "/etc", "/run/systemd"):
+            return []  # the status is that of /dev/null, to which a masked file is linked
         other = _status(self.data, self.peer, path) if self.peer else None
         sentence = self._status_sentence(own, other) if other else None
         if other and sentence:

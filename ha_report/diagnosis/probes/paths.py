@@ -247,7 +247,9 @@ def _key_fault(inquiry: Inquiry, status: PathStatus) -> Fault | None:
                     "On {node}, install the key that belongs to {path} as {key}, or put the earlier pair back.", **words
                 )
             )
-            return Fault(POSSIBLE, status.path, title, (part,), (step,), kind="other-content", is_new=True)
+            files = filter(None, (status, inquiry.status(certificate.path)))
+            newer = max(files, key=lambda file: file.changed_us or 0)
+            return Fault(POSSIBLE, newer.path, title, (part,), (step,), kind="other-content", is_new=True)
     return None
 
 
