@@ -4,9 +4,11 @@ from ha_report.answer.headline import finding_on_fault, headline_on
 from ha_report.answer.subject import Choice
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.translation import Phrase
+from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.model import order_of
 from ha_report.history.operations.address_failures import monitor_found_stopped
 from ha_report.history.operations.repeats import is_repeat
+from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.incidents.account.fault import cause_key, explanatory_findings, root_of
 from ha_report.incidents.account.in_the_way import stands_in_the_way
 from ha_report.incidents.claim_subjects import explained_failures
@@ -18,9 +20,12 @@ from reports.summary.answer_data import Answer, RelatedTrouble
 def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     """Return the finding that leads instead of the first fault; None if that fault is what keeps the service down."""
     incident, own = choice.subject
-    if incident is None or not incident.lasts:
+    if incident is None:
         return None
     fault = finding_on_fault(data, choice.subject)
+    if not incident.lasts:
+        replica = next((each for each in own if _keeps_replica_out(data, each)), None)
+        return None if replica is fault else replica
     pending = next((each for each in own if each.claim.at_end.is_pending), None)
     is_failover = fault is not None and fault.resource is None
     # While a lost node's services are taken over, a start without a known wait may only be slow.
@@ -47,6 +52,15 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     root = root_of(candidates[0], own)
     obstacle = root if root.claim.outages or _is_standing_cause(root) else candidates[0]
     return None if obstacle is fault else obstacle
+
+
+def _keeps_replica_out(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a copy of replicated data cannot start for a known cause, so that its service lacks a spare."""
+    is_known_and_lasts = finding.basis.names_cause and finding.claim.over_us is None
+    if not is_known_and_lasts or finding.resource not in replicated_resources(data):
+        return False
+    failures = explained_failures(data, finding)
+    return any(each.operation == "start" and not is_cleaned_up(data, each) for each in failures)
 
 
 def _is_standing_cause(finding: Finding) -> bool:
@@ -89,7 +103,7 @@ def led_by_obstacle(data: ClusterData, choice: Choice, answer: Answer) -> Answer
     if obstacle is None or incident is None:
         return answer
     fault = answer.headline.finding
-    label = Phrase("Earlier") if _had_recovered(incident) else Phrase("How it began")
+    label = Phrase("Earlier") if incident.lasts and _had_recovered(incident) else Phrase("How it began")
     beginning = [RelatedTrouble(label, fault)] if fault else []  # or else the events tell it
     return answer._replace(
         headline=headline_on(obstacle),

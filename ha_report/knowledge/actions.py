@@ -24,6 +24,20 @@ class Place(Enum):
     UNKNOWN = "unknown"  # the files do not name it, so the sentence says how to choose it
 
 
+class Means(Enum):
+    """What it takes for a copy of replicated data to follow its primary again, the least first."""
+
+    FOLLOW = "follow"  # it runs, and reconnects once the cause is repaired
+    START = "start"
+    REWIND = "rewind"  # the changes that only it has are discarded
+    COPY = "copy"
+
+    @property
+    def replaces_data(self) -> bool:
+        """Whether the node's own data is given up."""
+        return self in (Means.REWIND, Means.COPY)
+
+
 class Verb(Enum):
     """The kind of an action.  The comments list the fields of `Action` that it uses."""
 
@@ -41,6 +55,7 @@ class Verb(Enum):
     SET_META = "set meta attribute"  # resource, name, value; likewise
     EDIT_OPERATION = "edit operation"  # resource, name
 
+    BAN = "ban"  # resource, node
     CLEAR_BANS = "clear bans"  # resource, node
     REMOVE_CONSTRAINT = "remove constraint"  # name
     ADD_ORDER = "add order"  # resource starts after name; value: "start" or "promote"

@@ -4,11 +4,18 @@ Parsing all TOML files takes about 100 times as long as reading the index.  It h
 """
 
 import json
-import re
 from collections.abc import Iterable
 
 from ha_report.knowledge.model import INDEXED_KEYS
-from ha_report.knowledge.toml_files import DATA, INDEX, Table, built_in_rows, read_data_file, with_class_texts
+from ha_report.knowledge.toml_files import (
+    DATA,
+    INDEX,
+    Table,
+    built_in_rows,
+    read_data_file,
+    with_class_texts,
+    with_parts,
+)
 
 
 def symptom_files() -> list[str]:
@@ -26,11 +33,7 @@ def events_in(name: str) -> list[Table]:
     """Return the rows of an event file, with the {PART} placeholders of their regexes expanded."""
     content = read_data_file(name)
     parts = read_data_file("event_parts.toml") | content.get("parts", {})
-    return [{**row, "regex": _expand_parts(row["regex"], parts)} for row in content["event"]]
-
-
-def _expand_parts(regex: str, parts: Table) -> str:
-    return re.sub(r"\{([A-Z_]+)\}", lambda match: _expand_parts(parts[match[1]], parts), regex)
+    return [{**row, "regex": with_parts(row["regex"], parts)} for row in content["event"]]
 
 
 def index_text() -> str:

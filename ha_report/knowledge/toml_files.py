@@ -1,5 +1,6 @@
 """Reads the TOML files of symptoms into plain tables."""
 
+import re
 import sys
 import unicodedata
 from collections.abc import Mapping
@@ -52,6 +53,11 @@ def rows_in(content: Table) -> list[Table]:
 def read_data_file(name: str) -> dict[str, Any]:
     """Return the content of a file of `data/`."""
     return parse_toml((DATA / name).read_text("utf-8"))
+
+
+def with_parts(text: str, parts: Table) -> str:
+    """Replace each {NAME} in a regex or a command by the part of that name, which may use further parts."""
+    return re.sub(r"\{([A-Z_]+)\}", lambda match: with_parts(parts[match[1]], parts), text)
 
 
 @cache

@@ -15,6 +15,7 @@ from ha_report.knowledge.actions import Place, Verb
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
 from ha_report.plan.guesses import without_guesses
+from ha_report.plan.lock_files import with_primaries_unlocked, without_locked_starts
 from ha_report.plan.merging import each_once, is_repeat
 from ha_report.plan.obstacles import Removals, obstacles_on
 from ha_report.plan.outcomes import interrupted_resources, with_outcomes
@@ -27,6 +28,7 @@ from ha_report.plan.procedures import (
     resumes,
     started_nodes,
 )
+from ha_report.plan.redundancy import with_redundancy
 from ha_report.plan.starting_state import down_services, starting_state
 from ha_report.plan.steps_from_account import fence_race_steps, steps_after_moves, undoing_steps, with_undoing
 from ha_report.plan.ways import WayFinder
@@ -58,10 +60,11 @@ def plan_of(
     if account:
         steps += _for(Purpose.REPAIR, steps_after_moves(data, account, findings, steps))
     steps += _for(Purpose.PREVENT, (*planner.preventions(), *(fence_race_steps(data, account) if account else ())))
-    plan = advice.for_this_cluster(data, each_once(data, (*protecting_steps(data), *steps)))
+    plan = with_primaries_unlocked(data, each_once(data, (*protecting_steps(data), *steps)))
+    plan = advice.for_this_cluster(data, with_redundancy(data, plan, findings))
     changes = (command.action for command in commands_in(plan) if not command.action.only_reads)
     if any(map(affects_placement, changes)):
-        plan = tuple(with_outcomes(data, plan))
+        plan = tuple(without_locked_starts(data, with_outcomes(data, plan)))
     return *plan, *_check(own, plan)
 
 

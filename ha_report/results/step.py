@@ -8,7 +8,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.common.translation import Phrase
-from ha_report.knowledge.actions import Action, Verb
+from ha_report.knowledge.actions import Action, Means, Verb
 from ha_report.results.command import Command, Where
 
 
@@ -17,7 +17,7 @@ class Purpose(Enum):
 
     PROTECT = "protect"  # saves a copy of data; no other step may precede it
     RESTORE = "restore"  # brings a service back
-    REJOIN = "rejoin"  # brings back a node that no service is waiting for
+    REJOIN = "rejoin"  # brings back a node or a replica that no service is waiting for
     REPAIR = "repair"
     PREVENT = "prevent"
     VERIFY = "verify"
@@ -47,6 +47,15 @@ class Outcome(NamedTuple):
     transitions: tuple[Transition, ...] = ()
 
 
+class Rejoin(NamedTuple):
+    """A copy of replicated data, and how it is to be brought back."""
+
+    resource: str
+    node: str
+    means: Means
+    lock: str | None = None  # the lock file that its agent has named
+
+
 @dataclass(frozen=True)
 class Step:
     """One thing to do.  Successive steps are all to be done, so a choice stands inside one step."""
@@ -62,6 +71,7 @@ class Step:
     only_tidies: bool = False  # what it removes keeps nothing from running
     doubted_value: str | None = None  # its sentence says that it applies only if this value is right
     restores: tuple[str, ...] = ()  # in a plan: the primitives that it helps to bring back
+    rejoin: Rejoin | None = None  # whose recipe it is a part of
 
     @classmethod
     def run(cls, sentence: str, *commands: Command | None) -> Step:

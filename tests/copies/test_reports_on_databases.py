@@ -56,7 +56,7 @@ CAUSES = [
 STEPS = [
     ("galera-monitor-user-locked", "ALTER USER `clustercheck`@localhost ACCOUNT UNLOCK", "/etc/sysconfig/clustercheck"),
     ("galera-redo-log-moved", "put each node's own file back", "none is marked as safe"),
-    ("pgsql-killed-after-promotion", "rm /var/lib/pgsql/tmp/PGSQL.lock", "says: /bin/cp"),
+    ("pgsql-killed-after-promotion", "rm -f /var/lib/pgsql/tmp/PGSQL.lock", "says: /bin/cp"),
     ("pgsql-monitor-denied-on-both", "rm /var/lib/pgsql/tmp/PGSQL.lock", "$ pg_controldata"),
     ("pgsql-monitor-denied-on-primary", "pg_basebackup -h 192.168.100.51 -p 5432 -U repuser", "do not rebuild it"),
     (

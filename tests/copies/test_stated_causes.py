@@ -53,7 +53,7 @@ def test_a_running_standby_is_stopped_before_it_is_rebuilt(tmp_path):
     error = "FATAL:  requested WAL segment 0007 has already been removed"
     files["node02/service_logs.txt"] = own_log("/var/log/postgresql/db.log", error, [1700])
     text = output(tmp_path, files, "show", "--all")
-    assert text.index("node standby node02") < text.index("/srv/pg.old") < text.index("out of standby")
+    assert text.index("--ban --node node02") < text.index("/srv/pg.old") < text.index("--clear --node node02")
 
 
 def test_a_promotion_without_a_result_has_the_server_s_reason(tmp_path):

@@ -11,7 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
 from ha_report.common.safe_regex import lazy_compile
 
-_POSTGRESQL_PROGRAMS = ("pg_basebackup", "pg_controldata", "pg_isready", "postgres", "psql")
+_POSTGRESQL_PROGRAMS = ("pg_basebackup", "pg_controldata", "pg_isready", "pg_rewind", "postgres", "psql")
 _CONFIG_FILE_OPTION = lazy_compile(r"""config[_-]file=['"]?([^\s'"]+)""")
 _PAF_SOCKET_DIRECTORY = "/tmp"  # noqa: S108 - the agent's default
 

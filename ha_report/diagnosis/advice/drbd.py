@@ -16,10 +16,13 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.drbd_health import cluster_resource_of, is_numbered
 from ha_report.copies.drbd_recovery import copy_to_discard
 from ha_report.diagnosis.advice.fixed_commands import storage
+from ha_report.diagnosis.advice.recipe_values import RecipeValues, flags
+from ha_report.diagnosis.advice.recipes import filled_recipe
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import Place
+from ha_report.knowledge.actions import Means, Place
+from ha_report.knowledge.recipes import recipe_for
 from ha_report.results.command import Blank, Command
-from ha_report.results.step import Step
+from ha_report.results.step import Step, Steps
 
 
 def show_drbd(device: str) -> Command:
@@ -56,33 +59,18 @@ def steps_to_reconnect(data: ClusterData, device: str) -> Iterator[Step]:
             )
         )
     elif resource:
-        yield from _steps_to_discard(resource.parameters.get("drbd_resource"), victim, statuses)
+        yield from _steps_to_discard(data, resource.parameters.get("drbd_resource"), victim, statuses)
     else:
         drbd_resource = None if is_numbered(device) else device
-        yield from _steps_to_discard(drbd_resource, victim, statuses)
+        yield from _steps_to_discard(data, drbd_resource, victim, statuses)
 
 
-def _steps_to_discard(name: str | None, victim: DrbdStatus, statuses: list[DrbdStatus]) -> Iterator[Step]:
-    commands = [storage.DISCARD_DRBD_CHANGES]
-    if any(row.state != STANDALONE for row in victim.connections):
-        commands = [storage.DISCONNECT_DRBD, *commands]
-    yield Step.run(
-        Phrase(
-            "Only if {node} is still Secondary, and you do not need what was written there alone, discard its changes."
-            " They are lost for good:",
-            node=node_of(victim),
-        ),
-        *(command.fill(drbd_resource=name).on(victim.node or Place.UNKNOWN) for command in commands),
-    )
+def _steps_to_discard(data: ClusterData, name: str | None, victim: DrbdStatus, statuses: list[DrbdStatus]) -> Steps:
     others = [status for status in statuses if status is not victim]
-    if standalone := [status for status in others if any(row.state == STANDALONE for row in status.connections)]:
-        connection = name
-        if name and len(others) > 1:
-            connection = f"{name}:{victim.node}" if victim.node else Blank(f"{name}:NODE")
-        yield Step.run(
-            Phrase("Reconnect the side whose data you keep:"),
-            *(
-                storage.CONNECT_DRBD.fill(drbd_resource=connection).on(status.node or Place.UNKNOWN)
-                for status in standalone
-            ),
-        )
+    connection = name or Blank("DRBD_RESOURCE")
+    if name and len(others) > 1:
+        connection = f"{name}:{victim.node}" if victim.node else Blank(f"{name}:NODE")
+    values = {"node": node_of(victim), "drbd_resource": name or Blank("DRBD_RESOURCE"), "connection": connection}
+    values |= flags(is_connected=any(row.state != STANDALONE for row in victim.connections))
+    peers = [{"peer": node_of(each)} for each in others if any(row.state == STANDALONE for row in each.connections)]
+    return filled_recipe(data, recipe_for("drbd"), Means.REWIND, RecipeValues(values, peers))

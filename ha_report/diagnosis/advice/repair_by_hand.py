@@ -6,33 +6,36 @@ Sources: PostgreSQL's documentation on failover (26.3) and pg_rewind; `pgsql_not
 `pgsql_promote()` in heartbeat/pgsql of resource-agents.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from shlex import quote
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import clone_of, parameters_of, states_of
+from ha_report.cluster.config.lookups import clone_of, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, results_of
 from ha_report.cluster.model.core import PROMOTED, OcfRc
+from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.copies.directories import data_directory
 from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced
-from ha_report.copies.gaps import lasting_gaps
-from ha_report.copies.model import BROKEN, CopyState
-from ha_report.copies.states import caught_up_us, copies_at, erased_primary, only_current_copy
+from ha_report.copies.lock_files import lock_file
+from ha_report.copies.model import CopyState
+from ha_report.copies.sources import is_following
+from ha_report.copies.states import caught_up_us, copies_at, erased_primary, latest_primary, only_current_copy
 from ha_report.diagnosis.advice.command_template import template_of
 from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases, storage
-from ha_report.diagnosis.advice.nodes import node_command, watch
+from ha_report.diagnosis.advice.nodes import watch
+from ha_report.diagnosis.advice.recipes import steps_to_rejoin
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
 from ha_report.history.failure_onset import failure_times_us
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import Action, Effect, Place, Verb
+from ha_report.knowledge.actions import Action, Effect, Means, Place, Verb
 from ha_report.knowledge.row_steps import Shell
 from ha_report.results.command import Blank, Command
-from ha_report.results.step import Step
+from ha_report.results.step import Rejoin, Step
 
 _POSTGRESQL = ("pgsql", "pgsqlms")
 _RECOVER_POSTGRESQL = Shell(
@@ -139,8 +142,10 @@ def recover_crashed_primary(data: ClusterData, resource: str, node: str) -> Iter
     is_known = location.every_node_known and not location.unknown and set(location.possibly) <= {node}
     primaries = {copy.node for copy in copies_at(data, resource) if copy.state is CopyState.PRIMARY}
     if node in location.running or not is_known or {*primaries, present.last_promoted_node(resource)} - {node, None}:
-        yield from rebuild_replica(data, resource, node)
+        if node not in location.running:
+            yield from rebuild_replica(data, resource, node)
         return
+    yield from keep_newest_data(data, resource)
     configured = client_values(data, resource)
     condition = Phrase("Do this only if no other node has been promoted since the crash.")
     yield from _steps_to_stop_everywhere(data, resource, condition)
@@ -162,75 +167,55 @@ def recover_crashed_primary(data: ClusterData, resource: str, node: str) -> Iter
 
 
 def rebuild_replica(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
-    """Yield the step to give a PostgreSQL server a fresh copy of the primary's data; none if it is running."""
-    if node in present_state(data).location(resource).running:
-        return
-    if only_current_copy(data, resource) == node:
-        yield keep_only_copy(node)
-        return
-    if erased := erased_primary(data, resource):  # there is no primary to copy from
-        yield from steps_after_erasure(data, resource, erased[0])
-        return
-    yield from _copy_steps(data, resource, node)
+    """Yield the steps for a PostgreSQL server that is ahead of its primary: a rewind, or else a fresh copy."""
+    if recipe := steps_to_rejoin(data, Rejoin(resource, node, Means.REWIND)):
+        yield from recipe
+    elif not is_following(data, resource, node):
+        yield from keep_newest_data(data, resource)
+        yield from _copy_without_recipe(data, resource, node)
 
 
-def _copy_steps(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
-    primary = next(iter(present_state(data).promoted_nodes(resource)), None)
+def rebuild_standby(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
+    """Yield the steps for a PostgreSQL server that only a fresh copy can help."""
+    yield from steps_to_rejoin(data, Rejoin(resource, node, Means.COPY)) or rebuild_replica(data, resource, node)
+
+
+def _copy_without_recipe(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
+    """Yield what can be said without the state of the copies.  Its command refuses to overwrite anything."""
+    if node in (only_current_copy(data, resource), *present_state(data).promoted_nodes(resource)) or erased_primary(
+        data, resource
+    ):
+        return
     step = Phrase(
         "To follow the primary, {node} needs pg_rewind or a fresh copy. With PostgreSQL stopped on {node}, move its data"
         " directory aside and keep it. Then copy the data, and put back that node's own settings:",
         node=node,
     )
+    primary = next(iter(present_state(data).promoted_nodes(resource)), None)
     if not primary:
         step = Phrase.joined([Phrase("Do this only if another node is promoted."), step])
     names = {"master_ip": primary or Blank("ADDRESS"), **_postgresql_settings(data, resource)}
-    commands = [databases.COPY_POSTGRESQL_DATA]
-    if primary and "pgdata" in names:
-        names["pgdata"] = names["pgdata"].rstrip("/")
-        commands = [databases.SET_POSTGRESQL_DATA_ASIDE, *commands]
-    yield Step.run(step, *(command.fill(**names).on(node) for command in commands))
-
-
-def rebuild_standby(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
-    """Yield the steps of `rebuild_replica`, also for a standby that runs but is known not to follow its primary."""
-    gaps = [gap for gap in lasting_gaps(data, resource) if gap.copy.node == node and gap.copy.state in BROKEN]
-    if not gaps:
-        yield from rebuild_replica(data, resource, node)
-        return
-    yield from _steps_in_standby(data, resource, node, _copy_steps(data, resource, node))
+    yield Step.run(step, databases.COPY_POSTGRESQL_DATA.fill(**names).on(node))
 
 
 def rebuild_mysql_replica(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
     """Yield the steps to give a MySQL replica a fresh copy; none if it has been promoted since."""
-    present = present_state(data)
-    if node in present.promoted_nodes(resource):
-        return
-    save = Phrase("The replica on {node} may have changes that the source lacks. Save its data directory:", node=node)
-    rebuild = Phrase(
-        "Rebuild the replica on {node} from a fresh backup of the promoted instance, and set its replication position to"
-        " that of the backup.",
-        node=node,
-    )
-    steps = Step.run(save, databases.SAVE_MYSQL_DATA.fill(**client_values(data, resource)).on(node)), Step(rebuild)
-    is_stopped = node in present.location(resource).stopped
-    yield from steps if is_stopped else _steps_in_standby(data, resource, node, steps)
-
-
-def _steps_in_standby(data: ClusterData, resource: str, node: str, steps: Iterable[Step]) -> Iterator[Step]:
-    """Wrap the steps that rebuild a replica in a standby of its node."""
-    yield Step.run(
-        Phrase(
-            "If {node} needs a fresh copy, put it in standby, which interrupts what runs there. Wait until {resource} has stopped:",
+    if recipe := steps_to_rejoin(data, Rejoin(resource, node, Means.COPY)):
+        yield from recipe
+    elif node not in present_state(data).promoted_nodes(resource):
+        save = Phrase(
+            "The replica on {node} may have changes that the source lacks. Once the cluster has stopped it there, save its"
+            " data directory:",
             node=node,
-            resource=resource,
-        ),
-        *node_command(data, "standby", node),
-        watch(data),
-    )
-    yield from steps
-    yield Step.run(
-        Phrase("Take {node} out of standby when it is ready:", node=node), *node_command(data, "unstandby", node)
-    )
+        )
+        yield Step.run(save, databases.SAVE_MYSQL_DATA.fill(**client_values(data, resource)).on(node))
+        yield Step(
+            Phrase(
+                "Rebuild the replica on {node} from a fresh backup of the promoted instance, and set its replication position to"
+                " that of the backup.",
+                node=node,
+            )
+        )
 
 
 def keep_newest_data(data: ClusterData, resource: str) -> Iterator[Step]:
@@ -289,11 +274,10 @@ def unlock_postgresql(data: ClusterData, resource: str, node: str, lock: str | N
     if erased := erased_primary(data, resource):
         yield from steps_after_erasure(data, resource, erased[0])
         return
-    if only_current_copy(data, resource) == node:
-        yield keep_only_copy(node)
-    else:
-        yield from keep_newest_data(data, resource)
-        yield from rebuild_replica(data, resource, node)
+    if recipe := steps_to_rejoin(data, Rejoin(resource, node, Means.REWIND, lock)):
+        yield from recipe
+        return
+    yield from rebuild_replica(data, resource, node)
     yield Step.run(_unlock_instruction(data, resource, node), _remove_lock(data, resource, node, lock))
 
 
@@ -311,8 +295,7 @@ def _unlock_instruction(data: ClusterData, resource: str, node: str) -> str:
 
 
 def _remove_lock(data: ClusterData, resource: str, node: str, lock: str | None = None) -> Command:
-    directory = (parameters_of(data, resource) or {}).get("tmpdir", "/var/lib/pgsql/tmp")
-    return databases.REMOVE_POSTGRESQL_LOCK.fill(lock=lock or f"{directory}/PGSQL.lock").on(node)
+    return databases.REMOVE_POSTGRESQL_LOCK.fill(lock=lock or lock_file(data, resource)).on(node)
 
 
 def _postgresql_settings(data: ClusterData, resource: str) -> dict[str, str]:
@@ -334,11 +317,20 @@ def steps_for_data(data: ClusterData, failure: Failure) -> Iterator[Step]:
         yield from unlock_postgresql(data, resource, node)
         return
     yield from keep_newest_data(data, resource)
-    if failure.agent_type == "pgsql" and node and present.is_down(resource) and not erased_primary(data, resource):
+    if failure.agent_type == "pgsql" and present.is_down(resource) and not erased_primary(data, resource):
+        yield from _unlock_last_primary(data, resource, latest_primary(data, resource) or node)
+
+
+def _unlock_last_primary(data: ClusterData, resource: str, node: str | None) -> Iterator[Step]:
+    if node is None:
+        return
+    lock = status_of(data, node, lock_file(data, resource))
+    instruction, removal = _unlock_instruction(data, resource, node), _remove_lock(data, resource, node)
+    if lock is None:
         reason = Phrase("If the agent has left PGSQL.lock on {node}, it refuses to start there.", node=node)
-        yield Step.run(
-            Phrase.joined([reason, _unlock_instruction(data, resource, node)]), _remove_lock(data, resource, node)
-        )
+        yield Step.run(Phrase.joined([reason, instruction]), removal)
+    elif lock.exists:
+        yield Step.run(instruction, removal)
 
 
 def _was_promoted(data: ClusterData, failure: Failure) -> bool:

@@ -15,11 +15,12 @@ from ha_report.diagnosis.advice.command_template import blanks_of
 from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases, sap, storage
 from ha_report.diagnosis.advice.nodes import delete_attribute, watch_attributes
+from ha_report.diagnosis.advice.recipes import steps_to_rejoin
 from ha_report.diagnosis.advice.resources import cleanup, set_parameter
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import Place
+from ha_report.knowledge.actions import Means, Place
 from ha_report.results.command import Blank, Command
-from ha_report.results.step import Step
+from ha_report.results.step import Rejoin, Step
 
 
 def show_replication(data: ClusterData, gap: ReplicationGap) -> Command:
@@ -73,14 +74,8 @@ def replace_redis_data(data: ClusterData, resource: str, node: str) -> Iterator[
     present = present_state(data)
     if node in present.location(resource).running:
         return
-    if primary := next((other for other in present.promoted_nodes(resource) if other != node), None):
-        move = Phrase(
-            "Move the data files of {resource} aside on {node}, so that it gets a fresh copy from {primary}. To list them:",
-            resource=resource,
-            node=node,
-            primary=primary,
-        )
-        yield Step.run(move, files)
+    if recipe := steps_to_rejoin(data, Rejoin(resource, node, Means.COPY)):
+        yield from recipe
         return
     restore = Phrase(
         "Save the data files of {resource} on all nodes. If a newer Redis wrote them, upgrade {node}. Otherwise restore them"

@@ -111,7 +111,7 @@ def _steps_to_end_standby(data: ClusterData, steps: Steps) -> Iterator[Step]:
 
 
 def _labelled(data: ClusterData, command: Command) -> Command:
-    nodes = sorted({node for resource, node in endangered_copies(data) if _lets_rejoin(data, command, resource, node)})
+    nodes = sorted({node for resource, node in endangered_copies(data) if lets_rejoin(data, command, resource, node)})
     if not nodes or command.effect == "powers off":
         return command
     warning = Phrase(
@@ -123,10 +123,10 @@ def _labelled(data: ClusterData, command: Command) -> Command:
 
 def _endangers(data: ClusterData, command: Command, resource: str, node: str) -> bool:
     changes_its_node = (node in command.nodes or command.place is Place.EACH_NODE) and not command.action.only_reads
-    return changes_its_node or _lets_rejoin(data, command, resource, node)
+    return changes_its_node or lets_rejoin(data, command, resource, node)
 
 
-def _lets_rejoin(data: ClusterData, command: Command, resource: str, node: str) -> bool:
+def lets_rejoin(data: ClusterData, command: Command, resource: str, node: str) -> bool:
     """Say whether a command can start a resource on a node.  One that names no node or resource applies to all."""
     actions = [action for action in command.actions if action.releases]
     if not actions:

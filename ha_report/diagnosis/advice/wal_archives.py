@@ -12,6 +12,7 @@ from ha_report.cluster.config.lookups import known_nodes, parameters_of
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice.repair_by_hand import rebuild_standby
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.results.command import Command
 from ha_report.results.step import Step
@@ -20,28 +21,20 @@ _ARCHIVE = lazy_compile(r"(?<![\w:])(/[\w./-]+)/%f")
 
 
 def catch_up_from_archive(data: ClusterData, resource: str, node: str, segment: str) -> Iterator[Step]:
-    """Yield the step that gets a removed segment to a standby, given how its resource restores from the archive."""
-    command = (parameters_of(data, resource) or {}).get("restore_command")
-    if not command:
-        yield Step(
-            Phrase(
-                "If the log is archived, have the standby catch up from there: its restore_command must find {segment}.",
-                segment=segment,
-            )
-        )
-        return
+    """Yield the step that gets a removed segment to a standby, or else those for a fresh copy."""
+    command = (parameters_of(data, resource) or {}).get("restore_command", "")
     folder = found[1] if (found := _ARCHIVE.search(command)) else None
     holder = _node_with(data, posixpath.join(folder, segment), node) if folder else None
     if holder is None:
-        yield Step(
-            Phrase(
-                "If any archive still has {segment}, put it and the later segments where the restore_command of {resource}"
-                " looks for them on {node}.",
-                segment=segment,
-                resource=resource,
-                node=node,
-            )
+        sentence = Phrase(
+            "Make no fresh copy if an archive still has {segment}: {node} catches up once its restore_command finds that"
+            " segment and the later ones.",
+            segment=segment,
+            node=node,
         )
+        if rebuilding := [*rebuild_standby(data, resource, node)]:
+            yield Step.caution(sentence)
+            yield from rebuilding
         return
     yield Step.run(
         Phrase(

@@ -64,4 +64,5 @@ def _steps_to_rejoin(data: ClusterData, resource: str, nodes: list[str]) -> Iter
     for node in nodes:
         if replicated_resources(data)[resource] is PGSQL:
             yield from unlock_postgresql(data, resource, node)
-        yield from steps_to_bring_back(data, resource, node)
+        else:
+            yield from steps_to_bring_back(data, resource, node)

@@ -78,6 +78,11 @@ def database_looks(data: ClusterData) -> dict[tuple[str, str], DatabaseLook]:
     return looks
 
 
+def first_sample(data: ClusterData, resource: str, node: str) -> Sample:
+    """Return the first look at an instance, which need not be running; empty if there was none."""
+    return next(iter(_samples_on(data, node).get(resource, ())), Sample({}))
+
+
 @per_cluster
 def _samples_on(data: ClusterData, node: str) -> dict[str, list[Sample]]:
     samples: dict[str, list[Sample]] = {}

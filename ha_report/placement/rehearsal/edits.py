@@ -135,6 +135,15 @@ def _with_fresh_histories(root: Element, cluster: ClusterModel, node: Node, name
     return map_node_state(root, node, refreshed)
 
 
+def _ban(root: Element, _cluster: ClusterModel, action: Action) -> Element:
+    resource, node = str(action.resource), str(action.node)
+    values = {"id": f"cli-ban-{resource}-on-{node}", "rsc": resource, "node": node, "score": "-INFINITY"}
+    added = ImplicitElement("rsc_location", values, NO_LINE)
+    return copy_with_change_at(
+        root, ("configuration", "constraints"), lambda old: copy_with(old, [*old.children, added])
+    )
+
+
 def _clear_bans(root: Element, cluster: ClusterModel, action: Action) -> Element:
     nodes = [action.node] if action.node else [node.name for node in cluster.nodes]
     bans = {f"cli-ban-{action.resource}-on-{node}" for node in nodes}
@@ -237,6 +246,7 @@ _EDITS: dict[Verb, _Edit] = {
     Verb.ACTIVATE_TICKET: _set_ticket,
     Verb.ADD_COLOCATION: _add_constraint,
     Verb.ADD_ORDER: _add_constraint,
+    Verb.BAN: _ban,
     Verb.CLEAR_BANS: _clear_bans,
     Verb.CLEAR_FAILURES: _clear_failures,
     Verb.CONFIRM_OFF: _declare_off,

@@ -75,7 +75,7 @@ STATES = {
     ],
     "pg_basebackup -h oak": [CRASHED("FAILED elm", "Master oak"), CRASHED("Slave elm", "Master oak")],
     "pg_basebackup": [LOCKED("Master oak", "Stopped"), LOCKED("Master elm", "Slave oak")],
-    "rm /tmp/PGSQL.lock": [LOCKED("Master oak", "Stopped"), LOCKED("Master elm", "Slave oak")],
+    "rm -f /tmp/PGSQL.lock": [LOCKED("Master oak", "Stopped"), LOCKED("Master elm", "Slave oak")],
     "primary --force": [
         OUTDATED("Slave elm", nodes=ELM_ALONE),
         OUTDATED("Slave elm", nodes=ELM_ALONE, drbd=GOOD_COPY.format("oak")),

@@ -70,8 +70,8 @@ def test_the_trace_of_the_failed_run_is_named_and_not_quoted(tmp_path):
 @pytest.mark.parametrize(
     ("parameters", "archived", "words"),
     [
-        ("", SEGMENT, f"its restore_command must find {SEGMENT}"),
-        ('restore_command="cp /arc/%f %p"', "another", "where the restore_command of db looks for them on node02"),
+        ("", SEGMENT, f"no fresh copy if an archive still has {SEGMENT}"),
+        ('restore_command="cp /arc/%f %p"', "another", "pg_basebackup -h node01"),
         ('restore_command="cp /arc/%f %p"', SEGMENT, "$ rsync -a --ignore-existing node01:/arc/ /arc/"),
     ],
 )

@@ -22,13 +22,13 @@ def proc(state, role, disk="UpToDate", flags="r-----"):
 
 
 ELM = status("elm", "Secondary", "Outdated", oak=ALONE)
-DISCARD = "drbdadm connect --discard-my-data r0"
-ELM_GIVES_UP = [f"elm: {DISCARD}", "oak: drbdadm connect r0"]
+DISCARD = "# drbdadm connect --discard-my-data r0"
+ELM_GIVES_UP = [f"elm: {DISCARD}", "oak: # drbdadm connect r0"]
 THREE = status("oak", "Primary", elm=UP, ash=ALONE) + status("elm", "Secondary", "Inconsistent", oak=UP, ash=WAITING)
 SPLITS = {
     "older data": (OAK + ELM, ELM_GIVES_UP),
     "data that is not in use": (OAK + status("elm", "Secondary", oak=ALONE), ELM_GIVES_UP),
-    "the victim waits": (OAK + ELM.replace(ALONE, WAITING), ["elm: drbdadm disconnect r0", *ELM_GIVES_UP]),
+    "the victim waits": (OAK + ELM.replace(ALONE, WAITING), ["elm: # drbdadm disconnect r0", *ELM_GIVES_UP]),
     "no prompts": (status(None, "Primary", elm=ALONE) + status(None, "Secondary", oak=ALONE), ELM_GIVES_UP),
     "roles swapped since": (
         OAK + ELM + status("oak", "Secondary", elm=ALONE) + status("elm", "Primary", oak=WAITING),
@@ -43,7 +43,7 @@ SPLITS = {
     "a primary without good data": (OAK.replace("UpToDate", "Diskless") + status("elm", "Secondary", oak=ALONE), []),
     "three nodes": (
         THREE + status("ash", "Secondary", oak=ALONE, elm=ALONE),
-        [f"ash: {DISCARD}", "oak: drbdadm connect r0:ash"],
+        [f"ash: {DISCARD}", "oak: # drbdadm connect r0:ash"],
     ),
     "the third node is not known": (THREE, []),
 }

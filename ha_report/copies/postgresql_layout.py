@@ -1,0 +1,42 @@
+"""Where a PostgreSQL server keeps its files, and whether it can be rewound, as the collector found it."""
+
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.history.nodes.database_samples import first_sample
+
+_LOG_DIRECTORIES = ("pg_wal", "pg_xlog")  # renamed in version 10
+_REWIND_RECOVERS = 13  # the version from which pg_rewind accepts a server that has crashed
+
+
+class Layout(NamedTuple):
+    """A data directory.  Links are given by their path inside it, with their target."""
+
+    directory: str  # without links
+    is_mount_point: bool
+    log_links: dict[str, str]
+    tablespaces: dict[str, str]
+
+
+def layout_of(data: ClusterData, resource: str, node: str) -> Layout | None:
+    """Return the layout on a node; None if it was not collected."""
+    sample = first_sample(data, resource, node)
+    if not sample.text("directory").startswith("/"):
+        return None
+    pairs = (text.partition(" ") for text in sample.values("link"))
+    links = {name: target for name, _, target in pairs if target.startswith("/")}
+    return Layout(
+        sample.text("directory"),
+        is_mount_point=sample.text("mount_point") == sample.text("directory"),
+        log_links={name: target for name, target in links.items() if name in _LOG_DIRECTORIES},
+        tablespaces={name: target for name, target in links.items() if name.startswith("pg_tblspc/")},
+    )
+
+
+def can_be_rewound(data: ClusterData, resource: str, node: str, primary: str) -> bool:
+    """Say whether all that pg_rewind(1) requires is known to hold, and a failed rewind is simple to replace by a copy."""
+    own, layout = first_sample(data, resource, node), layout_of(data, resource, node)
+    if layout is None or layout.is_mount_point or layout.tablespaces:
+        return False
+    is_prepared = own.text("logs_hints") == "yes" and own.number("version") >= _REWIND_RECOVERS
+    return is_prepared and first_sample(data, resource, primary).text("allows_rewind") == "true"

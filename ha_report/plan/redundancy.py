@@ -1,0 +1,197 @@
+"""Carries a plan on until each copy of replicated data follows its primary again.
+
+A copy that needs new data is held back before any step could start it.  The rest of its recipe follows in one piece,
+once the service is back and the causes are repaired.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import name_and_parent_names
+from ha_report.copies.directories import erasure_of
+from ha_report.copies.lock_files import is_locked
+from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.sources import has_server, source_for
+from ha_report.copies.states import copy_at, copy_history
+from ha_report.diagnosis import advice
+from ha_report.diagnosis.advice.recipes import is_in_standby, recipe_agent, steps_to_rejoin
+from ha_report.diagnosis.advice.save_copies import lets_rejoin
+from ha_report.facts.of_failures import failure_ids
+from ha_report.history.last_state import cluster_nodes, is_node_up
+from ha_report.history.operations.folded_failures import failures_at
+from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.knowledge.actions import Action, Means, Verb
+from ha_report.knowledge.recipes import recipe_for
+from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, Rejoin, Step, StepKind, Steps, without_void
+
+_URGENT = (Purpose.PROTECT, Purpose.RESTORE, Purpose.REJOIN)
+
+
+def with_redundancy(data: ClusterData, steps: Steps, findings: Sequence[Finding]) -> Steps:
+    """Add the recipes for the copies of the resources that a plan deals with."""
+    for resource in replicated_resources(data) if steps else ():
+        if agent := recipe_agent(data, resource):
+            for node in sorted({*cluster_nodes(data), *copy_history(data, resource)}):
+                if source_for(data, resource, node):
+                    steps = _Replica(data, resource, node, agent, findings).added_to(steps)
+    return steps
+
+
+class _Replica:
+    """Fits the recipe for one copy into a plan."""
+
+    def __init__(self, data: ClusterData, resource: str, node: str, agent: str, findings: Sequence[Finding]) -> None:
+        self._data, self._resource, self._node = data, resource, node
+        self._names = set(name_and_parent_names(data, resource))
+        self._end_of_standby = Action(Verb.SET_NODE_ATTRIBUTE, node=node, name="standby")
+        self._lasting = [each for each in findings if each.claim.over_us is None]
+        self._own = [each for each in self._lasting if (each.resource, each.node) == (resource, node)]
+        self._damage = [each for each in self._own if each.symptom in recipe_for(agent).cured_by_copy]
+
+    def added_to(self, steps: Steps) -> Steps:
+        """Return a plan with the recipe, if the copy needs one."""
+        is_concerned = any(self._is_about_resource(step) or self._brings_node_back(step) for step in steps)
+        rejoin = self._need(steps) if is_concerned else None
+        recipe = steps_to_rejoin(self._data, rejoin) if rejoin else ()
+        if rejoin is None or not recipe:
+            return steps
+        if not has_server(self._data, self._resource, self._node):
+            steps = self._with_causes_repaired(steps)
+        if rejoin.means.replaces_data:
+            return self._with_new_data(steps, recipe)
+        if any(step.sentence == recipe[-1].sentence for step in steps):
+            return steps
+        if rejoin.means is Means.START and self._has_failure() and not any(map(self._clears_failure, steps)):
+            clean_up = advice.clean_up_step(advice.cleanup(self._data, self._resource, self._node))
+            recipe = replace(clean_up, rejoin=rejoin), *recipe
+        end = self._end_of_repairs(steps)
+        return *steps[:end], *(step.with_purpose(Purpose.REJOIN) for step in recipe), *steps[end:]
+
+    def _need(self, steps: Steps) -> Rejoin | None:
+        """Return the least that suffices, given what the findings ask for and the state of the copy."""
+        advised = (*steps, *(step for finding in self._lasting for step in finding.steps))
+        needs = [step.rejoin for step in advised if step.rejoin and self._is_of_recipe(step)]
+        if means := self._means_by_state(steps):
+            needs.append(Rejoin(self._resource, self._node, means))
+        return max(needs, key=lambda need: [*Means].index(need.means), default=None)
+
+    def _means_by_state(self, steps: Steps) -> Means | None:
+        place = self._data, self._resource, self._node
+        if has_server(*place):
+            is_restarted = any(
+                action.verb is Verb.RESTART and self._is_own(action) for step in steps for action in step.actions
+            )
+            is_repaired = copy_at(*place).counts_as_broken and any(step.actions for step in steps)
+            return Means.FOLLOW if is_restarted or is_repaired else None
+        if not self._is_to_return(steps):
+            return None
+        if self._damage or self._is_erased():
+            return Means.COPY
+        return Means.REWIND if is_locked(*place) else Means.START
+
+    def _is_to_return(self, steps: Steps) -> bool:
+        """Say whether a stopped copy is meant to run.  A standby or a ban that the plan leaves is somebody's choice."""
+        data, node = self._data, self._node
+        if not (self._has_failure() or node in copy_history(data, self._resource)):
+            return False
+        if is_in_standby(data, node):
+            return any(self._end_of_standby in step.actions for step in steps)
+        if is_node_up(data, node) is False:
+            return any(map(self._brings_node_back, steps))
+        lifts_ban = any(self._lifts_ban(action) for step in steps for action in step.actions)
+        return self._has_failure() or lifts_ban
+
+    def _with_causes_repaired(self, steps: Steps) -> Steps:
+        """Add the repair of the copy's last failure, which may belong to an earlier incident."""
+        last = failure_ids(self._data, failures_at(self._data, self._resource, self._node)[-1:])
+        known = (each for each in self._own if each.basis.names_cause and set(last) & set(each.claim.failures))
+        told, end = {step.sentence for step in steps}, self._end_of_repairs(steps)
+        missing = (step for each in known for step in each.steps if step.sentence not in told)
+        repairs = (replace(step, purpose=Purpose.REJOIN) for step in missing if self._repairs_node(step))
+        return *steps[:end], *repairs, *steps[end:]
+
+    def _repairs_node(self, step: Step) -> bool:
+        is_repair = step.kind is StepKind.TASK and step.purpose not in (Purpose.PROTECT, Purpose.PREVENT)
+        return is_repair and all(command.nodes == (self._node,) for command in step.commands)
+
+    def _with_new_data(self, steps: Steps, recipe: Steps) -> Steps:
+        taken_over = {action for step in recipe for action in step.actions if action.resumes}
+        taken_over.discard(Action(Verb.START_NODE, node=self._node))
+        if any(action.verb is Verb.BAN for action in recipe[0].actions):  # other services need not wait for the node
+            taken_over.discard(self._end_of_standby)
+        others = [step for step in steps if not self._is_replaced(step, taken_over)]
+        end = self._end_of_repairs(others)
+        hold, *rest = (step.with_purpose(Purpose.REJOIN) for step in recipe)
+        before = others[:end]
+        done = {action for step in before if self._brings_node_back(step) for action in step.actions}
+        if any(map(self._clears_failure, before)):
+            done.add(Action(Verb.CLEAR_FAILURES, self._resource, self._node))
+        remaining = without_void(
+            step.with_commands(lambda command: None if done.issuperset(command.actions) else command) for step in rest
+        )
+        return *self._with_hold(before, hold), *remaining, *others[end:]
+
+    def _with_hold(self, steps: Sequence[Step], hold: Step) -> Iterator[Step]:
+        """Put the hold before the first step that could start the copy, and again after one that lifts it."""
+        is_held = False
+        for step in steps:
+            if not is_held and self._may_start(step):
+                yield replace(hold, purpose=step.purpose, subject=step.subject, rejoin=step.rejoin)
+                is_held = True
+            yield step
+            is_held = is_held and not any(map(self._lifts_ban, step.actions))
+        if not is_held:
+            yield hold
+
+    def _is_replaced(self, step: Step, taken_over: set[Action]) -> bool:
+        """Say whether the recipe does the work of a step, or makes it needless."""
+        if self._is_of_recipe(step):
+            return True
+        if step.purpose in (Purpose.PROTECT, Purpose.PREVENT):
+            return False
+        if step.actions and all(action.resumes for action in step.actions):
+            return taken_over.issuperset(step.actions)
+        return any(step.sentence == other.sentence for finding in self._damage for other in finding.steps)
+
+    def _end_of_repairs(self, steps: Sequence[Step]) -> int:
+        def precedes(step: Step) -> bool:
+            is_task = step.purpose is Purpose.REPAIR and step.kind is not StepKind.SEARCH
+            return step.purpose in _URGENT or (is_task and (self._is_about_resource(step) or self._may_start(step)))
+
+        return max((number for number, step in enumerate(steps, 1) if precedes(step)), default=0)
+
+    def _is_erased(self) -> bool:
+        """Say whether the data is gone, and the server does not fetch it by itself."""
+        erasure = erasure_of(self._data, self._resource, self._node)
+        needs_files = bool(replicated_resources(self._data)[self._resource].essential_file)
+        return needs_files and bool(erasure and erasure.is_missing)
+
+    def _has_failure(self) -> bool:
+        return not all(is_cleaned_up(self._data, each) for each in failures_at(self._data, self._resource, self._node))
+
+    def _is_of_recipe(self, step: Step) -> bool:
+        return step.rejoin is not None and (step.rejoin.resource, step.rejoin.node) == (self._resource, self._node)
+
+    def _is_about_resource(self, step: Step) -> bool:
+        names = {step.subject, *(action.resource for action in step.actions)}
+        return step.purpose is not Purpose.PREVENT and not self._names.isdisjoint(names)
+
+    def _brings_node_back(self, step: Step) -> bool:
+        return any(action.resumes and (action.resource, action.node) == (None, self._node) for action in step.actions)
+
+    def _may_start(self, step: Step) -> bool:
+        return any(lets_rejoin(self._data, command, self._resource, self._node) for command in step.commands)
+
+    def _clears_failure(self, step: Step) -> bool:
+        return any(action.verb is Verb.CLEAR_FAILURES and self._covers(action) for action in step.actions)
+
+    def _lifts_ban(self, action: Action) -> bool:
+        return action.verb is Verb.CLEAR_BANS and self._covers(action)
+
+    def _is_own(self, action: Action) -> bool:
+        return action.resource in self._names and action.node == self._node
+
+    def _covers(self, action: Action) -> bool:
+        return action.resource in (None, *self._names) and action.node in (None, self._node)
