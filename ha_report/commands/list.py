@@ -21,14 +21,13 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
-from ha_report.common.times import DAY, instant
+from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.copies.gaps import gaps_in_window, repaired_us
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NotANode
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
-from ha_report.history.coverage.collected_period import covered_period
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.before_the_logs import is_bygone
 from ha_report.incidents.their_findings import findings_by_number
@@ -36,18 +35,19 @@ from ha_report.masking.mask import Mask
 from ha_report.reading.open_sources import STDIN
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Finding, Topic
-from ha_report.views.incident_list.availability import availability_of
-from ha_report.views.incident_list.entries import incident_entries, planned_entries
+from ha_report.views.incident_list.entries import incident_entries
+from ha_report.views.incident_list.overview import overview_of
 from ha_report.views.replication import gap_entries
-from reports.incident_list import list_output
+from reports.incident_list import as_csv, as_json, as_markdown, as_text
+from reports.incident_list.model import IncidentList
 
 _LIVE_PERIOD = "12H"  # as `collect` has by default
 
 
 @click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("sources", type=options.SOURCE_PATH, nargs=-1, metavar="[SOURCE]...")
-@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
-              help="Output format.")  # fmt: skip
+@click.option("--format", "form", type=click.Choice(["text", "json", "markdown", "csv"]), default="text",
+              show_default=True, help="Output format.")  # fmt: skip
 @options.reading
 @options.redact
 @options.pager
@@ -76,7 +76,7 @@ def list(  # noqa: A001 - a command is found by its name
     \b
     ha-report list --since yesterday
     ha-report list last-week.tar.xz
-    ha-report list --format json last-week.tar.xz
+    ha-report list --since 7d --format markdown > week.md
     """  # noqa: D301 - click needs a literal backspace
     if sources:
         login.refuse_with_files()
@@ -98,7 +98,11 @@ def list(  # noqa: A001 - a command is found by its name
         listing = mask(in_original_lines(listing, data.line_maps))
     print_problems(mask.warnings)
     if form == "json":
-        click.echo(list_output.as_json(listing))
+        click.echo(as_json.render(listing))
+    elif form == "csv":
+        click.echo(as_csv.render(listing))
+    elif form == "markdown":
+        click.echo(as_markdown.render(listing, options.terminal(language).say))
     else:
         if is_live:
             command = ["status", *login.arguments(), f"--from={window.begin}"]
@@ -106,9 +110,7 @@ def list(  # noqa: A001 - a command is found by its name
             command = ["show", *(source_arguments(sources, cluster) or [STDIN])]
             # Incidents are numbered within the window.
             command += (f"--{name}={time}" for name, time in (("from", begin), ("to", end)) if time)
-        lines = list_output.lines(
-            listing, options.terminal(language), command, wraps=screen.terminal_width() is not None
-        )
+        lines = as_text.lines(listing, options.terminal(language), command)
         screen.print_paged("\n".join(lines), pager=pager)
     exit_with_problems(problems)
 
@@ -141,24 +143,16 @@ def _fixed_window(asked: AskedWindow) -> AskedWindow:
     return asked._replace(begin=begin, end=end)
 
 
-def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
+def _listing(data: ClusterData, asked: Window) -> IncidentList:
     findings = findings_of(data)
     others = [each for each in findings_by_number(data, findings).get(None, ()) if _deserves_note(data, each)]
     incidents, notes = incident_entries(data, findings), [finding.title for finding in others]
     if incidents:
         notes = [Phrase("{label}: {text}", label=Phrase("Also found"), text=title) for title in notes]
-    period, services = covered_period(data, asked), None
-    try:
-        services = availability_of(data, period) if period else None
-    except ImportError:
-        notes.append(Phrase("The totals of each service need pandas, which is not installed."))
-    return list_output.IncidentList(
+    return IncidentList(
         zone=data.zone,
-        period=period,
         incidents=incidents,
-        planned=planned_entries(data),
-        services=services,
-        is_short_period=period is not None and period[1] - period[0] < DAY,
+        overview=overview_of(data, asked),
         replication_gaps=tuple(gap_entries(data, findings)),
         repairs_us=tuple(repaired_us(data, gap) for gap in gaps_in_window(data)),
         has_other_trouble=any(finding.claim.topic is not Topic.MISSING_DATA for finding in others),

@@ -13,8 +13,8 @@ from ha_report.incidents.client_services import ClientService
 from ha_report.incidents.model import certain_span
 
 
-def unseen_us(data: ClusterData, service: ClientService, period: SpanUs, counted: Iterable[SpanUs]) -> int:
-    """Return for how long in a period, apart from the outages `counted`, a part of a service may have been down unseen."""
+def unseen_spans(data: ClusterData, service: ClientService, period: SpanUs, counted: Iterable[SpanUs]) -> list[SpanUs]:
+    """Return when in a period, apart from the outages `counted`, a part of a service may have been down unseen."""
     unlogged = unlogged_spans(data, *period)
     unseen: list[SpanUs] = []
     for name in service.resources:
@@ -23,7 +23,7 @@ def unseen_us(data: ClusterData, service: ClientService, period: SpanUs, counted
             unseen += subtract_spans(gaps, _known_spans(data, name))
         unseen += _frozen_spans(data, name)
     outside = [(0, period[0]), (period[1], END_OF_TIME)]
-    return sum(end_us - begin_us for begin_us, end_us in subtract_spans(unseen, [*outside, *counted]))
+    return list(subtract_spans(unseen, [*outside, *counted]))
 
 
 def _frozen_spans(data: ClusterData, name: str) -> Iterator[SpanUs]:

@@ -63,6 +63,7 @@ def build_report(
     `answers` say where each resource may run.  A report on a chosen incident has only the findings of that incident.
     """
     from ha_report.answer.event_importance import event_table_of  # noqa: PLC0415 - a terminal shows none
+    from ha_report.views.incident_list.overview import overview_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.incident_tabs import other_tabs, tab_findings, tab_periods  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.ticket_details import ticket_details  # noqa: PLC0415 - a terminal shows none
@@ -73,6 +74,7 @@ def build_report(
     report = _base_report(data, findings, version, question)
     shown = report.findings
     report.incidents = _entries(data, findings, report, question, latest=None)
+    report.overview = overview_of(data, data.asked)
     report.story = _story(data, report)
     report.timeline = _focused_timeline(data, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(data, report)

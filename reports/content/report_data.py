@@ -25,7 +25,7 @@ from ha_report.results.finding import Finding, Topic
 from ha_report.wording.statements import WordedFact
 from reports.content.event_table import EventRow, EventTable
 from reports.content.node_cards import NodeCard
-from reports.incident_list.model import IncidentEntry
+from reports.incident_list.model import IncidentEntry, Overview
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import FailureGroup, Summary
 
@@ -273,6 +273,7 @@ class Report(Summary):
     postmortem: Postmortem | None = None
     incidents: tuple[IncidentEntry, ...] = ()  # for a terminal, only the latest and the main one
     incident_count: int = 0
+    overview: Overview = Overview()  # noqa: RUF009 - a tuple
     tabs: tuple[IncidentTab, ...] = ()
     # What the page selects with each tab, by the number of its incident.
     tab_periods: Mapping[int | None, tuple[datetime | None, datetime | None]] = field(default_factory=dict)

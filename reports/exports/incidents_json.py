@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from ha_report.incidents.account.model import AccountLink
     from ha_report.incidents.course_model import RecoveryCourse
     from ha_report.wording.statements import Statement
-    from reports.incident_list.model import IncidentEntry
+    from reports.incident_list.model import IncidentEntry, Recovery
 
 
 def incident_entry(entry: IncidentEntry) -> dict[str, Any]:
@@ -25,6 +25,7 @@ def incident_entry(entry: IncidentEntry) -> dict[str, Any]:
         "title": str(entry.title),
         "finding": entry.finding,
         "response": str(entry.response) or None,
+        "recovery": _recovery_entry(entry.recovery) if entry.recovery else None,
         "services": [{"service": name, "seconds": seconds_entry(length)} for name, length in entry.downtimes],
         "account": [_link_entry(link) for link in entry.account],
         **_course_entry(course),
@@ -36,6 +37,10 @@ def incident_entry(entry: IncidentEntry) -> dict[str, Any]:
         ],
         "facts": list(entry.facts),
     }
+
+
+def _recovery_entry(recovery: Recovery) -> dict[str, Any]:
+    return {"by": recovery.by, "text": str(recovery.text), "facts": list(recovery.facts)}
 
 
 def _link_entry(link: AccountLink) -> dict[str, Any]:

@@ -1,6 +1,7 @@
 """An incident or a piece of planned work as plain data, for all outputs."""
 
-from typing import NamedTuple
+from datetime import tzinfo
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
@@ -9,12 +10,36 @@ from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.course_model import RecoveryCourse
 from reports.findings.labelled_parts import short_title
 
+if TYPE_CHECKING:
+    from reports.content.replication_data import GapEntry
+
+# "planned" is also the time in which a service was not in use, as before it was created.
+SpanKind = Literal["down", "maybe", "planned", "unseen"]
+
 
 class ServiceDowntime(NamedTuple):
     """The total time for which a service was down."""
 
     service: str
     length: Bounds
+
+
+class Recovery(NamedTuple):
+    """Who brought a service back, and how."""
+
+    is_by_hand: bool
+    text: str
+    facts: tuple[str, ...]
+
+    @property
+    def by(self) -> str:
+        """Who did it, in JSON and CSV."""
+        return "hand" if self.is_by_hand else "cluster"
+
+    @property
+    def label(self) -> str:
+        """Who did it, for readers."""
+        return Phrase("By hand") if self.is_by_hand else Phrase("By the cluster")
 
 
 class IncidentEntry(NamedTuple):
@@ -37,6 +62,12 @@ class IncidentEntry(NamedTuple):
     setback: str | None = None  # the title of a later fault that prolonged the outage
     is_maintenance: bool = False  # the cluster would not have seen an outage
     continued_by: int | None = None  # of a planned stop: the incident in which the service did not come back
+    recovery: Recovery | None = None  # of the first service; None if it is still down, or no record tells
+
+    @property
+    def cause(self) -> str:
+        """The text for the column "Cause"."""
+        return self.title
 
     @property
     def title(self) -> str:
@@ -54,7 +85,14 @@ class ListedTotals(NamedTuple):
 
     downtime: Bounds
     planned_downtime: Bounds
-    least_percent: float | None
+
+
+class ServiceSpan(NamedTuple):
+    """A time in which a service is not known to have run."""
+
+    begin_us: int
+    end_us: int
+    kind: SpanKind
 
 
 class ServiceAvailability(NamedTuple):
@@ -67,3 +105,34 @@ class ServiceAvailability(NamedTuple):
     percent: tuple[float | None, float]  # the least, if known, and the most; planned downtime does not count
     listed: ListedTotals
     unseen_us: int  # outside its outages, for which the files cannot tell; all upper bounds but `listed` include it
+    spans: tuple[ServiceSpan, ...]  # in order, and without overlaps
+
+
+class Overview(NamedTuple):
+    """What a report tells about its whole period, besides the incidents."""
+
+    period: tuple[int, int] | None = None  # that the logs cover; None without logs
+    services: tuple[ServiceAvailability, ...] = ()  # the least available first
+    planned: tuple[IncidentEntry, ...] = ()
+
+    @property
+    def used_services(self) -> list[ServiceAvailability]:
+        """The services except those that were never meant to run, and so have no availability."""
+        begin_us, end_us = self.period or (0, 0)
+
+        def idle_us(row: ServiceAvailability) -> int:
+            return sum(span.end_us - span.begin_us for span in row.spans if span.kind == "planned")
+
+        return [row for row in self.services if row.incidents or idle_us(row) < end_us - begin_us]
+
+
+class IncidentList(NamedTuple):
+    """All that `list` shows."""
+
+    zone: tzinfo
+    incidents: tuple[IncidentEntry, ...]
+    overview: Overview
+    notes: tuple[str, ...]
+    replication_gaps: tuple["GapEntry", ...] = ()
+    repairs_us: tuple[int | None, ...] = ()  # for each gap, by when its replica was no longer behind
+    has_other_trouble: bool = False  # a note tells of one that belongs to no incident

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
@@ -15,42 +16,52 @@ from ha_report.incidents.model import Incident, ServiceOutage, total_length, wit
 from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import service_outages, services_without_downtime
 from ha_report.incidents.shared_downtime import own_downtime, shared_downtime_us
-from ha_report.incidents.unseen_time import unseen_us
+from ha_report.incidents.unseen_time import unseen_spans
+from ha_report.views.incident_list.service_spans import service_spans
 from reports.incident_list.model import ListedTotals, ServiceAvailability
 
 
+class _Total(NamedTuple):
+    incidents: int
+    least_us: int
+    most_us: int
+
+
 def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceAvailability]:
-    """Return the totals of all services in a period, the least available first.  Raises ImportError without pandas."""
-    names, length_us = [service.name for service in services_of(data)], period[1] - period[0]
+    """Return the totals of all services in a period, the least available first."""
+    services = {service.name: service for service in services_of(data)}
+    names, length_us = list(services), period[1] - period[0]
     doubtful = [incident for incident in incidents_of(data) if incident.may_be_planned]
     work = [*planned_work_of(data), *doubtful]
     planned = _totals(data, work, names, period)
     unmeasured = Counter(name for each in incidents_of(data) for name in services_without_downtime(data, each))
     unmonitored = _services_in_maintenance(data, period)
-    unseen = _unseen_times(data, period)
+    outages = grouped(service_outages(data), lambda outage: outage.service)
     listed, listed_work = _lengths_in_rows(data, incidents_of(data)), _lengths_in_rows(data, planned_work_of(data))
     rows = []
     for name, (count, least_us, seen_us) in _totals(data, incidents_of(data), names, period).items():
-        most_us = min(seen_us + unseen[name], length_us)
+        unseen = unseen_spans(data, services[name], period, _counted_spans(outages.get(name, ())))
+        unseen_us = sum(end_us - begin_us for begin_us, end_us in unseen)
+        most_us = min(seen_us + unseen_us, length_us)
         if unmeasured[name]:
             downtime, least_percent = Bounds(least_us, None), None
         else:
             downtime, least_percent = Bounds(least_us, most_us), 100 * (1 - most_us / length_us)
-        is_unknown = name in unmonitored or (unseen[name] > 0 and not work)
-        most_planned_us = None if is_unknown else min(planned[name][2] + unseen[name], length_us)
+        is_unknown = name in unmonitored or (unseen_us > 0 and not work)
+        most_planned_us = None if is_unknown else min(planned[name].most_us + unseen_us, length_us)
         rows.append(
             ServiceAvailability(
                 service=name,
                 incidents=count + unmeasured[name],
                 downtime=downtime,
-                planned_downtime=Bounds(planned[name][1], most_planned_us),
+                planned_downtime=Bounds(planned[name].least_us, most_planned_us),
                 percent=(least_percent, 100 * (1 - least_us / length_us)),
                 listed=ListedTotals(
                     downtime=total_length([*listed.get(name, ()), *[Bounds()] * unmeasured[name]]),
                     planned_downtime=total_length(listed_work.get(name, ())),
-                    least_percent=None if unmeasured[name] else 100 * (1 - seen_us / length_us),
                 ),
-                unseen_us=unseen[name],
+                unseen_us=unseen_us,
+                spans=service_spans(data, services[name], period, unseen),
             )
         )
     return rows
@@ -64,19 +75,10 @@ def _lengths_in_rows(data: ClusterData, incidents: Sequence[Incident]) -> dict[s
     }
 
 
-def _unseen_times(data: ClusterData, period: tuple[int, int]) -> dict[str, int]:
-    """Return for each service how long it may have been down besides its known outages."""
-    outages = grouped(service_outages(data), lambda outage: outage.service)
-    times = {}
-    for service in services_of(data):
-        known = (span for outage in outages.get(service.name, ()) for span in _counted_spans(outage))
-        times[service.name] = unseen_us(data, service, period, known)
-    return times
-
-
-def _counted_spans(outage: ServiceOutage) -> Iterator[tuple[int, int]]:
-    for begin_us, end_us in (fact.span for fact in outage.facts):
-        yield max(begin_us, outage.begin.earliest_us or begin_us), end_us
+def _counted_spans(outages: Sequence[ServiceOutage]) -> Iterator[tuple[int, int]]:
+    for outage in outages:
+        for begin_us, end_us in (fact.span for fact in outage.facts):
+            yield max(begin_us, outage.begin.earliest_us or begin_us), end_us
 
 
 def _services_in_maintenance(data: ClusterData, period: tuple[int, int]) -> set[str]:
@@ -93,20 +95,18 @@ def _services_in_maintenance(data: ClusterData, period: tuple[int, int]) -> set[
 
 def _totals(
     data: ClusterData, incidents: Sequence[Incident], names: list[str], period: tuple[int, int]
-) -> dict[str, list[int]]:
+) -> dict[str, _Total]:
     """Return for each service how many of `incidents` hit it, and its least and most downtime within `period`."""
-    import pandas as pd  # noqa: PLC0415 - the single file and the web page have none
-
-    rows = [
-        (outage.service, position, *_downtime_within(data, incident, outage, period))
-        for position, incident in enumerate(incidents)
-        for outage in incident.outages
-    ]
-    frame = pd.DataFrame(rows, columns=["service", "incident", "least", "most"]).astype({"least": float, "most": float})
-    totals = frame.groupby("service").agg({"incident": "nunique", "least": "sum", "most": "sum"})
-    totals = totals.reindex(names, fill_value=0).clip(upper=period[1] - period[0]).astype("int64")
-    totals = totals.sort_values("most", ascending=False, kind="stable")
-    return dict(zip(totals.index, totals.to_numpy().tolist(), strict=True))
+    counts, least, most = Counter[str](), Counter[str](), Counter[str]()
+    for incident in incidents:
+        counts.update({outage.service for outage in incident.outages})
+        for outage in incident.outages:
+            least_us, most_us = _downtime_within(data, incident, outage, period)
+            least[outage.service] += least_us
+            most[outage.service] += most_us
+    length_us = period[1] - period[0]
+    totals = {name: _Total(counts[name], min(least[name], length_us), min(most[name], length_us)) for name in names}
+    return dict(sorted(totals.items(), key=lambda item: -item[1].most_us))
 
 
 def _downtime_within(

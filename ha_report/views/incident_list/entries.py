@@ -23,6 +23,7 @@ from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import services_without_downtime
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.results.finding import Basis, Finding
+from ha_report.views.incident_list.recovery import recovery_of
 from reports.incident_list.model import IncidentEntry, ServiceDowntime
 
 _FENCING_KINDS = (*FENCING_RESULTS, FactKind.FENCING_REQUESTED, FactKind.ABSENT)
@@ -104,7 +105,9 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
     fault = account.fault.finding
     setback = _setback(account)
     title = fault.title if fault else opening_statement(account).text
-    return _entry(data, incident, account, title)._replace(
+    entry = _entry(data, incident, account, title)
+    return entry._replace(
+        recovery=recovery_of(data, incident, account, entry.response),
         proof=tuple(line for finding in (fault, setback) if finding for line in finding.evidence),
         setback=setback.title if setback else None,
     )

@@ -1,0 +1,51 @@
+"""Decides whether people or the cluster ended an incident.  Without a record of either, it says nothing."""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.facts.model import FactKind, order_of
+from ha_report.facts.specifics import StopCause
+from ha_report.facts.unwatched_stops import unwatched_lines
+from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, Tie
+from ha_report.incidents.course_model import PhaseKind
+from ha_report.incidents.model import Incident
+from reports.incident_list.model import Recovery
+
+_FAULTS = (StopCause.FAILURE, StopCause.LOST_NODE, StopCause.NO_QUORUM)
+
+
+def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount, response: str) -> Recovery | None:
+    """Return who brought the main service back; `response` is what the cluster did."""
+    outage = incident.main_outage
+    if outage is None or outage.end is None or outage.seen_until_us:
+        return None
+    if repair := _effective_repair(incident, account, outage.span[1]):
+        return Recovery(is_by_hand=True, text=repair.statement.text, facts=repair.statement.facts)
+    arrival = next((link for link in account.links if link.brief), None)
+    if arrival is None or not unwatched_lines(data).isdisjoint(arrival.statement.sources):
+        return None
+    follows_fault = any(fact.follows or fact.stop_cause in _FAULTS for fact in outage.facts)
+    if incident.troubles and follows_fault and not _was_stuck(incident, account):
+        return Recovery(is_by_hand=False, text=response, facts=arrival.statement.facts)
+    return None
+
+
+def _effective_repair(incident: Incident, account: IncidentAccount, back_us: int) -> AccountLink | None:
+    """Return the action that released the service, or else the last repair before it came back from being stuck."""
+    repairs = [link for link in account.links if link.role is LinkRole.REPAIR and link.tie is not Tie.TIME]
+    if decisive := next((link for link in repairs if link.is_decisive), None):
+        return decisive
+    if not _was_stuck(incident, account):
+        return None
+    failures_us = (order_of(fact) for fact in incident.troubles if fact.kind is FactKind.FAILED)
+    failed_us = max((time_us for time_us in failures_us if time_us < back_us), default=0)
+    return next((link for link in reversed(repairs) if failed_us < (link.time.time_us or 0) <= back_us), None)
+
+
+def _was_stuck(incident: Incident, account: IncidentAccount) -> bool:
+    """Say whether the record lacks an unbroken chain of the cluster's own actions from the fault to the recovery."""
+    phases = dict(account.course.phases)
+    if not phases or PhaseKind.NOWHERE_TO_RUN in phases:
+        return True
+    if any(fact.kind is FactKind.FENCING_FAILED for fact in incident.troubles):
+        return True
+    return PhaseKind.UNKNOWN in phases and (phases[PhaseKind.UNKNOWN].latest_us or 0) > SETTLED

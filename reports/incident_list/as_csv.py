@@ -1,0 +1,79 @@
+"""The list as one table for a spreadsheet.  Like the JSON, it is in English and in UTC, and folds no rows."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.common.times import SECOND, instant
+from ha_report.history.time_bounds import Bounds
+from reports.exports.events_csv import cell_of
+from reports.incident_list.model import IncidentEntry, IncidentList, Overview, ServiceDowntime
+
+
+class _Row(NamedTuple):
+    """The columns; None is an empty cell."""
+
+    kind: str
+    incident: int | None = None
+    begin_utc: str | None = None
+    end_utc: str | None = None
+    ongoing: str | None = None
+    service: str | None = None
+    downtime_least_s: str | None = None
+    downtime_most_s: str | None = None
+    availability_least: str | None = None
+    availability_most: str | None = None
+    description: str | None = None
+    recovered_by: str | None = None
+    recovery: str | None = None
+
+    def with_downtime(self, length: Bounds) -> "_Row":
+        least, most = (None if bound_us is None else _number(bound_us / SECOND) for bound_us in length)
+        return self._replace(downtime_least_s=least, downtime_most_s=most)
+
+
+def render(listing: IncidentList) -> str:
+    """Return the table with its header."""
+    return "\n".join(",".join(map(cell_of, row)) for row in (_Row._fields, *_rows(listing)))
+
+
+def _rows(listing: IncidentList) -> Iterator[_Row]:
+    for entry in (*listing.incidents, *listing.overview.planned):
+        yield from _entry_rows(entry)
+    for gap in listing.replication_gaps:
+        yield _Row("replication", begin_utc=_time(gap.begin_us), end_utc=_time(gap.end_us), description=gap.title)
+    yield from _total_rows(listing.overview)
+    yield from (_Row("note", description=note) for note in listing.notes)
+
+
+def _entry_rows(entry: IncidentEntry) -> Iterator[_Row]:
+    """Yield a row for each service that was down, or one without a service.  The recovery is that of the first."""
+    row = _Row(
+        kind="planned" if entry.number is None else "incident",
+        incident=entry.number,
+        begin_utc=_time(entry.begin.time_us),
+        end_utc=_time(entry.end_us),
+        ongoing="yes" if entry.lasts else "no",
+        description=entry.cause,
+    )
+    downtimes = entry.downtimes or (ServiceDowntime("", Bounds()),)
+    main, *others = (row._replace(service=service).with_downtime(length) for service, length in downtimes)
+    if entry.recovery:
+        main = main._replace(recovered_by=entry.recovery.by, recovery=entry.recovery.text)
+    yield from (main, *others)
+
+
+def _total_rows(overview: Overview) -> Iterator[_Row]:
+    begin, end = map(_time, overview.period or (None, None))
+    for total in overview.used_services:
+        least, most = (None if percent is None else _number(percent) for percent in total.percent)
+        row = _Row("total", begin_utc=begin, end_utc=end, service=total.service)
+        yield row.with_downtime(total.downtime)._replace(availability_least=least, availability_most=most)
+
+
+def _time(time_us: int | None) -> str | None:
+    """Return a time without an offset, with which spreadsheets would take it for text."""
+    return f"{instant(time_us):%Y-%m-%d %H:%M:%S}" if time_us else None
+
+
+def _number(value: float) -> str:
+    return f"{value:.6f}".rstrip("0").removesuffix(".")

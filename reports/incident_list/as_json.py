@@ -1,0 +1,37 @@
+"""The list as "ha-report-list/1" (docs/reference/incidents.md)."""
+
+import json
+
+from ha_report.common.times import utc
+from reports.exports.incidents_json import incident_entry
+from reports.exports.json_values import iso_or_none, seconds_entry
+from reports.exports.replication_json import gap_entry
+from reports.incident_list.model import IncidentList, ServiceAvailability
+
+SCHEMA = "ha-report-list/1"
+
+
+def render(listing: IncidentList) -> str:
+    """Return the document, which is always in English and in UTC."""
+    overview = listing.overview
+    begin_us, end_us = overview.period or (None, None)
+    document = {
+        "schema": SCHEMA,
+        "period": {"from": iso_or_none(utc(begin_us)), "to": iso_or_none(utc(end_us))},
+        "incidents": [incident_entry(entry) for entry in listing.incidents],
+        "planned": [incident_entry(entry) for entry in overview.planned],
+        "replication_gaps": [gap_entry(gap) for gap in listing.replication_gaps],
+        "services": [_service_entry(row) for row in overview.services] if overview.period else None,
+        "notes": listing.notes,
+    }
+    return json.dumps(document, indent=1)
+
+
+def _service_entry(row: ServiceAvailability) -> dict[str, object]:
+    return {
+        "service": row.service,
+        "incidents": row.incidents,
+        "seconds": seconds_entry(row.downtime),
+        "planned_seconds": seconds_entry(row.planned_downtime),
+        "availability": {"least": row.percent[0], "most": row.percent[1]},
+    }

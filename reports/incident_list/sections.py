@@ -1,0 +1,143 @@
+"""The tables of `ha-report list`, for the terminal and for Markdown."""
+
+from collections.abc import Iterator, Sequence
+from datetime import tzinfo
+from typing import NamedTuple
+
+from ha_report.cluster.grouping import grouped
+from ha_report.common.times import TimeWord, local
+from ha_report.common.translation import Phrase
+from ha_report.history.time_bounds import Bounds, within
+from ha_report.wording.times import length_text
+from reports.content.replication_data import GapEntry
+from reports.incident_list.availability_texts import availability_caveats, availability_texts
+from reports.incident_list.entry_texts import downtime_text, recovery_text, services_text
+from reports.incident_list.model import IncidentEntry, IncidentList
+from reports.incident_list.series import IncidentSeries, incident_series
+from reports.text.formatting import list_text, window_text
+
+_MAX_SERVICES = 3  # that are named in a row
+_MAX_REPEATS = 8  # incidents that are named in the row of their latest repeat
+_MAX_QUIET_WORK = 5  # pieces of planned work that are named in one line
+
+
+class ListSection(NamedTuple):
+    """A table, and a remark below it.  Either may be empty."""
+
+    title: str  # empty for the incidents, which come first
+    heads: Sequence[str] = ()
+    rows: Sequence[Sequence[str]] = ()
+    remark: str = ""
+    sentences: Sequence[str] = ()  # the heads of the columns whose cells make sense without them
+
+
+def sections_of(listing: IncidentList) -> list[ListSection]:
+    """Return the sections that have something to show."""
+    sections = _incident_section(listing), _planned_section(listing), _gap_section(listing), _total_section(listing)
+    return [section for section in sections if section.rows or section.remark]
+
+
+def _when_title(listing: IncidentList) -> str:
+    return Phrase("When ({zone})", zone=str(listing.zone))
+
+
+def _entry_titles(listing: IncidentList) -> tuple[str, ...]:
+    return _when_title(listing), Phrase("Service"), Phrase("Downtime")
+
+
+def _incident_section(listing: IncidentList) -> ListSection:
+    if not (listing.incidents or listing.has_other_trouble):
+        return ListSection("", remark=Phrase("ha-report found no incident in these files."))
+    sentences = Phrase("Cause"), Phrase("Recovery")
+    heads = "#", *_entry_titles(listing), *sentences
+    return ListSection("", heads, list(_incident_rows(listing)), sentences=sentences)
+
+
+def _incident_rows(listing: IncidentList) -> Iterator[tuple[str, ...]]:
+    """Yield a row for each incident, below the planned stop that led to it."""
+    stops = grouped(listing.overview.planned, lambda work: work.continued_by)
+    for series in incident_series(listing.incidents):
+        entry = series.latest
+        for stop in stops.get(entry.number, ()):
+            title = Phrase("Planned, before incident {number}: {work}", number=str(entry.number), work=stop.title)
+            yield "", *_cells(stop, listing.zone), title, ""
+        yield str(entry.number), *_cells(entry, listing.zone), _series_title(series, listing.zone), recovery_text(entry)
+
+
+def _series_title(series: IncidentSeries, zone: tzinfo) -> str:
+    latest, earlier = series
+    if not earlier:
+        return latest.cause
+    return Phrase(
+        "{title} ({count} incidents since {time}; also {numbers})",
+        title=latest.cause,
+        count=len(earlier) + 1,
+        time=_time_text(earlier[0].begin.time_us, zone),
+        numbers=list_text([f"#{each.number}" for each in earlier], _MAX_REPEATS),
+    )
+
+
+def _planned_section(listing: IncidentList) -> ListSection:
+    """Return a row for each piece of work that stopped a service or led to an incident, and a remark on the rest."""
+    planned = [work for work in listing.overview.planned if work.continued_by is None]
+    rows = [(*_cells(work, listing.zone), work.title, work.response) for work in planned if _has_own_row(work)]
+    remark = _quiet_work_text([work for work in planned if not _has_own_row(work)], listing.zone)
+    if rows and remark:
+        remark = Phrase("Also: {work}", work=remark)
+    what = Phrase("What was done")
+    heads = *_entry_titles(listing), what, Phrase("The cluster")
+    return ListSection(Phrase("Planned work"), heads, rows, remark, sentences=[what])
+
+
+def _has_own_row(work: IncidentEntry) -> bool:
+    return bool(work.response) or any(length != Bounds() for _, length in work.downtimes)
+
+
+def _quiet_work_text(entries: Sequence[IncidentEntry], zone: tzinfo) -> str:
+    latest = entries[-_MAX_QUIET_WORK:]
+    items: list[str] = [Phrase.joined([_time_text(entry.begin.time_us, zone), entry.title]) for entry in latest]
+    if earlier := len(entries) - len(latest):
+        items.append(Phrase("{count} earlier (see --format json)", count=earlier))
+    return Phrase.joined(items, "; ")
+
+
+def _gap_section(listing: IncidentList) -> ListSection:
+    gaps = zip(listing.replication_gaps, listing.repairs_us, strict=True)
+    rows = [_gap_cells(gap, repaired_us, listing.zone) for gap, repaired_us in gaps]
+    heads = _when_title(listing), Phrase("Duration"), Phrase("Other spares"), Phrase("Cause")
+    return ListSection(Phrase("Replicas out of sync"), heads, rows, sentences=heads[-1:])
+
+
+def _total_section(listing: IncidentList) -> ListSection:
+    """Return the totals of the services, without the columns that have no figure."""
+    overview = listing.overview
+    if not (overview.used_services and overview.period):
+        return ListSection("")
+    begin_us, end_us = overview.period
+    period = window_text((local(begin_us, listing.zone), local(end_us, listing.zone)))
+    titles = Phrase("Service"), Phrase("Incidents"), Phrase("Downtime"), Phrase("Planned"), Phrase("Availability")
+    cells = [(row.service, str(row.incidents), *availability_texts(row)) for row in overview.used_services]
+    columns = [column for column in zip(titles, *cells, strict=True) if any(column[1:])]
+    heads, *rows = zip(*columns, strict=True)
+    remark = Phrase.joined(availability_caveats(overview))
+    return ListSection(Phrase("Totals for {period}", period=period), heads, rows, remark)
+
+
+def _time_text(time_us: int | None, zone: tzinfo) -> str:
+    return TimeWord(time_us, dated=True, zone=zone) if time_us else Phrase("not known")
+
+
+def _cells(entry: IncidentEntry, zone: tzinfo) -> tuple[str, ...]:
+    time = _time_text(entry.begin.time_us, zone)
+    return time, services_text(entry, _MAX_SERVICES), downtime_text(entry)
+
+
+def _gap_cells(gap: GapEntry, repaired_us: int | None, zone: tzinfo) -> tuple[str, ...]:
+    """Return the cells of a gap.  It ends with its primary at the latest, but the replica may stay behind."""
+    length: str = Phrase("not over")
+    if repaired_us and gap.end_us and gap.begin_us:
+        least_us = 0 if gap.may_have_ended_earlier else gap.end_us - gap.begin_us
+        length = length_text(within(least_us, max(repaired_us, gap.end_us) - gap.begin_us))
+    elif repaired_us:
+        length = Phrase("not known")
+    return _time_text(gap.begin_us, zone), length, ", ".join(gap.spares) or Phrase("none"), gap.title
