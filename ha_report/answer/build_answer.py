@@ -73,10 +73,8 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         account = account_of(data, subject.incident, subject.findings, course_of(data, subject.incident))
         covers_replicas = has_lost_writes or any(each.claim.scope.is_about_replicas for each in answer.findings)
         course = account.course._replace(replication=()) if covers_replicas else account.course
-        answer = answer._replace(
-            events=events.events_of(account, answer.state_lines, answer.findings),
-            notes=recovery_notes(course),
-        )
+        main_events = events.events_of(account, answer.state_lines, answer.findings)
+        answer = answer._replace(events=main_events, notes=recovery_notes(course, main_events))
     elif answer.headline.severity != "error":
         answer = answer._replace(events=events.planned_events(data))
     only = subject.down_resources if choice.is_chosen else None

@@ -24,7 +24,13 @@ from ha_report.history.operations.monitor_durations import failed_run_us
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
-from ha_report.incidents.fence_races import delay_s, delay_statement, delays_between, race_statements
+from ha_report.incidents.fence_races import (
+    delay_s,
+    delay_statement,
+    delays_between,
+    race_statements,
+    watchdog_statement,
+)
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.nowhere_to_run import change_at, obstacles_during, why_nowhere
 from ha_report.incidents.outage_phases import (
@@ -175,12 +181,7 @@ def _fencing_reasons(data: ClusterData, incident: Incident, stretch: PhaseStretc
         elif fact.kind is FactKind.FENCED:
             yield from (delay_statement(delays[node], fact) for node in fact.others if node in delays)
             for line in logged_about(data, fact.node, stretch.begin_us, stretch.end_us, "fencing-by-watchdog")[:1]:
-                text = Phrase(
-                    "The cluster waited {length} for the watchdog to reset {node} (stonith-watchdog-timeout)",
-                    length=duration_text((order_of(fact) - line.time_us) / SECOND),
-                    node=fact.node,
-                )
-                yield Statement(text, (fact.id,), distinct_sources(line))
+                yield watchdog_statement(line, fact)
 
 
 def _membership_timeouts(data: ClusterData, absence: Fact, stretch: PhaseStretch) -> Iterator[Statement]:
@@ -244,6 +245,8 @@ def _ending(
     span = max(wait.begin_us, wait.end_us - SLOW_COMMAND), wait.end_us + ROUNDING
     actions = [*facts_during(data, span, FactKind.CLEANED_UP), *facts_during(data, span, FactKind.CHANGED)]
     if repairs := [fact for fact in actions if _may_release(data, fact, outage.service)]:
+        if lifted:  # a ban for failures, which no change to a node or to the cluster lifts as surely as a clean-up
+            repairs.sort(key=lambda fact: bool(fact.resource) or fact.change_kind == COMMAND)
         return describe_start(repairs[-1:], clock)
     return describe_end([lifted], clock) if lifted else None
 

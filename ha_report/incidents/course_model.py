@@ -29,6 +29,7 @@ class RecoveryCourse(NamedTuple):
     reasons: tuple[Statement, ...] = ()  # what set the longest phase, and why the service had nowhere to run
     obstacles: tuple[Statement, ...] = ()  # those of `reasons` that say why it had nowhere to run
     stranded: Bounds = Bounds()  # when its longest time with nowhere to run began
+    delays: tuple[Statement, ...] = ()  # the recorded waits that made it last; its account adds them
     race: tuple[Statement, ...] = ()
     replication: tuple[Statement, ...] = ()  # whether SAP's replicas could take over
     ended_by: Statement | None = None  # None: the cluster ended it unaided, it is not over, or the files do not say

@@ -6,7 +6,7 @@ Source: `schedule_stonith_command()` in daemons/fenced/fenced_commands.c of Pace
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import between, events_of
+from ha_report.cluster.event_lookups import between, events_of, time_or_end
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING
 from ha_report.common.phrases import duration_text, listed
@@ -34,6 +34,16 @@ def delay_statement(line: Event, fact: Fact) -> Statement:
     if settings:
         text = Phrase("{what} ({why})", what=text, why=listed(settings))
     return Statement(text, (fact.id,), distinct_sources(line))
+
+
+def watchdog_statement(line: Event, fencing: Fact) -> Statement:
+    """Say how long the cluster waited for a node to reset itself, from the fencer's line that began the wait."""
+    text = Phrase(
+        "The cluster waited {length} for the watchdog to reset {node} (stonith-watchdog-timeout)",
+        length=duration_text((order_of(fencing) - time_or_end(line)) / SECOND),
+        node=fencing.node,
+    )
+    return Statement(text, (fencing.id,), distinct_sources(line))
 
 
 def delays_between(data: ClusterData, begin_us: int, end_us: int) -> dict[str | None, Event]:

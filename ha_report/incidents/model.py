@@ -34,6 +34,11 @@ class ServiceOutage(NamedTuple):
         return self.begin.earliest_us or START_OF_TIME, end_us or END_OF_TIME
 
     @property
+    def has_logged_end(self) -> bool:
+        """Whether it is over, and cannot have ended in a long gap of the logs."""
+        return self.end is not None and self.seen_until_us is None
+
+    @property
     def may_have_begun_unnoticed(self) -> bool:
         """Whether it follows a gap in the logs, or a running service was found dead."""
         first = self.facts[0]

@@ -53,7 +53,7 @@ def _entry_rows(entry: IncidentEntry) -> Iterator[_Row]:
         begin_utc=_time(entry.begin.time_us),
         end_utc=_time(entry.end_us),
         ongoing="yes" if entry.lasts else "no",
-        description=entry.cause,
+        description=entry.title,
     )
     downtimes = entry.downtimes or (ServiceDowntime("", Bounds()),)
     main, *others = (row._replace(service=service).with_downtime(length) for service, length in downtimes)

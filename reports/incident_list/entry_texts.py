@@ -1,10 +1,16 @@
 """The words for an incident's downtime and recovery."""
 
+from collections.abc import Sequence
+
 from ha_report.common.translation import Phrase
+from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.wording.times import for_how_long, length_text
 from reports.incident_list.model import IncidentEntry
+
+WHY_IT_LASTED = Phrase("Why it lasted")
 
 
 def compact_length_text(length: Bounds) -> str:
@@ -38,9 +44,15 @@ def recovery_text(entry: IncidentEntry) -> str:
     return Phrase("{label}: {text}", label=recovery.label, text=recovery.text) if recovery else ""
 
 
-def recovery_notes(course: RecoveryCourse) -> tuple[tuple[str, str], ...]:
-    """Return labels and texts on a fence race, and on the replicas."""
-    notes = (Phrase("Fence race"), course.race), (Phrase("Replication"), course.replication)
+def recovery_notes(course: RecoveryCourse, events: Sequence[AccountLink] = ()) -> tuple[tuple[str, str], ...]:
+    """Return labels and texts on why an outage lasted, on a fence race, and on the replicas.
+
+    A wait is left out if the race, or the fencing among the `events`, tells it.
+    """
+    fencings = (link.statement for link in events if link.kind is FactKind.FENCED)
+    told = {source for statement in (*course.race, *fencings) for source in statement.sources}
+    delays = tuple(delay for delay in course.delays if not (delay.sources and told.issuperset(delay.sources)))
+    notes = (WHY_IT_LASTED, delays), (Phrase("Fence race"), course.race), (Phrase("Replication"), course.replication)
     return tuple(
         (label, Phrase.joined(each.sentence for each in statements)) for label, statements in notes if statements
     )

@@ -63,11 +63,7 @@ class IncidentEntry(NamedTuple):
     is_maintenance: bool = False  # the cluster would not have seen an outage
     continued_by: int | None = None  # of a planned stop: the incident in which the service did not come back
     recovery: Recovery | None = None  # of the first service; None if it is still down, or no record tells
-
-    @property
-    def cause(self) -> str:
-        """The text for the column "Cause"."""
-        return self.title
+    cause: str = ""  # of an incident: the headline of its first fault, which is shorter than the title
 
     @property
     def title(self) -> str:

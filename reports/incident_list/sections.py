@@ -7,7 +7,9 @@ from typing import NamedTuple
 from ha_report.cluster.grouping import grouped
 from ha_report.common.times import TimeWord, local
 from ha_report.common.translation import Phrase
+from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds, within
+from ha_report.incidents.account.model import LinkRole
 from ha_report.wording.times import length_text
 from reports.content.replication_data import GapEntry
 from reports.incident_list.availability_texts import availability_caveats, availability_texts
@@ -67,14 +69,24 @@ def _incident_rows(listing: IncidentList) -> Iterator[tuple[str, ...]]:
 def _series_title(series: IncidentSeries, zone: tzinfo) -> str:
     latest, earlier = series
     if not earlier:
-        return latest.cause
+        return _title_with_fencing(latest)
     return Phrase(
         "{title} ({count} incidents since {time}; also {numbers})",
-        title=latest.cause,
+        title=latest.title,
         count=len(earlier) + 1,
         time=_time_text(earlier[0].begin.time_us, zone),
         numbers=list_text([f"#{each.number}" for each in earlier], _MAX_REPEATS),
     )
+
+
+def _title_with_fencing(entry: IncidentEntry) -> str:
+    """Return the title, and whom the cluster fenced in response unless the recovery says so."""
+    responses = (link for link in entry.account if link.role is LinkRole.RESPONSE)
+    fenced = [link.node for link in responses if link.kind is FactKind.FENCED and link.node]
+    is_in_recovery = entry.recovery is not None and not entry.recovery.is_by_hand
+    if is_in_recovery or not fenced:
+        return entry.title
+    return Phrase("{title}; the cluster fenced {nodes}", title=entry.title, nodes=list_text(fenced))
 
 
 def _planned_section(listing: IncidentList) -> ListSection:

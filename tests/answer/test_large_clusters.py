@@ -10,7 +10,7 @@ from reports.terminal.style import Terminal
 from tests.incidents.pacemaker_lines import idle, result, said
 from tests.incidents.small_cluster import cluster, edit, fenced, lost, recovery
 from tests.support.all_cases import Diagnosed
-from tests.support.outputs import full_screen, only_line, printed, screen, screen_lines, unwrapped
+from tests.support.outputs import full_screen, only_line, printed, screen, screen_lines, unwrapped, wide_list
 from tests.support.timed_logs import line, write
 
 DAY_S = 86_400
@@ -139,9 +139,9 @@ def test_only_repeats_that_interrupt_nothing_share_a_row(tmp_path):
     names = {1000: "bmc", 2500: "mail", 4000: "bmc", 5500: "mail", 7000: "bmc"}
     lines = [each for second, name in names.items() for each in (*recovery(second, name), idle(second + 3))]
     diagnosed(tmp_path, result(0, "start", name="bmc"), *lines, settings=["primitive bmc stonith:fence_ipmilan"])
-    text = printed("list", tmp_path)
+    text = wide_list(tmp_path)
     assert row_numbers(text) == ["2", "4", "5"]
-    assert only_line(text, "bmc").endswith("(3 incidents since 2026-11-23 00:16:40; also #1 and #3)")
+    assert "(3 incidents since 2026-11-23 00:16:40; also #1 and #3)  " in only_line(text, "bmc")
     assert [each["number"] for each in listed(tmp_path)["incidents"]] == [1, 2, 3, 4, 5]
 
 
@@ -157,7 +157,7 @@ def test_a_fence_device_that_works_again_has_no_part_in_the_loss_of_a_node(tmp_p
 
 def test_a_stop_is_listed_with_the_failed_start_that_follows(tmp_path):
     diagnosed(tmp_path, *MAIL_CHANGED, *failed_starts(561, "mail"))
-    _, stop, incident, *rest = printed("list", tmp_path).splitlines()
+    _, stop, incident, *rest = wide_list(tmp_path).splitlines()
     assert "Planned, before incident 1" in stop
     assert "mail could not start" in incident
     assert "Planned work" not in rest

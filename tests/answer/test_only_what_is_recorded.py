@@ -7,7 +7,7 @@ from tests.incidents.pacemaker_lines import idle, result, said
 from tests.incidents.small_cluster import cluster, edit, fenced, links_of, lost, recovery
 from tests.support.all_cases import Diagnosed
 from tests.support.cluster_data import diagnosed
-from tests.support.outputs import only_line, printed, screen
+from tests.support.outputs import only_line, screen, wide_list
 from tests.support.timed_logs import line
 
 
@@ -82,7 +82,7 @@ def test_a_second_service_that_is_down_is_shown_with_its_last_change(tmp_path):
 
 def test_the_totals_of_the_list_are_the_sums_of_its_rows(tmp_path):
     with cluster(tmp_path, *recovery(600), result(900, "stop", name="mail"), result(2000, "start", name="mail")):
-        rows, totals = printed("list", tmp_path).split("Totals for")
-    downtime = only_line(totals, "mail").split(maxsplit=2)[2]
+        rows, totals = wide_list(tmp_path).split("Totals for")
+    downtime = only_line(totals, "mail").split(maxsplit=2)[2].partition("  ")[0]
     assert f"  {downtime}  " in rows
     assert totals.count("Not counted: up to") == 1

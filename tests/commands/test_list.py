@@ -60,15 +60,15 @@ def test_an_overnight_bundle_lists_incidents_planned_work_and_totals():
     assert [work["title"].split()[0] for work in listing["planned"]] == ["oncall", "mweber"]
     [total] = listing["services"]
     assert total["seconds"]["most"] == pytest.approx(sum(it["services"][0]["seconds"]["most"] for it in (lost, crash)))
-    assert run("list", MORNING).stdout.splitlines()[-4].split()[:2] == ["g_shop", "2"]
+    assert run("list", MORNING).stdout.splitlines()[-5].split()[:2] == ["g_shop", "2"]
     assert ha_report.load(MORNING).incidents["service"].tolist() == ["g_shop", "g_shop"]
 
 
-def test_without_pandas_only_the_totals_are_missing(monkeypatch):
+def test_the_totals_need_no_pandas(monkeypatch):
     monkeypatch.setitem(sys.modules, "pandas", None)
     text = run("list", MORNING).stdout
     assert "SIGSEGV" in text
-    assert "need pandas" in text
+    assert "54–60%" in text
 
 
 @pytest.mark.parametrize("choice", ["1", "13:52"])
@@ -177,7 +177,7 @@ def test_a_stop_that_hung_is_named_with_its_timeout(incidents):
 
 
 def test_an_outage_that_is_not_over_is_counted_up_to_the_end_of_the_files():
-    assert " so far " in run("list", demo.path("outage")).stdout
+    assert " so far\n" in run("list", demo.path("outage")).stdout
 
 
 def test_an_address_that_moves_during_a_takeover_is_no_outage_of_its_own(incidents, tmp_path):

@@ -136,11 +136,11 @@ def test_nodes_that_are_lost_together_share_a_finding(tmp_path, second, nodes):
     assert ("they crashed" in losses[0].title) == (len(nodes) == 1)
 
 
-def test_the_totals_have_no_row_or_column_without_a_figure(tmp_path):
+def test_the_totals_have_every_service_and_no_column_without_a_figure(tmp_path):
     given = files(*hang(600), idle(900))
     titles, *rows = listed(tmp_path, given).split("Totals")[1].split("\n\n")[0].splitlines()[1:]
-    assert titles.split() == ["Service", "Incidents", "Downtime"]
-    assert [row.split()[0] for row in rows if row.startswith(("store", "mail"))] == ["store"]
+    assert titles.split() == ["Service", "Incidents", "Downtime", "Availability"]
+    assert [row.split()[0] for row in rows if row.startswith(("store", "mail"))] == ["store", "mail"]
     assert len(json.loads(listed(tmp_path, given, "--format", "json"))["services"]) == 2
 
 

@@ -172,9 +172,9 @@ def test_a_move_whose_stop_fails_keeps_its_request_and_begins_with_the_stop(tmp_
 
 
 @pytest.mark.parametrize("length", [DAY - 60, DAY + 60])
-def test_the_table_has_the_availability_of_a_day_or_more(listed, tmp_path, length):
+def test_the_table_has_the_availability_of_any_period(listed, tmp_path, length):
     assert listed(idle(0), *failover(600), idle(length))["services"][0]["availability"]["most"] < 100
-    assert ("%" in run("list", tmp_path)) == (length > DAY)
+    assert "%" in run("list", tmp_path)
 
 
 @pytest.mark.parametrize(

@@ -26,6 +26,13 @@ def printed(*arguments):
     return CliRunner().invoke(main, list(map(str, arguments)), catch_exceptions=False).output
 
 
+def wide_list(*arguments):
+    """Return what `list` prints if each row fits on one line."""
+    return (
+        CliRunner(env={"COLUMNS": "1000"}).invoke(main, ["list", *map(str, arguments)], catch_exceptions=False).output
+    )
+
+
 def screen_lines(case):
     """Return what `show` prints."""
     return "\n".join(default_view.lines(case.report, Terminal(width=PIPED_WIDTH)))

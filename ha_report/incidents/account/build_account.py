@@ -13,6 +13,7 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.time_bounds import Bounds, at, is_later, last_of
 from ha_report.incidents.account.commands import leaving_command
 from ha_report.incidents.account.consequences import consequences_of
+from ha_report.incidents.account.delays import recorded_delays
 from ha_report.incidents.account.interventions import is_uncorrected, repair_links, trigger_links
 from ha_report.incidents.account.model import (
     AccountLink,
@@ -62,6 +63,8 @@ def account_of(
     later = sorted([*troubles, *map(ExplainedLink, others)], key=lambda each: _position_among(others, each.link))
     if changed_us := next((link.time.earliest_us for link in triggers if link.kind is FactKind.CHANGED), None):
         course = with_trigger(data, incident, course, changed_us)
+    if course.phases:
+        course = course._replace(delays=tuple(recorded_delays(data, incident)))
     chain = _with_restated_marked([*map(ExplainedLink, triggers), fault, *later])
     return IncidentAccount(tuple(chain), course, is_uncorrected(data, incident))
 

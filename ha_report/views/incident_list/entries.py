@@ -107,6 +107,7 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
     title = fault.title if fault else opening_statement(account).text
     entry = _entry(data, incident, account, title)
     return entry._replace(
+        cause=fault.headline if fault else title,
         recovery=recovery_of(data, incident, account, entry.response),
         proof=tuple(line for finding in (fault, setback) if finding for line in finding.evidence),
         setback=setback.title if setback else None,

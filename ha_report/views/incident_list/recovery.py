@@ -1,13 +1,15 @@
 """Decides whether people or the cluster ended an incident.  Without a record of either, it says nothing."""
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import SETTLED
-from ha_report.facts.model import FactKind, order_of
+from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import StopCause
 from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, Tie
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.model import Incident
+from ha_report.incidents.recorded_reasons import aborting_failure
 from reports.incident_list.model import Recovery
 
 _FAULTS = (StopCause.FAILURE, StopCause.LOST_NODE, StopCause.NO_QUORUM)
@@ -16,22 +18,32 @@ _FAULTS = (StopCause.FAILURE, StopCause.LOST_NODE, StopCause.NO_QUORUM)
 def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount, response: str) -> Recovery | None:
     """Return who brought the main service back; `response` is what the cluster did."""
     outage = incident.main_outage
-    if outage is None or outage.end is None or outage.seen_until_us:
+    if outage is None or not outage.has_logged_end:
         return None
-    if repair := _effective_repair(incident, account, outage.span[1]):
-        return Recovery(is_by_hand=True, text=repair.statement.text, facts=repair.statement.facts)
     arrival = next((link for link in account.links if link.brief), None)
+    back_us = min(outage.span[1], (arrival and arrival.time.time_us) or END_OF_TIME)
+    if repair := _effective_repair(incident, account, back_us):
+        return Recovery(is_by_hand=True, text=repair.statement.text, facts=repair.statement.facts)
     if arrival is None or not unwatched_lines(data).isdisjoint(arrival.statement.sources):
         return None
-    follows_fault = any(fact.follows or fact.stop_cause in _FAULTS for fact in outage.facts)
-    if incident.troubles and follows_fault and not _was_stuck(incident, account):
+    follows_fault = bool(incident.troubles) and any(_is_due_to_fault(data, fact) for fact in outage.facts)
+    if follows_fault and not _was_stuck(incident, account):
         return Recovery(is_by_hand=False, text=response, facts=arrival.statement.facts)
     return None
 
 
+def _is_due_to_fault(data: ClusterData, stop: Fact) -> bool:
+    return stop.stop_cause in _FAULTS or bool(stop.follows or aborting_failure(data, stop))
+
+
+def _is_recorded_repair(link: AccountLink) -> bool:
+    may_have_expired = link.kind is FactKind.BANNED and link.is_about_end
+    return link.role is LinkRole.REPAIR and not (link.tie is Tie.TIME or may_have_expired)
+
+
 def _effective_repair(incident: Incident, account: IncidentAccount, back_us: int) -> AccountLink | None:
     """Return the action that released the service, or else the last repair before it came back from being stuck."""
-    repairs = [link for link in account.links if link.role is LinkRole.REPAIR and link.tie is not Tie.TIME]
+    repairs = list(filter(_is_recorded_repair, account.links))
     if decisive := next((link for link in repairs if link.is_decisive), None):
         return decisive
     if not _was_stuck(incident, account):
@@ -47,5 +59,7 @@ def _was_stuck(incident: Incident, account: IncidentAccount) -> bool:
     if not phases or PhaseKind.NOWHERE_TO_RUN in phases:
         return True
     if any(fact.kind is FactKind.FENCING_FAILED for fact in incident.troubles):
+        return True
+    if any((link.role, link.kind) == (LinkRole.OBSTACLE, FactKind.MAINTENANCE) for link in account.links):
         return True
     return PhaseKind.UNKNOWN in phases and (phases[PhaseKind.UNKNOWN].latest_us or 0) > SETTLED

@@ -19,6 +19,7 @@ from ha_report.views.postmortem.cause_sentences import (
 from ha_report.views.postmortem.internal_details import without_user_names
 from ha_report.views.postmortem.tables import downtime_table, planned_work_table, timeline_links, timeline_table
 from reports.content.report_data import Postmortem, PostmortemBlock, Report
+from reports.incident_list.entry_texts import WHY_IT_LASTED
 from reports.summary.answer_data import Answer, Headline, StateLine
 
 _EFFECT_ON_USERS = Phrase("What did users notice, how many were affected, and for how long?")
@@ -90,6 +91,7 @@ def _trouble_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
                     *circumstances(answer.headline, timeline_links(report)),
                     *related_trouble_items(answer),
                     *_state_items(own),
+                    *_delay_items(report),
                 ]
             ),
             *paragraph(*_scope_sentences(report)),
@@ -101,7 +103,7 @@ def _trouble_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
         ),
         Phrase("Timeline"): (
             *timeline_table(data, report),
-            *bullets(ListItem(labelled(label, text)) for label, text in answer.notes),
+            *bullets(ListItem(labelled(label, text)) for label, text in answer.notes if label != WHY_IT_LASTED),
         ),
         Phrase("Planned work"): planned_work_table(data, report),
         Phrase("Last known state"): bullets([*_lasting_items(answer), *_state_items(others), *_gap_items(answer)]),
@@ -135,6 +137,12 @@ def _state_items(lines: Sequence[StateLine]) -> Iterator[ListItem]:
         text = Phrase.joined((line.full_text for line in counts), ", ")
         yield ListItem(text, tuple(fact for line in counts for fact in line.facts))
     yield from (ListItem(labelled(Phrase("Note"), line.full_text)) for line in lines if line.kind == "caveat")
+
+
+def _delay_items(report: Report) -> Iterator[ListItem]:
+    if delays := report.main_incident.course.delays if report.main_incident else ():
+        text = Phrase.joined(delay.sentence for delay in delays)
+        yield ListItem(labelled(WHY_IT_LASTED, text), tuple(fact for delay in delays for fact in delay.facts))
 
 
 def _lasting_items(answer: Answer) -> Iterator[ListItem]:

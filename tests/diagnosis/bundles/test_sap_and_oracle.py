@@ -8,25 +8,26 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from ha_report.diagnosis.checks.run import violations_of
 from tests.support.cluster_data import data_of
+from tests.support.outputs import wide_list
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
 
 KINDS = ROOT / "tests/data/kinds"
-DISK_FULL = r"moved .+ to node01 .*/usr/sap/HA1/ASCS00/data.*(No space left|is full)"
-FILE_OWNER = r"moved .+ to node01 .*system01\.dbf.*Permission denied"
+DISK_FULL = r"/usr/sap/HA1/ASCS00/data.*(No space left|is full).* moved .+ to node01"
+FILE_OWNER = r"system01\.dbf.*Permission denied.* moved .+ to node01"
 INCIDENTS = {
     "ascs-disk-full": [DISK_FULL],
-    "ascs-stopped-by-hand": [DISK_FULL, r"restarted .+ on node01 .*stopped outside the cluster"],
+    "ascs-stopped-by-hand": [DISK_FULL, r"stopped outside the cluster.* restarted .+ on node01"],
     "oracle-file-owner": [FILE_OWNER],
-    "oracle-archive-full": [FILE_OWNER, r"moved .+ to node02 .*LGWR died"],
+    "oracle-archive-full": [FILE_OWNER, r"LGWR died.* moved .+ to node02"],
 }
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("name", INCIDENTS)
 def test_each_incident_is_listed_with_its_cause(name):
-    output = CliRunner().invoke(main, ["list", str(KINDS / f"{name}.tar.xz")], catch_exceptions=False).stdout
+    output = wide_list(KINDS / f"{name}.tar.xz")
     rows = re.findall(r"(?m)^\d+ .*", output)
     for row, expected in zip(rows, INCIDENTS[name], strict=True):
         assert re.search(expected, row)

@@ -6,7 +6,7 @@ from ha_report.common.times import SECOND
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from tests.support.all_cases import staged
-from tests.support.outputs import clock, links, only_line, postmortem, printed, section, unwrapped
+from tests.support.outputs import clock, links, only_line, postmortem, printed, section, unwrapped, wide_list
 
 pytestmark = pytest.mark.bulk
 
@@ -67,4 +67,4 @@ def test_a_service_whose_parts_took_detours_comes_back_as_one(case):
 
 @staged("healthy-reboot-and-move-back")
 def test_a_move_belongs_to_the_standby_and_not_to_the_reboot_after_it(case):
-    assert "standby" in only_line(printed("list", case.folder), " to node02")
+    assert "standby" in only_line(wide_list(case.folder), " to node02")

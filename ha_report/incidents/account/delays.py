@@ -1,0 +1,104 @@
+"""Says why an outage lasted, but only from waits that the cluster recorded: for a fencing, a ban or a standby."""
+
+import math
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import logged_about
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY
+from ha_report.common.phrases import abbreviated_list, duration_text
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.model import BanCause
+from ha_report.incidents.course_model import PhaseKind
+from ha_report.incidents.fence_races import delay_s, delay_statement, delays_between, watchdog_statement
+from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.nowhere_to_run import obstacles_during
+from ha_report.incidents.outage_phases import PhaseStretch, phases_of
+from ha_report.wording.statements import Statement, statement_of
+
+_NOTABLE_SHARE = 0.2  # of an outage; a shorter wait does not explain it
+_BARRIERS = (FactKind.BANNED, FactKind.STANDBY)
+
+
+def recorded_delays(data: ClusterData, incident: Incident) -> Iterator[Statement]:
+    """Yield what held up the recovery from the longest outage.  While that lasts, the headline says so."""
+    outage = incident.main_outage
+    if outage is None or not outage.has_logged_end:
+        return
+    for phase in phases_of(data, incident, outage):
+        if phase.kind is PhaseKind.FENCING:
+            yield from _fencing_delays(data, incident, outage)
+        elif phase.kind is PhaseKind.NOWHERE_TO_RUN:
+            yield from _wait_for_a_node(data, outage, phase.longest)
+
+
+def _is_notable(wait_us: float, outage: ServiceOutage) -> bool:
+    return wait_us >= max(QUICK_RECOVERY, _NOTABLE_SHARE * (outage.length.earliest_us or 0))
+
+
+def _fencing_delays(data: ClusterData, incident: Incident, outage: ServiceOutage) -> Iterator[Statement]:
+    """Yield why it took long to fence a node that had run the service."""
+    begin_us, end_us = outage.span
+    during = grouped(
+        (fact for fact in incident.troubles if begin_us <= order_of(fact) <= end_us), lambda fact: fact.node
+    )
+    for node in dict.fromkeys(fact.node for fact in outage.facts if fact.node):
+        facts = during.get(node, ())
+        done = next((fact for fact in facts if fact.kind in (FactKind.FENCED, FactKind.FENCING_CONFIRMED)), None)
+        failed = next((fact for fact in facts if fact.kind is FactKind.FENCING_FAILED), None)
+        if done is None:
+            continue
+        if failed and _is_notable(order_of(done) - order_of(failed), outage):
+            text = Phrase(
+                "The failed fencing of {node} held up the recovery for {length}",
+                node=node,
+                length=duration_text((order_of(done) - order_of(failed)) / SECOND),
+            )
+            yield statement_of(text, [failed, done])
+        elif done.kind is FactKind.FENCED:
+            yield from _configured_waits(data, outage, done)
+
+
+def _configured_waits(data: ClusterData, outage: ServiceOutage, fencing: Fact) -> Iterator[Statement]:
+    begin_us, fenced_us = outage.span[0], order_of(fencing)
+    for node, line in delays_between(data, begin_us, fenced_us).items():
+        if node in fencing.others and _is_notable(delay_s(line) * SECOND, outage):
+            yield delay_statement(line, fencing)
+    for line in logged_about(data, fencing.node, begin_us, fenced_us, "fencing-by-watchdog")[-1:]:
+        if _is_notable(fenced_us - line.time_us, outage):
+            yield watchdog_statement(line, fencing)
+
+
+def _wait_for_a_node(data: ClusterData, outage: ServiceOutage, wait: PhaseStretch) -> Iterator[Statement]:
+    """Yield the bans and standbys that left no node, with the time for which all of them held."""
+    obstacles = obstacles_during(data, outage, (wait.begin_us, wait.end_us))
+    kinds = {fact.kind for fact in obstacles}
+    if kinds.isdisjoint(_BARRIERS) or not kinds <= {*_BARRIERS, FactKind.ABSENT}:
+        return
+    begin_us = max(wait.begin_us, *(fact.time_us or 0 for fact in obstacles))
+    end_us = min(wait.end_us, *(fact.span[1] for fact in obstacles))
+    wait_us = min(outage.stopwatch.least_us(begin_us, end_us), outage.length.earliest_us or 0)
+    if _is_notable(wait_us, outage):
+        alike = grouped(obstacles, lambda fact: (fact.kind, fact.ban_cause is BanCause.CONSTRAINT)).values()
+        text = Phrase(
+            "For {length}, no node could take {service}: {why}",
+            length=duration_text(wait_us / SECOND, math.floor),
+            service=outage.service,
+            why=Phrase.joined(map(_obstacle_clause, alike), "; "),
+        )
+        yield statement_of(text, obstacles)
+
+
+def _obstacle_clause(alike: Sequence[Fact]) -> str:
+    first, nodes = alike[0], abbreviated_list(sorted(str(fact.node) for fact in alike))
+    if first.kind is FactKind.STANDBY:
+        return Phrase.counted("{nodes} was in standby", "{nodes} were in standby", len(alike), nodes=nodes)
+    if first.kind is FactKind.ABSENT:
+        return Phrase.counted("{nodes} was offline", "{nodes} were offline", len(alike), nodes=nodes)
+    banned_from = nodes if first.node else None
+    if first.ban_cause is BanCause.CONSTRAINT:
+        return Phrase("a constraint banned it from {nodes|all nodes}", nodes=banned_from)
+    return Phrase("its failures kept it off {nodes|all nodes}", nodes=banned_from)
