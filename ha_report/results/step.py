@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import NamedTuple
 
@@ -71,7 +71,7 @@ class Step:
     only_tidies: bool = False  # what it removes keeps nothing from running
     doubted_value: str | None = None  # its sentence says that it applies only if this value is right
     restores: tuple[str, ...] = ()  # in a plan: the primitives that it helps to bring back
-    rejoin: Rejoin | None = None  # whose recipe it is a part of
+    rejoin: Rejoin | None = field(default=None, repr=False)  # whose recipe it is a part of
 
     @classmethod
     def run(cls, sentence: str, *commands: Command | None) -> Step:
