@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import click
+from click.core import ParameterSource
 
 from ha_report.commands import options
 from ha_report.commands.analyze import write_report
@@ -24,6 +25,8 @@ from ha_report.demo import SAMPLES, path
 def demo(dest: Path, output: Path | None, sample: str, language: str, logs: str, force: bool, quiet: bool) -> None:
     """Write a report on one of the built-in sample incidents.
 
+    DEST is the directory to write, by default ha-report-demo. --sample chooses the incident:
+
     \b
     nic:       a virtual IP address cannot start on a node with no interface in its subnet.
     outage:    a service is down after a failover; its directory has the wrong owner.
@@ -35,4 +38,12 @@ def demo(dest: Path, output: Path | None, sample: str, language: str, logs: str,
     """  # noqa: D301 - click needs the \b
     if sample not in SAMPLES:
         raise click.BadParameter(f"{sample!r} is not one of: {', '.join(SAMPLES)}.", param_hint="--sample")
+    is_default = click.get_current_context().get_parameter_source("sample") is ParameterSource.DEFAULT
+    names_another_sample = str(dest) in SAMPLES and str(dest) != sample
+    if is_default and names_another_sample:
+        click.echo(
+            f"ha-report: '{dest}' is taken as a directory, so this is the {sample} sample. "
+            f"For the {dest} sample, run: ha-report demo --sample {dest}",
+            err=True,
+        )
     write_report((str(path(sample)),), output or dest, None, force, quiet, language=language, logs=logs)

@@ -50,7 +50,7 @@ Exit status:
   1  failure; the message says what to do
   2  invalid command line
   3  partial result; the messages name what could not be read
-  4  with --check only: a finding has severity error, a failover will fail, or a symptom file is invalid
+  4  with --check, an error was found or a failover will fail; with --validate, a file is invalid
 With --format nagios: 0 OK, 1 warning, 2 critical, 3 unknown.
 """
 

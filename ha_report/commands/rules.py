@@ -39,9 +39,9 @@ _OPTIONAL_ARGUMENT = lazy_compile(
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("names", type=click.Path(readable=False), nargs=-1, metavar="[RULE | WORD... | --check PATH...]")
-@click.option("--check", is_flag=True,
-              help="Test your own symptom files, or directories of them: syntax, examples, near misses, placeholders and speed.")  # fmt: skip
+@click.argument("names", type=click.Path(readable=False), nargs=-1, metavar="[RULE | WORD... | --validate PATH...]")
+@click.option("--validate", "--check", "check", is_flag=True,
+              help="Test your own symptom files, or directories of them: syntax, examples, near misses, placeholders and speed. Exit with status 4 if there is a mistake.")  # fmt: skip
 @click.option("--schema", is_flag=True, help="Print the JSON schema of symptom files, for editors.")
 @click.option("--pager/--no-pager", default=True, help=screen.PAGER_HELP)
 @with_knowledge
@@ -53,12 +53,12 @@ def rules(names: tuple[str, ...], check: bool, schema: bool, pager: bool) -> Non
     ha-report rules certificate
     ha-report rules ipaddr2-no-route
     ha-report rules filesystem-no-device
-    ha-report rules --check orders.toml
+    ha-report rules --validate orders.toml
     """  # noqa: D301 - click needs a literal backspace
     if schema and (names or check):
         raise click.UsageError("--schema takes no other argument.")
     if check and not names:
-        raise click.UsageError("--check needs a file or a directory.")
+        raise click.UsageError("--validate (or --check) needs a file or a directory.")
     if schema:
         click.echo(SCHEMA.read_text("utf-8"), nl=False)
     elif not check:

@@ -136,7 +136,10 @@ def run_recorder() -> None:
 @watch.command(cls=GroupedCommand)
 @with_login
 def off(login: Login) -> None:
-    """Disable automatic collection, and remove its files, the bundles, the recorder and its records."""
+    """Disable automatic collection, and delete all that it saved.
+
+    This removes its files, the bundles, the recorder and its records.
+    """
     with login.with_password() as ready:
         members = _members(ready)
         problems = installation.switch_off(ready.access, members, asked=login.from_node)
@@ -151,9 +154,9 @@ def off(login: Login) -> None:
 
 @watch.command("list")
 def list_bundles() -> None:
-    """List the bundles that this node collected automatically, oldest first.
+    """List the bundles that this node collected automatically.
 
-    Whether the recorder runs is printed to standard error.
+    The oldest comes first. Whether the recorder runs is printed to standard error.
     """
     records, folder = installation.HOME / RECORDS_FOLDER, installation.HOME / BUNDLES_FOLDER
     only_records = os.access(records, os.F_OK) and not folder.exists()  # as after `watch record`

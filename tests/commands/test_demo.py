@@ -3,8 +3,10 @@
 import re
 
 import pytest
+from click.testing import CliRunner
 
 from ha_report import demo
+from ha_report.commands.main import main
 
 
 @pytest.mark.parametrize("name", demo.SAMPLES)
@@ -44,3 +46,13 @@ def test_the_heartbeat_sample_holds_a_failure_that_its_snapshot_forgot():
     folder = demo.path("heartbeat") / "node01"
     assert "r_ip_monitor_5000 (call=5, rc=7" in (folder / "ha-log").read_text()
     assert "r_ip_monitor" not in (folder / "crm_mon.txt").read_text()
+
+
+@pytest.mark.parametrize(
+    ("arguments", "has_hint"), [(["outage"], True), (["nic"], False), (["outage", "--sample=nic"], False)]
+)
+def test_a_directory_named_like_another_sample_gets_a_hint(arguments, has_hint, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    done = CliRunner().invoke(main, ["demo", *arguments])
+    assert ("ha-report demo --sample" in done.output) == has_hint
+    assert "r_ip" in (tmp_path / arguments[0] / "report.md").read_text()
