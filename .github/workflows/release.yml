@@ -35,17 +35,17 @@ jobs:
         if: matrix.system == 'almalinux'
         run: dnf install --assumeyes git-core make python3 rpm-build
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the version is derived from the history
           persist-credentials: false
       - if: matrix.system == 'debian'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: make venv
       - run: make ${{ matrix.targets }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.system }}
           path: |
@@ -63,19 +63,24 @@ jobs:
       contents: write
       id-token: write # signs the attestations
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           path: dist
           merge-multiple: true
       - name: Check the packages, and write the checksums and the notes
         run: tools/prepare-release "${GITHUB_REF_NAME#v}" >notes.md
-      - uses: actions/attest-build-provenance@v3
+      - uses: actions/attest@v4
+        # A private repository has attestations only with GitHub Enterprise Cloud.
+        continue-on-error: ${{ github.event.repository.private }}
         with:
           subject-path: dist/*
       - name: Publish the release
         env:
           GH_TOKEN: ${{ github.token }}
-        run: gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --title "ha-report ${GITHUB_REF_NAME#v}" --notes-file notes.md
+          IS_CANDIDATE: ${{ contains(github.ref_name, 'rc') }}
+        run: >-
+          gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --prerelease="$IS_CANDIDATE"
+          --title "ha-report ${GITHUB_REF_NAME#v}" --notes-file notes.md
