@@ -29,7 +29,7 @@ PARTS = $(if $(COMPLETE),$(CI_PARTS),quick)
 PROCESSES = $(if $(filter cluster,$(PARTS)),$(shell expr $$(nproc) + 2),auto)
 
 .DEFAULT_GOAL := help
-.PHONY: help venv demo test pytest release-check mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages truth accuracy bench newest lock audit clean \
+.PHONY: help venv demo test pytest release-check mutants lint lint-scripts format knowledge docs site translations screenshots findings system-packages truth accuracy bench newest lock audit clean \
         dist portable web wheelhouse pyz deb rpm
 
 help:
@@ -52,7 +52,8 @@ help:
 	@echo '  make lint-scripts      run ESLint (needs npm)'
 	@echo '  make format            format the Python code'
 	@echo '  make knowledge         rebuild the index of the knowledge base'
-	@echo '  make docs              regenerate the reference pages and sample outputs'
+	@echo '  make docs              regenerate the reference pages and sample outputs, then build the site'
+	@echo '  make site              build the manual as a site in build/site/; a broken link fails it'
 	@echo '  make translations      update the translation catalogues'
 	@echo '  make findings          re-record the expected outputs; review the diff before committing'
 	@echo '  make screenshots       retake the screenshots in docs/ (needs Chromium)'
@@ -125,13 +126,17 @@ format: $(TOOLS)
 knowledge: $(PROGRAM)
 	$(BIN)/python -m ha_report.knowledge.index
 
-docs: knowledge
+docs: $(TOOLS) knowledge
 	$(BIN)/python tools/checks_page.py
 	$(BIN)/python tools/commands_page.py
 	$(BIN)/python tools/format_pages.py
 	$(BIN)/python tools/messages_page.py
 	$(BIN)/python tools/rules_page.py
 	$(BIN)/python tools/sample_outputs.py
+	@$(MAKE) --no-print-directory site PYTHON=$(PYTHON)
+
+site: $(TOOLS)
+	$(BIN)/python -m mkdocs build
 
 translations: $(TOOLS) knowledge
 	$(BIN)/python tools/translations.py

@@ -51,7 +51,7 @@ def page() -> str:
 
 def line(row: Symptom) -> str:
     """Return the row of the table for a symptom."""
-    cells = (f"`{row.id}`", capitalized(generic_text(row.title)), agents_of(row))
+    cells = (f"`{row.id}`", capitalized(generic_text(row.title)), agents_of(row).replace("*", "\\*"))
     return "| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |\n"
 
 

@@ -33,6 +33,13 @@ def test_every_command_has_help_that_ends_as_a_sentence(path):
     assert first.endswith((".", ":")), first
 
 
+@pytest.mark.parametrize("path", [path for path, command in COMMANDS.items() if isinstance(command, click.Group)])
+def test_no_summary_of_a_command_is_cut_on_a_terminal_of_80_columns(path):
+    done = CliRunner().invoke(main, [*path.split()[1:], "--help"], terminal_width=78)  # click's margin is 2
+    _, summaries = done.output.split("Commands:")
+    assert "..." not in summaries
+
+
 def test_every_option_has_help():
     assert [(path, option.name) for path, option in OPTIONS if not option.help] == []
 
@@ -62,11 +69,11 @@ def test_the_readme_or_the_index_of_the_reference_lists_every_page_of_the_manual
     assert set((ROOT / "docs").rglob("*.md")) - {page.resolve() for page in listed} == set()
 
 
-def test_the_readme_opens_with_the_picture_four_commands_and_how_to_install_and_test():
+def test_the_readme_opens_with_the_picture_the_four_jobs_and_how_to_install_and_test():
     """A screen is 30 lines."""
     screen = "\n".join((ROOT / "README.md").read_text().splitlines()[:30])
-    commands = (f"ha-report {name}" for name in ("status", "collect -f", "show", "share"))
-    places = [screen.index(part) for part in ("docs/page.png", *commands, "pipx install", "make test")]
+    commands = (f"ha-report {name}" for name in ("status", "collect -f", "share", "audit", "show", "analyze"))
+    places = [screen.index(part) for part in ("docs/page.png", *commands, "git clone", "pipx install", "make test")]
     assert places == sorted(places)
 
 

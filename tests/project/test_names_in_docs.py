@@ -10,7 +10,7 @@ from tests.support.paths import ROOT
 FOLDERS = ("ha_report", "collectors", "parsers", "reports", "tests", "tools", "benchmarks", "installers")
 SOURCE_SUFFIXES = {"", ".py", ".sh", ".js", ".j2", ".sql", ".toml"}
 GENERATED = {"checks.md", "commands.md", "messages.md", "rules.md"}
-ON_THE_CODE = ("docs/architecture.md", "docs/dev/code.md")
+ON_THE_CODE = ("docs/architecture.md", "docs/dev/code.md", "docs/dev/files.md")
 PAGES = [
     *(
         ROOT / name
