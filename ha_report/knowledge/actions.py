@@ -82,6 +82,8 @@ _RESUMING_SETTINGS = (
     (Verb.SET_META, "maintenance", "false"),
     (Verb.SET_NODE_ATTRIBUTE, "standby", None),
     (Verb.SET_NODE_ATTRIBUTE, "maintenance", None),
+    (Verb.DELETE_TRANSIENT_ATTRIBUTE, "standby", None),
+    (Verb.DELETE_TRANSIENT_ATTRIBUTE, "maintenance", None),
     (Verb.SET_PROPERTY, "maintenance-mode", "false"),
     (Verb.SET_PROPERTY, "stop-all-resources", "false"),
 )

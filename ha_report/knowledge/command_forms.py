@@ -32,15 +32,15 @@ def forms_of(template: str) -> CommandForms:
     """Read a template."""
     words = _WORD.findall(template) or [""]
     programs = [word for before, word in pairwise(["&&", *words]) if before == "&&"]
-    controls_pacemaker = (
-        words[0] == "systemctl" and set(words[2:]) - {"corosync"} == {"pacemaker"} and words[1] in _UNIT_VERBS
-    )
+    other_units = set(words[2:]) - {"corosync", "corosync-qdevice"}
+    controls_pacemaker = words[0] == "systemctl" and other_units == {"pacemaker"} and words[1] in _UNIT_VERBS
+    corosync = "corosync corosync-qdevice" if "corosync-qdevice" in words else "corosync"
     return CommandForms(
         tool=_tool_of(words[0]),
         needs_systemd=any(program in _SYSTEMD_PROGRAMS for program in programs),
         needs_pacemaker=template.startswith(("pacemakerd ", "journalctl -u pacemaker ")),
         lists_members=template.startswith(("crm_mon ", "crm_node -l")),
-        for_corosync_alone=f"systemctl {words[1]} corosync" if controls_pacemaker else None,
+        for_corosync_alone=f"systemctl {words[1]} {corosync}" if controls_pacemaker else None,
     )
 
 

@@ -8,8 +8,9 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.diagnosis import advice
 from ha_report.knowledge.actions import Action, Verb
-from ha_report.placement.rehearsal.edits import affects_placement, cleared_with, recorded_failures, resource_named
+from ha_report.placement.rehearsal.edits import affects_placement, cleared_with, recorded_failures
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
+from ha_report.placement.settings import resource_named
 from ha_report.plan.starting_state import starting_state
 from ha_report.results.command import Command
 from ha_report.results.step import Step, StepKind, Steps, commands_in, without_void

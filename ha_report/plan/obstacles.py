@@ -7,7 +7,6 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
-from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.causes.probed_causes import start_obstacles
@@ -96,15 +95,6 @@ class Removals:
         elif not self.needs_hands(reason) and (steps := self._remedies(reason)):
             doubt = _DOUBT_BY_KIND.get(reason.kind, Doubt.NONE)
             yield Removal(Procedure(resuming=steps), doubt)
-        if reason.kind in _TRANSIENT_STATES and reason.node:
-            words = {"name": _TRANSIENT_STATES[reason.kind], "node": reason.node}
-            step = Step.run(
-                Phrase(
-                    "{name} is set for {node} until its next reboot. Unless it is still needed, delete it:", **words
-                ),
-                advice.delete_attribute(self._data, reason.node, words["name"]),
-            )
-            yield Removal(Procedure(resuming=(step,)), Doubt.NONE)
 
     def is_advised(self, step: Step) -> bool:
         """Say whether the diagnosis points to what a step changes."""
@@ -216,5 +206,4 @@ def _doubt_of(steps: Steps) -> Doubt:
     return Doubt.COMMANDS if tasks and is_runnable else Doubt.BY_HAND
 
 
-_TRANSIENT_STATES = {"node-standby": "standby", "node-maintenance": "maintenance"}
 _DOUBT_BY_KIND = {"clone-max": Doubt.AGAINST_DESIGN, "health": Doubt.UNKNOWN_CAUSE}

@@ -14,8 +14,9 @@ from ha_report.incidents.client_services import service_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Verb
 from ha_report.placement.cib.values import is_true
-from ha_report.placement.rehearsal.edits import affects_placement, resource_named
+from ha_report.placement.rehearsal.edits import affects_placement, with_side_effects
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
+from ha_report.placement.settings import resource_named
 from ha_report.plan.starting_state import is_in_motion, starting_state
 from ha_report.results.command import Command
 from ha_report.results.step import Outcome, Step, Steps, Transition
@@ -59,7 +60,7 @@ def _is_void(state: SettledCluster, step: Step) -> bool:
 
 
 def _with_possible_interruptions(data: ClusterData, step: Step, before: SettledCluster) -> Step:
-    after = before.after_each(step.actions)
+    after = before.after_each(with_side_effects(step.actions))
     stopped = interrupted_resources(data, before, after) if after else []
     interrupted = _running_among(data, stopped, before)
     if not interrupted:
@@ -110,7 +111,7 @@ def _operations_by_resource(
 def _with_outcome(data: ClusterData, step: Step, before: SettledCluster, after: SettledCluster) -> Step:
     transitions = [*_transitions(data, before, after)]
     if not transitions:
-        return step
+        return _with_possible_interruptions(data, step, before)
     sentences = [*_sentences(transitions)]
     if interrupted := interrupted_resources(data, before, after):
         warning = Phrase("This interrupts {resources}.", resources=listed(collapse_groups(data, interrupted)))

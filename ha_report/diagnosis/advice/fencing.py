@@ -11,6 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, parameters_of, properties_of
 from ha_report.cluster.nodes.fence_devices import fence_devices, host_map
 from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice.exact_settings import where_it_is_set
 from ha_report.diagnosis.advice.nodes import set_property, watch
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.shell_syntax import cluster_command
@@ -244,12 +245,13 @@ def is_online(data: ClusterData, name: str) -> bool:
     return any(state and not re.search("offline|UNCLEAN|pending", state, re.IGNORECASE) for state in states)
 
 
-def enable_fence_device(_data: ClusterData, device: str) -> Command:
+def enable_fence_device(data: ClusterData, device: str) -> Command:
     """Return the command that lets the cluster use a disabled fence device, at once if a node waits to be fenced."""
     warning = Phrase("If a node is waiting to be fenced, this powers it off at once.")
-    return cluster_command(
+    usual = cluster_command(
         f"crm_resource --resource {quote(device)} --meta --delete-parameter target-role",
         Action(Verb.SET_META, device, name="target-role"),
         "powers off",
         warning=warning,
     )
+    return where_it_is_set(data, usual)[0]

@@ -4,9 +4,11 @@ Sources: crm(8); pcs(8); Pacemaker Explained, "Cluster Options"; corosync's vote
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.corosync import has_quorum_device
 from ha_report.cluster.config.lookups import agent_type, configured_resources, known_nodes
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.nodes.membership_changes import name_if_known
@@ -14,6 +16,7 @@ from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_nam
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_template import blanks_of, template_of
+from ha_report.diagnosis.advice.exact_settings import where_it_is_set
 from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking, repairs
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import (
@@ -29,6 +32,9 @@ from ha_report.history.last_state import is_node_up
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import READ, Action, Effect, Place, Verb
 from ha_report.knowledge.row_steps import Shell
+from ha_report.placement.cib.values import is_true
+from ha_report.placement.cib_at_time import latest_cib
+from ha_report.placement.settings import node_values
 from ha_report.results.command import Blank, Command, Where
 from ha_report.results.step import Step
 
@@ -84,7 +90,7 @@ def show_utilization(data: ClusterData) -> Command:
     return cluster_command("crm_simulate --live-check --show-utilization")
 
 
-def copy_corosync_files(_data: ClusterData, source: str, target: str, *, only_key: bool = False) -> Iterator[Step]:
+def copy_corosync_files(data: ClusterData, source: str, target: str, *, only_key: bool = False) -> Iterator[Step]:
     """Yield the steps to copy corosync's key and configuration to another node."""
     yield Step.run(
         Phrase(
@@ -103,7 +109,7 @@ def copy_corosync_files(_data: ClusterData, source: str, target: str, *, only_ke
     )
     yield Step.run(
         Phrase("Start the cluster on {nodes}:", nodes=target),
-        _start_node("systemctl start corosync pacemaker").on(target),
+        _start_units(data, "corosync pacemaker").on(target),
     )
 
 
@@ -133,7 +139,12 @@ def delete_attribute(data: ClusterData, node: str, name: str) -> Command:
     node_option = f" --node {quote(node)}" if has_pacemaker(data, 1, 1, 13) else ""
     run_on = None if node_option else node
     action = Action(Verb.DELETE_TRANSIENT_ATTRIBUTE, node=node, name=name)
-    return cluster_command(f"attrd_updater --delete --name {quote(name)}{node_option}", action).on(run_on)
+    text = f"attrd_updater --delete --name {quote(name)}{node_option}"
+    if name == "standby":
+        # From 4.4 on, crmsh writes it straight to the CIB, and the attribute manager deletes only what it knows.
+        # "off" must not stay, as it would override the next permanent standby.
+        text = f"attrd_updater --update off --name standby{node_option} && {text}"
+    return cluster_command(text, action).on(run_on)
 
 
 def remove_node_entry(_data: ClusterData, node_id: str | None = None) -> tuple[Command, ...]:
@@ -162,7 +173,12 @@ def start_cluster(data: ClusterData) -> Command:
         services = "pacemaker"
     if uses_heartbeat:
         return _start_node("service heartbeat start")
-    return _start_node(f"systemctl start {services}")
+    return _start_units(data, services)
+
+
+def _start_units(data: ClusterData, units: str) -> Command:
+    """Add the daemon of the quorum device, which no other unit starts."""
+    return _start_node(f"systemctl start {units}{' corosync-qdevice' if has_quorum_device(data) else ''}")
 
 
 def stop_cluster(data: ClusterData, node: Where = None) -> Command:
@@ -244,6 +260,19 @@ def node_command(data: ClusterData, verb: str, node: str) -> tuple[Command, ...]
     """Return the commands that change a node ("standby", "unstandby", "maintenance", ...), one for each shell."""
     attribute = verb.removeprefix("un")
     action = Action(Verb.SET_NODE_ATTRIBUTE, node=node, name=attribute, value="on" if verb == attribute else None)
+    commands = where_it_is_set(data, *_permanent_node_commands(data, verb, action))
+    cib = latest_cib(data)
+    permanent, transient = node_values(cib.cluster, action) if cib else (None, None)
+    if transient is None or is_true(transient) == is_true(action.value):
+        return commands
+    deletion = delete_attribute(data, node, attribute)  # a transient value takes precedence
+    if action.value:
+        return *commands, replace(deletion, action=action, effect=commands[0].effect)
+    return (*commands, deletion) if is_true(permanent) else (deletion,)
+
+
+def _permanent_node_commands(data: ClusterData, verb: str, action: Action) -> tuple[Command, ...]:
+    node, attribute = str(action.node), action.name
     effect: Effect = "interrupts" if verb == "standby" else "changes"
     if attribute == "standby" and "crm" in shells(data) and not is_node_up(data, node):
         # From 4.4 on, crmsh skips a node that it cannot reach, and still exits with 0.

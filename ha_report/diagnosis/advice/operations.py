@@ -114,7 +114,9 @@ def _crm_timeout_command(data: ClusterData, resource: str, operation: Configured
     """Return the crmsh command that sets a timeout, or that opens the editor if the operation cannot be addressed."""
     configured = resource_of(data, resource)
     named = [operation.name for operation in configured.operations] if configured else []
-    if operation and named.count(operation.name) == 1 and package_version(data, "crmsh") >= _CRMSH_WITH_SET_OPERATION:
+    # crmsh splits the path at each dot.
+    has_path = "." not in resource and package_version(data, "crmsh") >= _CRMSH_WITH_SET_OPERATION
+    if operation and has_path and named.count(operation.name) == 1:
         return f"crm configure set {quote(f'{resource}.{operation.name}.timeout')} {seconds}s"
     return f"crm configure edit {quote(resource)}"
 

@@ -7,13 +7,24 @@ from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.durations import parse_duration_ms
-from ha_report.cluster.config.lookups import configurations, parameters_of, parents_of, resource_of, states_of
+from ha_report.cluster.config.lookups import (
+    clone_of,
+    configurations,
+    parameters_of,
+    parents_of,
+    resource_and_parents,
+    resource_of,
+    states_of,
+)
+from ha_report.cluster.model.core import TRUE
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice.exact_settings import where_it_is_set
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell, format_options, pcs_command_prefix
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
 from ha_report.knowledge.actions import Action, Effect, Verb
+from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.command import Blank, Command
 from ha_report.results.step import Step
 
@@ -51,7 +62,7 @@ def cleanup(data: ClusterData, resource: str | None, node: str | None) -> Comman
     """
     if resource == "" or (resource is None and not has_pacemaker(data, 1, 1, 14)):
         resource = Blank("RESOURCE")
-    text = f"crm_resource --cleanup{_option('resource', resource)}{_option('node', node)}"
+    text = f"crm_resource --cleanup{_option('resource', resource and _findable(data, resource))}{_option('node', node)}"
     return cluster_command(text, Action(Verb.CLEAR_FAILURES, resource, node or None))
 
 
@@ -71,6 +82,17 @@ def clean_up_step(*commands: Command) -> Step:
     return Step.run(sentence, *dict.fromkeys(commands))
 
 
+def _findable(data: ClusterData, resource: str) -> str:
+    """Return the name to give crm_resource, which does not find a member of a globally unique clone by its id."""
+    clone = clone_of(data, resource)
+    if clone == resource:
+        return resource
+    if (cib := latest_cib(data)) and (instance := cib.cluster.resource(f"{resource}:0")):
+        return clone if instance.unique else resource
+    values = (each.meta.get("globally-unique", "") for each in resource_and_parents(data, resource))
+    return clone if any(value.lower() in TRUE for value in values) else resource
+
+
 def _option(name: str, value: str | None) -> str:
     return f" --{name} {quote(value)}" if value else ""
 
@@ -79,18 +101,20 @@ def reprobe_command(data: ClusterData, resource: str, node: str | None = None) -
     """Return the command that makes the cluster probe a resource again."""
     # Before 1.1.18, --refresh had another meaning, and a clean-up checked everything again.
     option = "refresh" if has_pacemaker(data, 1, 1, 18) else "cleanup"
-    text = f"crm_resource --{option} --resource {quote(resource)}{_option('node', node)}"
+    text = f"crm_resource --{option} --resource {quote(_findable(data, resource))}{_option('node', node)}"
     return cluster_command(text, Action(Verb.REPROBE, resource, node))
 
 
-def locate(_data: ClusterData, resource: str) -> Command:
+def locate(data: ClusterData, resource: str) -> Command:
     """Return the command that shows where the cluster runs a resource."""
-    return cluster_command(f"crm_resource --resource {quote(resource)} --locate", Action(Verb.READ, resource))
+    text = f"crm_resource --resource {quote(_findable(data, resource))} --locate"
+    return cluster_command(text, Action(Verb.READ, resource))
 
 
-def constraints_of(_data: ClusterData, resource: str) -> Command:
+def constraints_of(data: ClusterData, resource: str) -> Command:
     """Return the command that lists the constraints of a resource."""
-    return cluster_command(f"crm_resource --resource {quote(resource)} --constraints", Action(Verb.READ, resource))
+    text = f"crm_resource --resource {quote(_findable(data, resource))} --constraints"
+    return cluster_command(text, Action(Verb.READ, resource))
 
 
 def show_resource(_data: ClusterData, resource: str) -> Command:
@@ -130,7 +154,7 @@ def set_parameter(data: ClusterData, resource: str, name: str, value: str) -> tu
     crm = f"crm resource param {quote(resource)} set {quote(name)} {quote(value)}"
     pcs = f"{pcs_command_prefix(data, 'update', resource)} {format_options({name: value})}"
     action = Action(Verb.SET_PARAMETER, resource, name=name, value=value)
-    return for_each_shell(data, action, crm, pcs, restart_warning(data, resource))
+    return where_it_is_set(data, *for_each_shell(data, action, crm, pcs, restart_warning(data, resource)))
 
 
 def allow_more_time(data: ClusterData, resource: str, name: str, minimum: str, *exceeded: str) -> tuple[Command, ...]:
@@ -151,7 +175,7 @@ def delete_parameter(data: ClusterData, resource: str, name: str) -> tuple[Comma
     crm = f"crm resource param {quote(resource)} delete {quote(name)}"
     pcs = f"{pcs_command_prefix(data, 'update', resource)} {quote(name)}="
     action = Action(Verb.SET_PARAMETER, resource, name=name)
-    return for_each_shell(data, action, crm, pcs, restart_warning(data, resource))
+    return where_it_is_set(data, *for_each_shell(data, action, crm, pcs, restart_warning(data, resource)))
 
 
 def set_meta(
@@ -163,7 +187,7 @@ def set_meta(
     action = Action(Verb.SET_META, resource, name=name, value=value)
     if action.stops and not warning:
         warning = Phrase("This interrupts {resources}.", resources=resource)
-    return for_each_shell(data, action, crm, pcs, warning)
+    return where_it_is_set(data, *for_each_shell(data, action, crm, pcs, warning))
 
 
 def set_clone_meta(data: ClusterData, resource: str, name: str, value: str) -> tuple[Command, ...]:
@@ -235,7 +259,8 @@ def start(data: ClusterData, resource: str) -> tuple[Command, ...]:
     """Return the command that lets the cluster run a disabled resource again."""
     quoted = quote(resource)
     crm_resource = f"crm_resource --resource {quoted} --meta --delete-parameter target-role"
-    return (
+    return where_it_is_set(
+        data,
         _for_shell(
             data,
             Action(Verb.SET_META, resource, name="target-role"),
@@ -251,7 +276,8 @@ def stop(data: ClusterData, resource: str) -> tuple[Command, ...]:
     """Return the command with which the cluster stops a resource on all nodes."""
     quoted = quote(resource)
     crm_resource = f"crm_resource --resource {quoted} --meta --set-parameter target-role --parameter-value Stopped"
-    return (
+    return where_it_is_set(
+        data,
         _for_shell(
             data,
             Action(Verb.SET_META, resource, name="target-role", value="Stopped"),
@@ -267,7 +293,7 @@ def restart(data: ClusterData, resource: str, node: str) -> tuple[Command, ...]:
     """Return the commands with which the cluster restarts a resource that it shows as running on a node."""
     if not has_pacemaker(data, 1, 1, 13):
         return *stop(data, resource), *start(data, resource)
-    text = f"crm_resource --restart --resource {quote(resource)} --node {quote(node)}"
+    text = f"crm_resource --restart --resource {quote(_findable(data, resource))} --node {quote(node)}"
     return (cluster_command(text, Action(Verb.RESTART, resource, node), "interrupts"),)
 
 
@@ -284,9 +310,8 @@ def manage(data: ClusterData, resource: str) -> tuple[Command, ...]:
     if is_fence_device(data, resource):  # there is no "pcs stonith manage"
         return set_meta(data, resource, "is-managed", "true")
     action = Action(Verb.SET_META, resource, name="is-managed", value="true")
-    return for_each_shell(
-        data, action, f"crm resource manage {quote(resource)}", f"pcs resource manage {quote(resource)}"
-    )
+    crm, pcs = f"crm resource manage {quote(resource)}", f"pcs resource manage {quote(resource)}"
+    return where_it_is_set(data, *for_each_shell(data, action, crm, pcs))
 
 
 def set_failure_timeout(data: ClusterData, resource: str | None = None) -> tuple[Command, ...]:

@@ -11,6 +11,8 @@ from ha_report.diagnosis.advice.nodes import node_command, set_property
 from ha_report.diagnosis.advice.resources import manage, set_default, set_meta
 from ha_report.incidents.present_state import present_state
 from ha_report.logs.reader.status_lines import status_line_of
+from ha_report.placement.cib_at_time import latest_cib
+from ha_report.placement.settings import meta_attribute_owner, resource_named
 from ha_report.results.command import Command
 
 
@@ -26,6 +28,12 @@ def holds_on(data: ClusterData, resource: str, node: str | None) -> list[Hold]:
     """Return all that apply to an unmanaged resource, the widest first."""
     holds = [*_cluster_holds(data), *_node_holds(data, node), *_resource_holds(data, resource)]
     return holds or [Hold(Phrase("{name} is not managed", name=resource), manage(data, resource))]
+
+
+def manage_again(data: ClusterData, *resources: str) -> tuple[Command, ...]:
+    """Return the commands that end all holds on resources; a shared setting is changed once."""
+    holds = (hold for resource in resources for hold in holds_on(data, resource, None))
+    return tuple({command.text: command for hold in holds for command in hold.commands}.values())
 
 
 def _cluster_holds(data: ClusterData) -> Iterator[Hold]:
@@ -45,6 +53,20 @@ def _node_holds(data: ClusterData, node: str | None) -> Iterator[Hold]:
 
 
 def _resource_holds(data: ClusterData, resource: str) -> Iterator[Hold]:
+    cib = latest_cib(data)
+    scheduled = resource_named(cib.cluster, resource) if cib else None
+    if scheduled is None:
+        yield from _holds_without_cib(data, resource)
+        return
+    if scheduled.meta.get("maintenance", "").lower() in TRUE:
+        owner = meta_attribute_owner(scheduled, "maintenance")
+        yield Hold(Phrase("{name} is in maintenance", name=owner), set_meta(data, owner, "maintenance", "false"))
+    if scheduled.meta.get("is-managed", "").lower() in FALSE:
+        owner = meta_attribute_owner(scheduled, "is-managed")
+        yield Hold(Phrase("{name} is not managed", name=owner), manage(data, owner))
+
+
+def _holds_without_cib(data: ClusterData, resource: str) -> Iterator[Hold]:
     defaults = next((each.rsc_defaults for each in configurations(data)), {})
     if defaults.get("maintenance", "").lower() in TRUE:
         yield Hold(Phrase("{name} is in maintenance", name=resource), set_default(data, "maintenance", "false"))

@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
+from ha_report.cluster.config.corosync import corosync_settings
 from ha_report.cluster.config.lookups import (
     CLONES,
     agent_type,
@@ -13,11 +14,9 @@ from ha_report.cluster.config.lookups import (
     corosync_node_list,
     known_nodes,
     parents_of,
-    stack_facts,
 )
-from ha_report.cluster.model.configuration import Configuration, ConfiguredResource, StackFacts
+from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
 from ha_report.cluster.model.core import Source, base_name
-from ha_report.cluster.model.node_system import Setting
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
@@ -226,20 +225,6 @@ def allowed_nodes(data: ClusterData, resource: Resource, ignored: tuple[str, ...
     return [node.name for node in nodes if scores.get(node.id, -1) >= 0 and not (needs_full_node and node.is_remote)]
 
 
-@per_cluster
-def corosync_files(data: ClusterData, field: str) -> dict[str | None, dict[str, Setting]]:
-    """Return for each node the newest "settings" of corosync.conf, or those that corosync has "loaded"."""
-    files = ((file.node, file.facts) for file in data.facts if isinstance(file.facts, StackFacts))
-    return {node: {row.name: row for row in rows} for node, facts in files if (rows := getattr(facts, field))}
-
-
-@per_cluster
-def corosync_settings(data: ClusterData) -> dict[str, Setting]:
-    """Return the settings that corosync runs with, else those of its file; empty if neither is known."""
-    loaded = (rows for rows in corosync_files(data, "loaded").values() if "totem.version" in rows)
-    return next(loaded, None) or max(corosync_files(data, "settings").values(), key=len, default={})
-
-
 def corosync_number(data: ClusterData, name: str) -> int | None:
     """Return a setting of corosync that is a number."""
     setting = corosync_settings(data).get(name)
@@ -256,12 +241,6 @@ def node_count(data: ClusterData) -> int:
     """Return the number of nodes that have a vote."""
     numbers = {name.split(".")[2] for name in corosync_settings(data) if name.startswith("nodelist.node.")}
     return len(numbers) or len(full_nodes(data))
-
-
-def has_quorum_device(data: ClusterData) -> bool:
-    """Say whether any file shows a quorum device."""
-    has_votes = any(facts.device_votes is not None for facts in stack_facts(data))
-    return has_votes or "quorum.device.model" in corosync_settings(data)
 
 
 def token_ms(data: ClusterData) -> int | None:

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.corosync import corosync_files, corosync_settings, has_quorum_device
 from ha_report.cluster.config.lookups import corosync_node_list, properties_of, property_source
 from ha_report.cluster.model.node_system import Setting
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
@@ -22,13 +23,10 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat, is_suse
 from ha_report.diagnosis.checks.cluster import (
     TWO_NODES,
-    corosync_files,
     corosync_number,
-    corosync_settings,
     corosync_source,
     format_values_by_node,
     full_nodes,
-    has_quorum_device,
     is_configuration_complete,
     needs_configuration,
     node_count,

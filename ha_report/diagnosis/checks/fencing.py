@@ -1,6 +1,7 @@
 """Checks of fencing."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.corosync import has_quorum_device
 from ha_report.cluster.config.lookups import (
     agent_type,
     fencing_option,
@@ -40,7 +41,6 @@ from ha_report.diagnosis.checks.cluster import (
     corosync_number,
     devices,
     full_nodes,
-    has_quorum_device,
     instances_of,
     is_configuration_complete,
     needs_configuration,

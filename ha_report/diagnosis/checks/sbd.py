@@ -4,6 +4,7 @@ import re
 from collections import defaultdict
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.corosync import corosync_settings, has_quorum_device
 from ha_report.cluster.config.lookups import (
     agent_type,
     fencing_option,
@@ -19,13 +20,11 @@ from ha_report.diagnosis.advice import cluster_daemons, fence_devices, set_param
 from ha_report.diagnosis.checks.cluster import (
     TWO_NODES,
     corosync_number,
-    corosync_settings,
     corosync_source,
     devices,
     format_seconds,
     format_values_by_node,
     full_nodes,
-    has_quorum_device,
     is_configuration_complete,
     node_count,
     resources_with_agent,

@@ -14,7 +14,7 @@ from ha_report.placement.cib.elements import add_settings
 from ha_report.placement.cib.operations import configured_operation, interval_of
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib.rules import RuleInput
-from ha_report.placement.cib.values import milliseconds
+from ha_report.placement.cib.values import ATTRIBUTE_ESCAPES, milliseconds
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource
 
@@ -91,12 +91,6 @@ def _timeout_ms(cluster: ClusterModel, operation: Element | None, rule_input: Ru
     return _DEFAULT_TIMEOUT_MS
 
 
-# As libxml2 writes an attribute.  xml.sax.saxutils would load half of the standard library.
-_ESCAPES = str.maketrans(
-    {"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "\n": "&#10;", "\t": "&#9;", "\r": "&#13;"}
-)
-
-
 def _digest(parameters: Mapping[str, str]) -> str:
-    pairs = "".join(f' {name}="{parameters[name].translate(_ESCAPES)}"' for name in sorted(parameters))
+    pairs = "".join(f' {name}="{parameters[name].translate(ATTRIBUTE_ESCAPES)}"' for name in sorted(parameters))
     return hashlib.md5(f" <parameters{pairs}/>\n".encode(), usedforsecurity=False).hexdigest()

@@ -36,11 +36,14 @@ class IndexedCib:
         """Index the elements of a CIB."""
         self.root = root
         self._by_id: dict[tuple[str, str], Element] = {}
+        self._references: set[str] = set()
         waiting = [root]
         while waiting:
             element = waiting.pop()
             if "id" in element.attrib and element.tag != "node_state":
                 self._by_id.setdefault((element.tag, element.attrib["id"]), element)
+            elif "id-ref" in element.attrib:
+                self._references.add(element.attrib["id-ref"])
             if element.tag != "lrm":  # nothing refers to the history
                 waiting += element.children
 
@@ -49,6 +52,14 @@ class IndexedCib:
         document = copy(self)
         document.root = root
         return document
+
+    def find(self, tag: str, identifier: str | None) -> Element | None:
+        """Return the element with a tag and an id."""
+        return self._by_id.get((tag, identifier or ""))
+
+    def is_referenced(self, element: Element) -> bool:
+        """Say whether an id-ref leads to an element."""
+        return element.attrib.get("id") in self._references
 
     def resolved(self, element: Element) -> Element | None:
         """Return the target of an element's id-ref, or the element itself if it has none."""
@@ -122,4 +133,4 @@ def _add_pairs(values: dict[str, str], parent: Element, document: IndexedCib) ->
         if value.lower() == "#default":
             values.pop(name, None)
         elif name not in values:
-            values[name] = CibValue(value, pair.line)
+            values[name] = CibValue(value, pair.line, pair)

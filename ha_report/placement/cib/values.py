@@ -16,8 +16,14 @@ from ha_report.common.safe_regex import lazy_compile
 if TYPE_CHECKING:
     from typing_extensions import Self
 
+    from ha_report.cluster.config.cib_tree import Element
+
 INFINITY = 1_000_000
 MAX_INSTANCES = 1000  # of a clone or bundle: each is an object, and people write 1000000 for "on all nodes"
+# As libxml2 writes an attribute.  xml.sax.saxutils would load half of the standard library.
+ATTRIBUTE_ESCAPES = str.maketrans(
+    {"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "\n": "&#10;", "\t": "&#9;", "\r": "&#13;"}
+)
 
 _TRUE = frozenset({"true", "on", "yes", "y", "1"})
 _FALSE = frozenset({"false", "off", "no", "n", "0"})
@@ -30,21 +36,27 @@ _DIGITS = lazy_compile(r"(\d+)")
 
 
 class CibValue(str):
-    """The value of an option or attribute, which knows its line in the CIB."""
+    """The value of an option or attribute, which knows its line and its nvpair in the CIB."""
 
-    __slots__ = ("line",)
+    __slots__ = ("line", "pair")
     line: int
+    pair: Element | None
 
-    def __new__(cls, text: str, line: int) -> Self:
+    def __new__(cls, text: str, line: int, pair: Element | None = None) -> Self:
         """Create a value that was read from `line`."""
         value = str.__new__(cls, text)
-        value.line = line
+        value.line, value.pair = line, pair
         return value
 
 
 def line_of(value: str | None) -> int | None:
     """Return the CIB line of a value; None if it was not read from a file."""
     return value.line if isinstance(value, CibValue) else None
+
+
+def pair_of(value: str | None) -> Element | None:
+    """Return the nvpair from which a value was read, if any."""
+    return value.pair if isinstance(value, CibValue) else None
 
 
 def is_true(text: str | None) -> bool:

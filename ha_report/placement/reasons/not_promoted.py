@@ -14,7 +14,7 @@ from ha_report.placement.model import Node, Resource, Role, with_ancestors
 from ha_report.placement.reasons.banned_from_node import rule_reasons
 from ha_report.placement.reasons.dependencies import waiting_reason
 from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id, format_score
-from ha_report.placement.reasons.stopped_everywhere import meta_attribute_owner
+from ha_report.placement.settings import meta_attribute_owner
 
 
 def promotion_reasons(
@@ -28,7 +28,7 @@ def promotion_reasons(
         text = Phrase(
             "{resource} is configured not to be promoted (target-role={role})", resource=name, role=str(target)
         )
-        ancestor = configured_id(meta_attribute_owner(resource, "target-role"))
+        ancestor = meta_attribute_owner(resource, "target-role")
         yield Reason("not-to-be-promoted", text, line_of(target), resource=ancestor, name="target-role")
     banned = list(_promotion_ban_reasons(placement, resource, node))
     yield from banned

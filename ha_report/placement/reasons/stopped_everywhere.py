@@ -10,6 +10,7 @@ from ha_report.placement.cib.values import is_true, line_of
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Ban, Resource, ResourceKind, Role, with_ancestors
 from ha_report.placement.reasons.reason import Reason, configured_id, fill_placeholders
+from ha_report.placement.settings import meta_attribute_owner
 
 
 def setting_reasons(cluster: ClusterModel, resource: Resource) -> Iterator[Reason]:
@@ -25,17 +26,10 @@ def setting_reasons(cluster: ClusterModel, resource: Resource) -> Iterator[Reaso
     yield from _failure_reasons(resource)
 
 
-def meta_attribute_owner(resource: Resource, name: str) -> Resource:
-    """Return the resource, or its group or clone, on which the meta attribute `name` is set."""
-    lines = ((ancestor, line_of(ancestor.meta.get(name))) for ancestor in with_ancestors(resource))
-    inheriting = [ancestor for ancestor, line in lines if line is not None and line == line_of(resource.meta.get(name))]
-    return inheriting[-1] if inheriting else resource
-
-
 def _disabled_reasons(resource: Resource) -> Iterator[Reason]:
     value = resource.meta.get("target-role")
     if role_of(value) == Role.STOPPED:
-        name = configured_id(meta_attribute_owner(resource, "target-role"))
+        name = meta_attribute_owner(resource, "target-role")
         text = Phrase("{resource} is disabled (target-role=Stopped)", resource=name)
         yield Reason("disabled", text, line_of(value), resource=name)
 
@@ -58,11 +52,11 @@ def _unmanaged_reasons(cluster: ClusterModel, resource: Resource) -> Iterator[Re
     if is_on(cluster.options, "maintenance-mode"):
         return
     if is_true(meta.get("maintenance")):
-        name = configured_id(meta_attribute_owner(resource, "maintenance"))
+        name = meta_attribute_owner(resource, "maintenance")
         text = Phrase("{resource} is in maintenance: the cluster neither starts nor stops it", resource=name)
         yield Reason("resource-maintenance", text, line_of(meta.get("maintenance")), resource=name, name="maintenance")
     elif "is-managed" in meta and meta["is-managed"].lower() != "default" and not is_true(meta["is-managed"]):
-        name = configured_id(meta_attribute_owner(resource, "is-managed"))
+        name = meta_attribute_owner(resource, "is-managed")
         text = Phrase("{resource} is not managed: the cluster neither starts nor stops it", resource=name)
         yield Reason("unmanaged", text, line_of(meta.get("is-managed")), resource=name, name="is-managed")
 

@@ -3,7 +3,7 @@
 Sources: cleanup() in tools/crm_resource.c, and tools/crm_resource_ban.c, of Pacemaker.
 """
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from operator import is_
 
 from ha_report.cluster.config.cib_tree import Element
@@ -14,7 +14,8 @@ from ha_report.placement.cib.fail_counts import FAILURE_ATTRIBUTE, expected_rc
 from ha_report.placement.cib.resources import KINDS
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cluster_model import ClusterModel
-from ha_report.placement.model import Node, Resource, Role
+from ha_report.placement.model import Node, Role
+from ha_report.placement.settings import PairChange, overriding_members, pair_change, resource_named
 from ha_report.placement.what_if import (
     NO_LINE,
     ONLINE,
@@ -47,9 +48,14 @@ def affects_placement(action: Action) -> bool:
     return action.verb not in _VERBS_WITHOUT_PLACEMENT
 
 
-def resource_named(cluster: ClusterModel, name: str | None) -> Resource | None:
-    """Return a resource; of one in a clone, the first instance."""
-    return cluster.resource(name) or cluster.resource(f"{name}:0")
+def with_side_effects(actions: Iterable[Action]) -> list[Action]:
+    """Add what may follow from actions: the scheduler clears the failures of a resource whose parameters change."""
+    followed = []
+    for action in actions:
+        followed.append(action)
+        if action.verb is Verb.SET_PARAMETER:
+            followed.append(Action(Verb.CLEAR_FAILURES, action.resource))
+    return followed
 
 
 def recorded_failures(cluster: ClusterModel) -> Iterator[tuple[str, str]]:
@@ -182,7 +188,21 @@ def _move_in_group(root: Element, _cluster: ClusterModel, action: Action) -> Ele
     return _rewritten(root, lambda element: element.tag == "group", reordered)
 
 
-def _set_meta(root: Element, _cluster: ClusterModel, action: Action) -> Element:
+def _with_changed_pair(root: Element, change: PairChange) -> Element:
+    if change.pair.attrib["value"] == change.value:
+        return root
+    is_pair = _having(("nvpair",), "id", change.pair.attrib["id"])
+    return _rewritten(root, is_pair, lambda pair: None if change.value is None else copy_with(pair, value=change.value))
+
+
+def _set_meta(root: Element, cluster: ClusterModel, action: Action) -> Element:
+    for member in overriding_members(cluster, action):
+        root = _with_own_meta(root, action._replace(resource=member, value=None))
+    change = pair_change(cluster, action)
+    return _with_changed_pair(root, change) if change else _with_own_meta(root, action)
+
+
+def _with_own_meta(root: Element, action: Action) -> Element:
     is_resource = _having(KINDS, "id", action.resource)
     return _rewritten(root, is_resource, lambda resource: _with_setting(resource, "meta_attributes", action))
 
@@ -192,7 +212,11 @@ def _set_property(root: Element, _cluster: ClusterModel, action: Action) -> Elem
     return copy_with_change_at(root, path, lambda old: _with_setting(old, "cluster_property_set", action))
 
 
-def _set_node_attribute(root: Element, _cluster: ClusterModel, action: Action) -> Element:
+def _set_node_attribute(root: Element, cluster: ClusterModel, action: Action) -> Element:
+    if action.value is not None:  # its commands delete a transient value, which would take precedence
+        root = _delete_transient_attribute(root, cluster, action)
+    if change := pair_change(cluster, action):
+        return _with_changed_pair(root, change)
     is_node = _having(("node",), "uname", action.node)
     return _rewritten(root, is_node, lambda node: _with_setting(node, "instance_attributes", action))
 

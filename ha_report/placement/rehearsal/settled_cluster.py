@@ -17,7 +17,8 @@ from ha_report.placement.cib_at_time import scheduled
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Order, Resource, ResourceKind, Role
 from ha_report.placement.reasons.reason import SchedulerResult, configured_id
-from ha_report.placement.rehearsal.edits import edited, resource_named
+from ha_report.placement.rehearsal.edits import edited
+from ha_report.placement.settings import resource_named
 from ha_report.placement.what_if import map_node_state, with_results
 
 _MAX_TRANSITIONS = 6  # a guest node, a promotion and its dependents each take another

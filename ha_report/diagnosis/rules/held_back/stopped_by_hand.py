@@ -18,8 +18,8 @@ from ha_report.cluster.model.core import FALSE, RUNNING, Evidence, ResourceState
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import manage, start, watch
-from ha_report.diagnosis.advice.unmanaged import holds_on
+from ha_report.diagnosis.advice import start, watch
+from ha_report.diagnosis.advice.unmanaged import manage_again
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import running_clause
@@ -86,7 +86,9 @@ def _unmanaged_setting(data: ClusterData, holder: str, evidence: tuple[Evidence,
         is_disabled=False,
         why=Phrase("{resource} is not managed (is-managed=false, or maintenance)", resource=holder),
         evidence=evidence,
-        remedy=(Step.run(Phrase("Let the cluster manage {resource} again:", resource=holder), *manage(data, holder)),),
+        remedy=(
+            Step.run(Phrase("Let the cluster manage {resource} again:", resource=holder), *manage_again(data, holder)),
+        ),
     )
 
 
@@ -142,9 +144,7 @@ def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
                     " service that has failed in the meantime is recovered:",
                     resources=listed(names),
                 ),
-                *dict.fromkeys(
-                    command for name in names for hold in holds_on(data, name, None) for command in hold.commands
-                ),
+                *manage_again(data, *names),
             ),
             Step(
                 Phrase(
