@@ -25,7 +25,7 @@ from ha_report.incidents.account.fault import (
 )
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, LinkRole, explained_by, link_of
 from ha_report.incidents.account.trouble_roles import TroubleRoles, silent_nodes
-from ha_report.incidents.model import Incident
+from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.results.finding import Finding, Topic
 from ha_report.wording.failure_reasons import with_fatal_signal
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar, statement_of
@@ -208,9 +208,10 @@ def _with_unnoticed_time(data: ClusterData, incident: Incident, link: AccountLin
 
 def stop_link(incident: Incident, role: LinkRole) -> AccountLink:
     """Return the link for the outage itself, where nothing failed."""
-    outage = incident.outages[0]
-    stopped = group_similar(fact._replace(end=None) for fact in outage.facts)[0]
-    return link_of(role, outage.begin, describe_start(stopped, None), stopped)
+    # A resource that was deleted has stopped, but has no outage.
+    stop: ServiceOutage | Incident = incident.outages[0] if incident.outages else incident
+    stopped = group_similar(fact._replace(end=None) for fact in stop.facts)[0]
+    return link_of(role, stop.begin, describe_start(stopped, None), stopped)
 
 
 def _trouble_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
