@@ -1,0 +1,20 @@
+"""Runs all checks on a report."""
+
+from benchmarks.proofread.times import time_flaws
+from benchmarks.proofread.wording import wording_flaws
+from ha_report.cluster.cluster_data import ClusterData
+from reports.content.report_data import Report
+from reports.terminal import default_view
+from reports.terminal.style import Terminal
+from reports.text.control_characters import one_line
+
+_UNWRAPPED = Terminal(width=2000)
+
+
+def flaws_of(data: ClusterData, report: Report) -> dict[str, str]:
+    """Return an example of each kind of flaw in a complete report."""
+    screen = "\n".join(default_view.lines(report, _UNWRAPPED))
+    lines = screen.partition("\n\n")[2].splitlines()
+    causes = (one_line(block.headline.text) for block in report.in_local_time.answer.blocks)
+    headlines = [lines[0], *(next((line.strip() for line in lines if cause in line), cause) for cause in causes)]
+    return wording_flaws(screen, headlines, is_bundle=bool(data.manifests)) | time_flaws(data, report)
