@@ -20,7 +20,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from installers import system_package
 from installers.portable.tarball import build_tarball
-from installers.programs import ROOT, run
+from installers.programs import ROOT, locked_versions, require_locked, run
 from installers.web.page import build_page
 
 SYSTEM_PYTHON = "/usr/bin/python3"  # that a Debian or RPM package is for
@@ -74,10 +74,16 @@ class Builder:
         return build_page(self.built_wheel, self.version, self.scratch / "web", self.dist)
 
     def wheels(self, python: str) -> Path:
-        """Return a folder with all wheels that an interpreter needs."""
+        """Return a folder with all wheels that an interpreter needs, as the lock pins them."""
         folder = self.scratch / f"wheels-{version_of(python)}"
         if not folder.exists():
-            pip(python, "download", "--only-binary", ":all:", "--dest", folder, f"{self.built_wheel}[fast]")
+            constraints = self.scratch / "constraints.txt"
+            constraints.write_text(locked_versions())
+            pinned = ("--only-binary", ":all:", "--constraint", constraints)
+            pip(python, "download", *pinned, "--dest", folder, f"{self.built_wheel}[fast]")
+            for wheel in folder.iterdir():
+                if wheel.name != self.built_wheel.name:
+                    require_locked(wheel)
         return folder
 
     def site(self, python: str, name: str, without: set[str]) -> Path:

@@ -1,11 +1,13 @@
 """Runs the programs that builds need."""
 
+import hashlib
 import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
+LOCK = ROOT / "requirements-dev.txt"
 
 
 def run(*command: object) -> None:
@@ -31,9 +33,21 @@ def install_locked(requirement: str, python_version: str, site: Path) -> None:
     run(
         sys.executable, "-m", "uv", "pip", "install", *options, "--target", site, "--python", sys.executable,
         "--python-version", python_version, "--python-platform", "x86_64-manylinux_2_28", "--only-binary", ":all:",
-        "--link-mode", "copy", "--constraint", ROOT / "requirements-dev.txt", requirement,
+        "--link-mode", "copy", "--constraint", LOCK, requirement,
     )  # fmt: skip
     remove(site, "bin", ".lock", "*.dist-info/direct_url.json", "*.dist-info/uv_*.json")
+
+
+def locked_versions() -> str:
+    """Return the lock as constraints for pip, without the hashes: with any, pip demands one for our own wheel, too."""
+    lines = LOCK.read_text().splitlines()
+    return "\n".join(line.removesuffix(" \\") for line in lines if "--hash=" not in line)
+
+
+def require_locked(wheel: Path) -> None:
+    """End the build unless the lock has the hash of a wheel."""
+    if hashlib.sha256(wheel.read_bytes()).hexdigest() not in LOCK.read_text():
+        sys.exit(f"{LOCK.name} does not have the SHA-256 of {wheel.name}.")
 
 
 def remove(folder: Path, *patterns: str) -> None:

@@ -7,8 +7,13 @@ has comes from there; the rest, which is compiled, is for the distribution's own
 from __future__ import annotations
 
 import gzip
+import hashlib
+import os
+import re
 import shutil
 import subprocess
+import time
+from email.utils import formatdate
 from pathlib import Path
 from typing import NamedTuple
 
@@ -16,11 +21,17 @@ from click.shell_completion import get_completion_class
 
 from ha_report.commands.main import main
 from installers.man_pages import man_pages
+from installers.programs import ROOT
 
 LIBRARY = Path("usr/lib/ha-report")
+DEBIAN_FILES = Path(__file__).with_name("debian")
+MAINTAINER = "The developers of ha-report <ha-report@localhost>"
 # Python packages that come from the distribution, and what it calls them; tzdata is also a package of its own there.
 FROM_DISTRIBUTION = {"click", "jinja2", "markupsafe", "python-dateutil", "pyyaml", "six", "tzdata"}
 DEBIAN_DEPENDS = (
+    "libc6 (>= 2.28)",  # this and the next two are for the compiled modules
+    "libgcc-s1",
+    "libstdc++6",
     "python3-click (>= 8.1)",
     "python3-dateutil (>= 2.8.2)",
     "python3-jinja2 (>= 3.1)",
@@ -58,7 +69,7 @@ CONTROL = """\
 Package: ha-report
 Version: {version}
 Architecture: {architecture}
-Maintainer: The developers of ha-report <ha-report@localhost>
+Maintainer: {maintainer}
 Section: admin
 Priority: optional
 Depends: python3 (>= {python}~), python3 (<< {next_python}~), {depends}
@@ -66,6 +77,13 @@ Recommends: openssh-client
 Installed-Size: {kilobytes}
 Description: {summary}
 {text}
+"""
+CHANGELOG = """\
+ha-report ({version}) unstable; urgency=medium
+
+  * See NEWS.gz for the changes.
+
+ -- {maintainer}  {date}
 """
 # Python and Jinja2 keep what they compiled beside the sources; py3compile(1) is Debian's tool for the former.
 FORGET = "find /usr/lib/ha-report -name __pycache__ -prune -exec rm -rf {} +\n"
@@ -108,6 +126,15 @@ class Package(NamedTuple):
     version: str
     python: str  # the distribution's, such as 3.11
 
+    @property
+    def sortable_version(self) -> str:
+        """The version for dpkg and rpm, which sort only what follows a tilde before the release: 1.0~rc1.
+
+        File names keep the plain version, as GitHub renames a release's files that have special characters.
+        """
+        public, plus, local = self.version.partition("+")
+        return re.sub(r"(a|b|rc)(?=\d)", r"~\1", public).replace(".dev", "~~dev") + plus + local
+
 
 def tree(site: Path, root: Path) -> Path:
     """Put the program, its manual pages and the completions of shells at their places below `root`."""
@@ -138,20 +165,45 @@ def write(path: Path, content: str | bytes, mode: int = 0o644) -> None:
 
 def build_deb(files: Path, package: Package, dist: Path) -> Path:
     """Build the package for Debian; deb(5), deb-control(5)."""
+    files = Path(shutil.copytree(files, files.with_name("deb-tree")))
+    _add_debian_documents(files, package)
     architecture = output("dpkg", "--print-architecture")
     major, minor = map(int, package.python.split("."))
     control = CONTROL.format(
-        version=package.version, architecture=architecture, python=package.python, next_python=f"{major}.{minor + 1}",
+        version=package.sortable_version, maintainer=MAINTAINER, architecture=architecture,
+        python=package.python, next_python=f"{major}.{minor + 1}",
         depends=", ".join(DEBIAN_DEPENDS), summary=SUMMARY, text="".join(f" {line}\n" for line in TEXT.splitlines()).rstrip("\n"),
         kilobytes=sum(path.stat().st_size for path in files.rglob("*") if path.is_file()) >> 10,
     )  # fmt: skip
+    write(files / "DEBIAN/md5sums", _md5sums(files))
     write(files / "DEBIAN/control", control)
     write(files / "DEBIAN/postinst", POSTINST, 0o755)
     write(files / "DEBIAN/prerm", PRERM, 0o755)
+    for folder in filter(Path.is_dir, files.rglob("*")):
+        folder.chmod(0o755)
     product = dist / f"ha-report_{package.version}_{architecture}.deb"
     output("dpkg-deb", "--root-owner-group", "--build", files, product)
-    shutil.rmtree(files / "DEBIAN")
     return product
+
+
+def _add_debian_documents(files: Path, package: Package) -> None:
+    """Add what chapter 12 of Debian's policy asks for, and the reasons for our exceptions to that policy."""
+    folder = files / "usr/share/doc/ha-report"
+    date = formatdate(float(os.environ.get("SOURCE_DATE_EPOCH") or time.time()))
+    changelog = CHANGELOG.format(version=package.sortable_version, maintainer=MAINTAINER, date=date)
+    write(folder / "changelog.gz", gzip.compress(changelog.encode(), mtime=0))
+    write(folder / "NEWS.gz", gzip.compress((ROOT / "CHANGELOG.md").read_bytes(), mtime=0))
+    write(folder / "copyright", (DEBIAN_FILES / "copyright").read_bytes())
+    write(files / "usr/share/lintian/overrides/ha-report", (DEBIAN_FILES / "lintian-overrides").read_bytes())
+
+
+def _md5sums(files: Path) -> str:
+    """Return the checksums that `dpkg --verify` compares; deb-md5sums(5)."""
+    return "".join(
+        f"{hashlib.md5(path.read_bytes(), usedforsecurity=False).hexdigest()}  {path.relative_to(files)}\n"
+        for path in sorted(files.rglob("*"))
+        if path.is_file()
+    )
 
 
 def build_rpm(files: Path, package: Package, dist: Path) -> Path:
@@ -164,14 +216,15 @@ def build_rpm(files: Path, package: Package, dist: Path) -> Path:
     write(
         spec,
         SPEC.format(
-            version=package.version, python=package.python, summary=SUMMARY, text=TEXT, tree=files, forget=FORGET,
+            version=package.sortable_version, python=package.python, summary=SUMMARY, text=TEXT, tree=files, forget=FORGET,
             requires="\n".join(f"Requires: {name}" for name in RPM_REQUIRES), files="\n".join(places),
         ),
     )  # fmt: skip
     folder = files.with_name("rpm")
     output("rpmbuild", "-bb", "--define", f"_topdir {folder}", "--define", f"_rpmdir {folder}", spec)
     [built] = folder.rglob("*.rpm")
-    return Path(shutil.move(built, dist / built.name))  # the temporary directory may be on another file system
+    product = dist / built.name.replace(package.sortable_version, package.version)
+    return Path(shutil.move(built, product))  # the temporary directory may be on another file system
 
 
 def output(*command: object) -> str:

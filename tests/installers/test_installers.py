@@ -1,9 +1,11 @@
 """Each way to install ha-report gives a program that works in an environment without anything else."""
 
 import os
+import re
 import shutil
 import subprocess
 import sys
+from importlib.metadata import distributions
 from pathlib import Path
 
 import pytest
@@ -44,7 +46,7 @@ def products(repository, tmp_path_factory):
     folder = tmp_path_factory.mktemp("products")
     wanted = ["wheelhouse", "pyz", "deb", *(["rpm"] if shutil.which("rpmbuild") else [])]
     run(sys.executable, "-m", "installers.build", "--into", folder, *wanted, cwd=repository,
-        environment=os.environ | {"DPKG_DEB_COMPRESSOR_TYPE": "none"})  # fmt: skip
+        environment=os.environ | {"DPKG_DEB_COMPRESSOR_TYPE": "gzip", "DPKG_DEB_COMPRESSOR_LEVEL": "1"})  # fmt: skip
     return folder
 
 
@@ -124,6 +126,7 @@ cd /tmp
 export DEBIAN_FRONTEND=noninteractive
 apt-get install --quiet --yes --no-install-recommends ./*.deb
 clean() { env -i HOME=/tmp PATH=/usr/bin:/bin LANG=C.UTF-8 "$@"; }
+[ -z "$(dpkg --verify ha-report | grep /usr/lib/)" ]
 clean ha-report --version
 clean ha-report demo
 clean ha-report analyze nic -o given
@@ -147,11 +150,27 @@ def test_the_debian_package_installs_runs_and_uninstalls(products, tmp_path):
     run("unshare", "--mount", "--propagation", "private", "sh", "-c", IN_A_SYSTEM_OF_ITS_OWN, "sh", *arguments)
 
 
+@pytest.mark.skipif(not shutil.which("lintian"), reason="lintian checks the package for Debian")
+def test_lintian_finds_no_error_in_the_debian_package(products):
+    [package] = products.glob("*.deb")
+    run("lintian", "--fail-on", "error", package)
+
+
+def test_the_libraries_in_the_debian_package_have_the_versions_of_the_lock(products, tmp_path):
+    [package] = products.glob("*.deb")
+    run("dpkg-deb", "--extract", package, tmp_path)
+    included = distributions(path=[str(tmp_path / "usr/lib/ha-report")])
+    pins = {f"{re.sub('[._]', '-', each.name)}=={each.version}" for each in included if each.name != "ha-report"}
+    assert pins
+    assert pins <= set((ROOT / "requirements-dev.txt").read_text().split())
+
+
 @pytest.mark.skipif(not shutil.which("rpmbuild"), reason="rpmbuild builds the package for RPM")
 def test_the_package_for_rpm_has_the_same_files(products, tmp_path):
     """It is installed on distributions with RPM, of which this is none."""
     [deb], [rpm] = products.glob("*.deb"), products.glob("*.rpm")
     run("dpkg-deb", "--extract", deb, tmp_path)
+    shutil.rmtree(tmp_path / "usr/share/doc")  # what Debian's policy asks for
     files = {f"/{path.relative_to(tmp_path)}" for path in tmp_path.rglob("*") if path.is_file() and path.suffix}
     assert files <= set(run("rpm", "--query", "--list", "--package", rpm).splitlines())
     assert "python(abi) = 3." in run("rpm", "--query", "--requires", "--package", rpm)

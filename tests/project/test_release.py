@@ -2,12 +2,14 @@
 
 import shutil
 import subprocess
+from itertools import pairwise
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import pytest
 
 from installers import system_package
+from installers.programs import require_locked
 from tests.support.paths import ROOT
 
 PACKAGES = (
@@ -63,3 +65,29 @@ def test_the_rpm_reaches_a_checkout_on_another_file_system_as_in_a_container(tmp
     files = system_package.tree(tmp_path / "site", tmp_path / "tree")
     with TemporaryDirectory(dir="/dev/shm") as dist:
         assert system_package.build_rpm(files, system_package.Package("1.2.0", "3.12"), Path(dist)).is_file()
+
+
+@pytest.mark.skipif(not (shutil.which("dpkg") and shutil.which("rpm")), reason="dpkg and rpm compare the versions")
+def test_dpkg_and_rpm_sort_versions_as_python_does():
+    ascending = "1.2.0.dev1 1.2.0a1 1.2.0rc1 1.2.0rc1.post3+ga1b2 1.2.0rc2 1.2.0 1.2.0.post1+gb2 1.2.1rc1".split()
+    for older, newer in pairwise(system_package.Package(version, "3.12").sortable_version for version in ascending):
+        subprocess.run(["dpkg", "--compare-versions", older, "lt", newer], check=True)
+        assert system_package.output("rpm", "--eval", f'%{{lua:print(rpm.vercmp("{older}", "{newer}"))}}') == "-1"
+
+
+@pytest.mark.installers
+@pytest.mark.skipif(not shutil.which("rpmbuild"), reason="rpmbuild builds the package for RPM")
+def test_a_candidate_has_a_tilde_in_its_packages_but_not_in_their_names(tmp_path):
+    (tmp_path / "site").mkdir()
+    files = system_package.tree(tmp_path / "site", tmp_path / "tree")
+    candidate = system_package.Package("1.2.0rc1", "3.12")
+    deb, rpm = (build(files, candidate, tmp_path) for build in (system_package.build_deb, system_package.build_rpm))
+    assert system_package.output("dpkg-deb", "--field", deb, "Version") == "1.2.0~rc1"
+    assert system_package.output("rpm", "--query", "--queryformat", "%{VERSION}", "--package", rpm) == "1.2.0~rc1"
+    assert deb.name.startswith("ha-report_1.2.0rc1_")
+    assert rpm.name.startswith("ha-report-1.2.0rc1-")
+
+
+def test_a_wheel_that_the_lock_does_not_know_stops_the_build(dist):
+    with pytest.raises(SystemExit, match="does not have the SHA-256"):
+        require_locked(dist / PACKAGES[0])

@@ -5,7 +5,7 @@ import sys
 from tests.plugins.suites import OUTSIDE_FOLDERS, PACKAGES, SUITES
 from tests.support.paths import SHARED, programs_missing
 
-PROGRAMS = "busybox gcc git groff jq npm pdftotext rpmbuild sar strip".split()
+PROGRAMS = "busybox gcc git groff jq lintian npm pdftotext rpmbuild sar strip".split()
 
 
 def main():
