@@ -2,11 +2,13 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from itertools import islice
 from typing import NamedTuple
 
-from ha_report.answer.headline import headline_of, headline_on
+from ha_report.answer.headline import finding_on_fault, headline_of, headline_on
 from ha_report.answer.outage_names import service_name
 from ha_report.answer.past_outages import recovered_lines
+from ha_report.answer.present_obstacle import present_obstacle
 from ha_report.answer.state_lines import outage_lines
 from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
@@ -20,12 +22,17 @@ from ha_report.results.step import Purpose, Step
 from reports.summary.answer_data import Answer, Block, Headline, RelatedTrouble
 
 _OUT_OF_SERVICE = ("down", "not promoted")
+_MAX_WITH_CLUES = 3  # each takes a search of the logs
 
 
 class _DownService(NamedTuple):
     name: str
     outages: Sequence[Outage]
-    resources: frozenset[str]  # those that are down
+    resources: frozenset[str]  # those that are down, or may be
+
+    @property
+    def is_surely_down(self) -> bool:
+        return any(outage.trouble in _OUT_OF_SERVICE for outage in self.outages)
 
 
 @dataclass(eq=False)
@@ -39,24 +46,41 @@ class _Draft:
     steps: list[Step] = field(default_factory=list)
 
 
-def blocks_of(data: ClusterData, choice: Choice, answer: Answer, state: ServiceState) -> tuple[Block, ...]:
-    """Return the block of the headline, and then the others in the order in which the plan restores them."""
-    division = _Division(data, choice, answer)
-    for service in _down_services(data, state):
-        if not choice.is_chosen or service.resources & choice.subject.down_resources:
-            division.add(service)
+def with_blocks(data: ClusterData, choice: Choice, answer: Answer, state: ServiceState) -> Answer:
+    """Add the block of the headline, and then the others in the order in which the plan restores them."""
+    division, own = _Division(data, choice, answer), choice.subject.down_resources
+    down = _down_services(data, state)
+    wanted = [service for service in down if service.resources & own] if choice.is_chosen else down
+    for service in wanted:
+        division.add(service)
     division.share_out_troubles()
     division.share_out_steps()
-    return tuple(_block(data, choice, draft) for draft in division.in_order())
+    blocks = tuple(_block(data, choice, draft) for draft in division.in_order())
+    return answer._replace(blocks=blocks, omits_outages=wanted != down)
+
+
+def findings_that_need_clues(data: ClusterData, choice: Choice) -> list[Finding]:
+    """Return the finding of the headline, and the first few on other outages whose cause is open."""
+    leading = present_obstacle(data, choice) or finding_on_fault(data, choice.subject)
+    findings = (finding for subject in (choice.subject, *choice.others) for finding in subject.findings)
+    explained = set(leading.claim.outages if leading else ())
+    unexplained = (
+        each for each in findings if not (explained.issuperset(each.claim.outages) or each.basis.names_cause)
+    )
+    return [*filter(None, [leading]), *islice(unexplained, _MAX_WITH_CLUES)]
 
 
 def _down_services(data: ClusterData, state: ServiceState) -> list[_DownService]:
-    outages = (outage for outage in state.outages if outage.trouble in _OUT_OF_SERVICE)
+    outages = (outage for outage in state.outages if outage.trouble in (*_OUT_OF_SERVICE, "unsure"))
     services = []
     for name, own in grouped(outages, lambda outage: service_name(data, outage.name)).items():
-        resources = frozenset(each for outage in own for each in (outage.name, *primitives_in(data, outage.name)))
+        resources = frozenset(each for outage in own for each in _resources(data, outage))
         services.append(_DownService(name, own, resources))
     return services
+
+
+def _resources(data: ClusterData, outage: Outage) -> set[str]:
+    return {outage.name, *primitives_in(data, outage.name)}
 
 
 class _Division:
@@ -87,7 +111,7 @@ class _Division:
     def _follows_from_headline(self, finding: Finding) -> bool:
         """Say whether the headline caused a trouble, or has no outage but those of the later troubles of its incident."""
         leading, cause = self._answer.headline.finding, finding.claim.links.caused_by
-        if leading and cause is not None and cause == leading.claim.links.number:
+        if cause is not None and cause == (leading.claim.links.number if leading else None):
             return True
         has_own_outage = leading and leading.claim.outages
         return not has_own_outage and any(finding is each.finding for each in self._answer.related_troubles)
@@ -96,8 +120,12 @@ class _Division:
         """Return the block for a service that no finding claims to keep down."""
         subjects = self._choice.subject, *self._choice.others
         subject = next((each for each in subjects if service.resources & each.down_resources), Subject())
-        if subject is self._choice.subject or not self._answer.keeps_down:
+        if subject is self._choice.subject:
             return self._leading
+        if not service.is_surely_down:
+            return None
+        if not self._answer.keeps_down and not self._choice.subject.down_resources:
+            return self._leading  # its headline was chosen as the possible cause of that outage
         headline = headline_of(self._data, subject)
         if headline is None or subject.incident is None:
             return None
@@ -135,7 +163,7 @@ def _block(data: ClusterData, choice: Choice, draft: _Draft) -> Block:
         states = recovered_lines(data, choice.subject.incident, is_healthy=False)
     return Block(
         incident=draft.incident,
-        services=tuple(service.name for service in draft.services),
+        services=tuple(service.name for service in draft.services if service.is_surely_down),
         state=next(states, None),
         headline=draft.headline,
         related_troubles=tuple(draft.related_troubles),

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.answer import data_at_risk, events
 from ha_report.answer.alike_troubles import alike_troubles
-from ha_report.answer.blocks import blocks_of
+from ha_report.answer.blocks import with_blocks
 from ha_report.answer.double_promotions import double_promotion_warnings
 from ha_report.answer.file_gaps import gaps_for
 from ha_report.answer.headline import finding_on_fault, headline_of, related_troubles_of
@@ -80,7 +80,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     only = subject.down_resources if choice.is_chosen else None
     answer = answer._replace(plan=plan_of(data, account, own, answer.other_troubles, findings, only))
     answer = _with_most_urgent_first(data, choice, answer)
-    return answer._replace(blocks=blocks_of(data, choice, answer, state))
+    return with_blocks(data, choice, answer, state)
 
 
 def _with_most_urgent_first(data: ClusterData, choice: Choice, answer: Answer) -> Answer:
@@ -184,13 +184,10 @@ def _findings_with_steps(answer: Answer, subject: Subject) -> list[Finding]:
 
 
 def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], answer: Answer) -> str | None:
-    """Return how many incidents there are, or the headline of the only other one, unless the answer has that."""
+    """Return the headline of the only other incident, unless the answer has that."""
     others = [each for each in incidents_of(data) if each.number != answer.incident]
-    if all(each.lasts for each in others):  # the state lines have them
+    if len(others) != 1 or others[0].lasts:  # the state lines have one that lasts
         return None
-    if len(others) > 1:
-        count = f"{len(incidents_of(data)):,}"
-        return Phrase("The files show {count} incidents; choose one with --incident N.", count=count)
     if (time_us := others[0].begin.time_us) is None:
         return None
     number = others[0].number

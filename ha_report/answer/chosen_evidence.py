@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import words_in
 from ha_report.evidence.last_lines import empty_search_for
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
@@ -20,7 +21,7 @@ _CLUES_FOR_SETTLED_CAUSE = 3
 _MINOR_CLUES = 2  # of a part
 _THING = lazy_compile(r"/[\w./@+-]*\w|\b\d+(?:\.\d+){3}\b")  # a path or an address
 _TURNS = ("waited", "said", "differs", "unusual", "done")
-_UNIT_END = lazy_compile(r"process exited, code=(?:exited, status=(?P<status>\d+)|\w+, status=\d+/(?P<signal>\w+))")
+_UNIT_END = lazy_compile(r"process exited, code=\w+, status=\d")
 _GIST_LENGTH = 100  # characters
 _PREFIX_LENGTH = 24  # characters of a message, such as its level, that a quotation may lack and still stand for it
 
@@ -63,6 +64,7 @@ def _with_places(finding: Finding, evidence: TroubleEvidence) -> TroubleEvidence
     evidence = evidence._replace(unusual=tuple(unusual))  # a program that the cause quotes is no bystander
     tied = evidence._replace(
         unusual=tuple(clue for clue in evidence.unusual if not clue.is_bystander),
+        differs=tuple(clue for clue in evidence.differs if not clue.is_bystander),
         done=tuple(clue for clue in evidence.done if not clue.is_bystander),
     )
     of_bystanders = (clue for clue in _chosen_clues(finding, evidence) if clue.is_bystander)
@@ -151,7 +153,7 @@ def _without_repeats(clues: Sequence[Clue], finding: Finding) -> list[Clue]:
     for clue in clues:
         if clue.program is None:
             kept.append(clue)
-        elif not (_is_in_headline(clue, finding) or any(map(_gist(clue.text).startswith, filter(None, gists)))):
+        elif not (_is_in_cause(clue, finding) or any(map(_gist(clue.text).startswith, filter(None, gists)))):
             kept.append(clue)
             gists.add(_gist(clue.text))
     return kept
@@ -163,17 +165,16 @@ def _gist(message: str) -> str:
     return gist if len(gist) >= _PREFIX_LENGTH else ""
 
 
-def _is_in_headline(clue: Clue, finding: Finding) -> bool:
-    """Say whether the chosen cause, or how the process ended, already has a message."""
-    said = " ".join(
-        tested.clause for tested in finding.claim.reasoning.tested if tested.is_chosen or tested.kind == "ending"
-    )
-    if clue.program == "systemd" and (end := _UNIT_END.search(clue.text)):
-        return f"SIG{end['signal']}" in said if end["signal"] else f"status {end['status']}" in said
+def _is_in_cause(clue: Clue, finding: Finding) -> bool:
+    """Say whether a message is the source of the chosen cause, or of how the process ended."""
+    tested = finding.claim.reasoning.tested
+    if clue.program == "systemd" and _UNIT_END.search(clue.text):
+        return any(each.kind == "ending" for each in tested) or clue.proof[0] in finding.evidence
+    taken = " ".join(words_in(finding.claim.chosen_clauses))  # what the cause took from the files
     words = " ".join(clause_of(clue.text).split())
     has_quoted_line = any(part.words and not set(part.proof).isdisjoint(clue.proof) for part in finding.parts)
-    is_quoted_in_part = has_quoted_line and words[-_PREFIX_LENGTH:] in said
-    return words in said or is_quoted_in_part
+    is_quoted_in_part = has_quoted_line and words[-_PREFIX_LENGTH:] in taken
+    return words in taken or is_quoted_in_part
 
 
 def _is_in_explanation(name: str, clue: Clue, parts: Sequence[Part]) -> bool:

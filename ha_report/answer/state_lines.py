@@ -11,7 +11,7 @@ from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_COLLECTION
 from ha_report.common.phrases import duration_text
-from ha_report.common.times import SECOND, TimeWord
+from ha_report.common.times import SECOND, TimeWord, microseconds
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_node, facts_of_resource, facts_of_services
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
@@ -370,8 +370,11 @@ def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     """Yield the time of the reported state, with a caveat if it was derived from logs alone."""
     if state.time_us is None:
         return
+    # A pasted failure can be later than the pasted log.
+    failed_us = (microseconds(failed.time) for failed in data.failed_operations if failed.time)
+    time_us = state.confirmed_us or max([state.time_us, *failed_us])
     # With its date, as nobody knows how old a report is when it is read.
-    time = Phrase.joined([TimeWord(state.confirmed_us or state.time_us, dated=True), _zone_name(data)])
+    time = Phrase.joined([TimeWord(time_us, dated=True), _zone_name(data)])
     if state.has_status:
         yield StateLine("source", None, Phrase("as of {time}", time=time))
     else:

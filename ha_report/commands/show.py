@@ -148,7 +148,7 @@ def answer_on(
     print_problems(mask.warnings)
     if view.is_default_screen and not view.check:
         findings = findings_for_screen(data, question)
-        return Printout(_default_report(data, findings, question, mask, view, arguments), None)
+        return Printout(_default_report(data, findings, question, mask, view), None)
     diagnosis = diagnosis_of(data, chosen)
     has_error = any(finding.severity == "error" for finding in diagnosis.findings)
     status = CHECK_FAILED if view.check and has_error else None
@@ -169,9 +169,9 @@ def answer_on(
 
             status = status_of(summary.state).value
     elif view.everything:
-        text = _full_report(data, diagnosis, question, mask, view.language)
+        text = _full_report(data, diagnosis, question, mask, view.language, arguments)
     else:
-        text = _default_report(data, diagnosis.findings, question, mask, view, arguments)
+        text = _default_report(data, diagnosis.findings, question, mask, view)
     return Printout(text, status)
 
 
@@ -205,31 +205,28 @@ def _short_report(summary: Summary, form: str, language: str) -> str:
 
 
 def _default_report(
-    data: ClusterData,
-    findings: Sequence[Finding],
-    question: Question,
-    mask: Mask,
-    view: ViewOptions,
-    arguments: Sequence[str],
+    data: ClusterData, findings: Sequence[Finding], question: Question, mask: Mask, view: ViewOptions
 ) -> str:
     from ha_report.views.build_report import build_without_timeline  # noqa: PLC0415
     from reports.terminal import default_view  # noqa: PLC0415
 
     report = mask(build_without_timeline(data, findings, version=__version__, question=question))
     terminal = options.terminal(view.language)
-    lines = default_view.lines(without_told_state(report, view.told), terminal, arguments)
+    lines = default_view.lines(report, terminal, view.told)
     if view.told and view.pager and screen.needs_pager(len(lines) + _STATUS_NOTE_ROWS):
-        lines = default_view.lines(report, terminal, arguments)  # the pager hides what was printed before
+        lines = default_view.lines(report, terminal)  # the pager hides what was printed before
     return "\n".join(lines)
 
 
-def _full_report(data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask, language: str) -> str:
+def _full_report(
+    data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask, language: str, arguments: Sequence[str]
+) -> str:
     from ha_report.views.build_report import build_for_terminal  # noqa: PLC0415
     from reports.terminal import full_view  # noqa: PLC0415
 
     report = mask(build_for_terminal(data, diagnosis.findings, version=__version__, question=question))
     settings = {"encoding": sys.stdout.encoding or "ascii", "language": language}
-    lines = full_view.lines(report, colour=screen.wants_colour(), width=screen.width(), **settings)
+    lines = full_view.lines(report, colour=screen.wants_colour(), width=screen.width(), arguments=arguments, **settings)
     return "\n".join(lines)
 
 

@@ -113,7 +113,14 @@ class _Comparison:
             return [self._clue(own, Phrase("{path} holds binary data", path=own.path), own.source)]
         when = Phrase("at {time}", time=self._time_word(changed_us))
         sentence = Phrase("{change} {when}", change=_change_sentence(own), when=when)
-        return [Clue(sentence, (self.data.quotes.evidence(own.source),), instant(changed_us), is_minor=is_as_installed)]
+        clue = Clue(sentence, (self.data.quotes.evidence(own.source),), instant(changed_us), is_minor=is_as_installed)
+        has_merely_changed = is_as_installed or (changed_us == own.modified_us and own.size != 0)
+        return [clue._replace(is_bystander=has_merely_changed and not self._bears_on_failure(own.path))]
+
+    def _bears_on_failure(self, path: str) -> bool:
+        """Say whether the service's messages name a file, or it is a part of its configuration."""
+        is_configuration = is_below(path, "/etc") or path in config_files(self.data, self.node)
+        return is_configuration or self.is_blamed(path)
 
     def _time_word(self, time_us: int) -> TimeWord:
         days = {

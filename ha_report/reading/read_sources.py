@@ -8,7 +8,7 @@ from pathlib import Path
 
 from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Readings, Window
-from ha_report.cluster.model.core import EMPTY_FILE, NOT_IN_BUNDLE, OUTSIDE_WINDOW, PARTLY_READ, InputFile
+from ha_report.cluster.model.core import EMPTY_FILE, NOT_IN_BUNDLE, NOT_NEEDED, OUTSIDE_WINDOW, PARTLY_READ, InputFile
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.common.processes import cores
 from ha_report.common.times import local_zone
@@ -49,7 +49,7 @@ _ONLY_SYSTEM = "it describes a machine, and is of use only together with the fil
 _NO_CLUSTER_MESSAGES = "a log without any message of a cluster"
 # People remove these before they pass a bundle on: they describe the site and the hardware, and the logs have the kernel's lines.
 _OPTIONAL_FILES = ("/dmesg.txt", "/resolv.conf")
-_OPTIONAL_FILE_MISSING = f"{NOT_IN_BUNDLE}; the report can do without it"
+_OPTIONAL_FILE_MISSING = f"{NOT_IN_BUNDLE}; {NOT_NEEDED}"
 _DAMAGED_MANIFEST = "damaged, so files that are missing or shortened go unnoticed"
 _NEEDS_MANUAL_STEP = (BEYOND_LIMIT, NOT_CONVERTED)  # valid input that needs a manual step; the result is incomplete
 _MAX_UNOPENED = 100  # files and directories that a note names; supportconfig has some 60

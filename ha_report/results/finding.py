@@ -203,6 +203,7 @@ class Part(NamedTuple):
     words: str | None = None  # of a quotation: the message alone
     facts: tuple[str, ...] = ()  # ids of the facts that it states
     is_trigger: bool = False  # of a change: the files connect it with the failure
+    claim: int | None = None  # the number of the claim that it only points to
 
 
 class Gist(NamedTuple):
@@ -210,6 +211,7 @@ class Gist(NamedTuple):
 
     headline: str = ""  # the cause alone; without one, how the operation ended
     failure: str | None = None  # what failed where, if the headline leaves that out
+    with_failure: str | None = None  # both in one sentence
     quotation: Part | None = None  # the message that the headline rests on
     told_messages: tuple[str, ...] = ()  # those that add nothing to the headline
 

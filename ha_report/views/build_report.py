@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from ha_report.answer.blocks import findings_that_need_clues
 from ha_report.answer.build_answer import whole_answer
 from ha_report.answer.chosen_evidence import with_evidence
-from ha_report.answer.headline import finding_on_fault
 from ha_report.answer.open_cause import time_to_look_at
-from ha_report.answer.present_obstacle import present_obstacle
 from ha_report.answer.proof_lines import proofs_of
 from ha_report.answer.subject import Question, choose_subject
 from ha_report.cluster.line_map import in_original_lines
@@ -177,8 +176,8 @@ def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, q
     """Return the part of the report that both the written files and the terminal need."""
     state = state_of(data, findings)
     choice = choose_subject(data, findings, state, question)
-    if leading := present_obstacle(data, choice) or finding_on_fault(data, choice.subject):
-        completed = _evidence_adder(data, [leading])
+    if wanted := findings_that_need_clues(data, choice):
+        completed = _evidence_adder(data, wanted)
         findings, choice = list(map(completed, findings)), choice.with_each_finding(completed)
     answer = whole_answer(data, choice, findings, state)
     summary = summary_of(data, shown_findings(data, findings, question), state, answer, version)

@@ -1,16 +1,19 @@
 """Chooses what stands below the headline of a block, so that each fact appears once.
 
-It compares the ids of facts and the places of lines, never sentences.
+It compares the ids of facts, the places of lines and the messages of programs, never our sentences.
 """
 
 from collections.abc import Sequence
+from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.incidents.account.model import AccountLink
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.common.translation import words_in
+from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.results.finding import Aspect, Basis, Finding, Part
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import LabelledParts, parts_not_in_account, parts_not_in_state_lines, without_parts
+from reports.findings.repeated_messages import without_repeated_messages
 from reports.summary.answer_data import Block, Headline
 from reports.summary.summary_data import Summary
 
@@ -25,6 +28,7 @@ class Quote(NamedTuple):
     line: Evidence | None
     marked: tuple[str, ...] = ()  # the words that the headline rests on
     is_told: bool = False  # the headline has its words, so its place is enough
+    part: Part | None = None  # if it is the message of a program, and not just a line of the proof
 
 
 class Explanation(NamedTuple):
@@ -43,11 +47,19 @@ def explanation_of(
     headline, finding = block.headline, block.headline.finding
     events = report.answer.events if has_events and finding is report.headline.finding else ()
     quote = quote_of(headline, report)
+    if _is_cited_by_part(quote, finding):
+        quote = None
     quoted = [quote.line] if quote and quote.line else []
     own = without_parts(parts_not_in_state_lines(headline, report), lambda part: part == _quotation(finding))
+    worded = [line for group in own if group.aspect is Aspect.CAUSE for part in group.parts for line in part.proof[:1]]
     whole = parts_not_in_account(with_clues(own, finding, shown=quoted), events)
-    best = parts_not_in_account(with_clues(own, finding, most_clues, quoted, has_bystanders=False), events)
-    first = without_parts(best, lambda part: _is_idle(part, events))
+    best = parts_not_in_account(with_clues(own, finding, most_clues, [*quoted, *worded], has_bystanders=False), events)
+    first = without_parts(best, lambda part: _is_idle(part, block, events))
+    if finding and finding.is_cause_settled:  # the headline and its explanation tell the difference that proves it
+        first = without_parts(first, lambda part: part.aspect is Aspect.DIFFERS and bool({*part.proof[:1]} & {*worded}))
+    if len(report.answer.blocks) > 1:
+        first = [group for group in first if group.aspect is not Aspect.IMPACT]
+    first = without_repeated_messages(first, quote.part if quote else None)
     shown = {part for group in first for part in group.parts}
     return Explanation(_untold_failure(finding, events), quote, first, without_parts(whole, shown.__contains__))
 
@@ -59,24 +71,51 @@ def quote_of(headline: Headline, report: Summary) -> Quote | None:
         marked = tuple(words for words in proof.highlighted_words if words in part.words)
         is_basis = part == finding.gist.quotation and finding.basis.names_cause
         is_told = part.words in finding.gist.told_messages
-        return Quote(part.words, part.speaker, next(iter(part.proof), None), marked if is_basis else (), is_told)
-    if headline.is_healthy or not proof.first:
+        return Quote(part.words, part.speaker, next(iter(part.proof), None), marked if is_basis else (), is_told, part)
+    has_leads = finding and any(part.words for part in finding.parts)  # they stand among the clues
+    if headline.is_healthy or has_leads or not proof.first:
         return None
     line = (proof.deciding or proof.first)[0]
     marked = tuple(words for words in proof.highlighted_words if words in line.text)
     words = " … ".join(marked) or line.text.strip()
-    return Quote(words, None, line, marked if finding and finding.basis.names_cause else (), not proof.deciding)
+    is_told = not proof.deciding or any(words in value for value in words_in([headline.text]))
+    return Quote(words, None, line, marked if finding and finding.basis.names_cause else (), is_told)
 
 
 def new_events(report: Summary) -> tuple[AccountLink, ...]:
     """Return the events that do more than repeat the headline."""
-    return report.answer.events
+    events, block = report.answer.events, report.answer.blocks[0]
+    is_dated_above = block.state is not None and block.state.since != ""
+    if not (events and is_dated_above):
+        return events
+    told = [each for each in block.findings if each is not block.headline.finding or not each.gist.failure]
+    first = events[0]  # any later event also tells what came before what
+    is_repeat = first.role is LinkRole.FAULT and any(first.statement.facts == each.claim.facts[:1] for each in told)
+    return events[1:] if is_repeat else events
+
+
+def full_headline(finding: Finding) -> str:
+    """Return what failed and why, for a finding that has no block to say what it is about."""
+    return finding.gist.with_failure or finding.headline
+
+
+def needed_quotation(related: Finding, block: Block) -> Part | None:
+    """Return the message of a further trouble, unless that is explained and over, or the block quotes it already."""
+    part = related.gist.quotation or next((part for part in related.parts if part.words), None)
+    if part is None or part.words in related.gist.told_messages:
+        return None
+    if related.claim.over_us is not None and related.basis is not Basis.QUOTED:
+        return None
+    earlier = takewhile(lambda finding: finding is not related, block.findings)
+    return None if any(part.words == other.words for finding in earlier for other in finding.parts) else part
 
 
 def _quotation(finding: Finding | None) -> Part | None:
     if finding is None:
         return None
-    return finding.gist.quotation or next((part for part in finding.parts if part.words), None)
+    if finding.gist.quotation or finding.basis is Basis.NONE:
+        return finding.gist.quotation
+    return next((part for part in finding.parts if part.words), None)
 
 
 def _untold_failure(finding: Finding | None, events: Sequence[AccountLink]) -> str | None:
@@ -86,5 +125,24 @@ def _untold_failure(finding: Finding | None, events: Sequence[AccountLink]) -> s
     return finding.gist.failure if told.isdisjoint(finding.claim.facts[:1]) else None
 
 
-def _is_idle(part: Part, events: Sequence[AccountLink]) -> bool:
-    return part.aspect is Aspect.RULED_OUT or (part.aspect is Aspect.IMPACT and bool(events))
+def _is_cited_by_part(quote: Quote | None, finding: Finding | None) -> bool:
+    """Say whether a plain line of the proof is that of a change or a difference, which is told in words."""
+    if quote is None or quote.part or finding is None:
+        return False
+    return any(
+        quote.line in part.proof[:1] for part in finding.parts if part.aspect in (Aspect.CHANGED, Aspect.DIFFERS)
+    )
+
+
+def _is_idle(part: Part, block: Block, events: Sequence[AccountLink]) -> bool:
+    """Say whether a part is told by something else in its block, or does not bear on the answer."""
+    if part.words:
+        return any(part.words in finding.gist.told_messages for finding in block.findings[:1])
+    if part.aspect is Aspect.CHANGED:
+        lines = {source for link in events for source in link.statement.sources}
+        return any((line.file, line.line) in lines for line in part.proof[:1])
+    if part.aspect is Aspect.IMPACT:
+        return bool(events)
+    if part.claim is not None:
+        return any(part.claim == finding.claim.links.number for finding in block.findings)
+    return part.aspect is Aspect.RULED_OUT

@@ -19,6 +19,7 @@ from reports.summary.summary_data import Summary
 
 MOST_CLUES = 12
 _LONGEST_MESSAGE, _LONGEST_VALUE = 320, 160  # characters
+_EXIT_REASON_MARKER = "ocf-exit-reason:"
 _ASPECTS = {
     "said": Aspect.SAID,
     "unusual": Aspect.SAID,
@@ -56,7 +57,7 @@ def with_clues(
     }
     entries += [chosen[place] for place in sorted(chosen)]
     if search := finding.observed.empty_search:
-        entries += _search_entries(search, finding.observed)
+        entries += _search_entries(search, finding.observed, names_logs=has_bystanders)
     # Within an aspect, the finding's own parts come first, and then each label where its best clue stands.
     labels = list(dict.fromkeys(entry[:2] for entry in entries))
     entries.sort(key=lambda entry: (list(Aspect).index(entry.aspect), labels.index(entry[:2])))
@@ -64,9 +65,11 @@ def with_clues(
     return [LabelledParts(aspect, label, tuple(entry.part for entry in run)) for (aspect, label), run in runs]
 
 
-def _search_entries(search: EmptySearch, evidence: TroubleEvidence) -> Iterator[_Entry]:
+def _search_entries(search: EmptySearch, evidence: TroubleEvidence, *, names_logs: bool) -> Iterator[_Entry]:
     for clue in search.last_lines:
         yield _entry_of("unusual", clue, evidence)._replace(label=Phrase("Its last lines"))
+    if not names_logs:
+        return
     names = dict.fromkeys(path.rpartition("/")[2] for path in search.logs)
     yield _Entry(Aspect.OPEN, Phrase("Logs searched"), Part(Aspect.OPEN, abbreviated_list(list(names))))
 
@@ -90,7 +93,7 @@ def _entry_of(name: str, clue: Clue, evidence: TroubleEvidence) -> _Entry:
             sentence = Phrase.joined((_time_word(clue, evidence), sentence))
         label = _LABELS.get(name, LABELS[aspect])
         return _Entry(aspect, label, Part(aspect, sentence, clue.proof))
-    words = elide_middle(" ".join(clue.text.split()), _LONGEST_MESSAGE)
+    words = elide_middle(" ".join(clue.text.replace(_EXIT_REASON_MARKER, "").split()), _LONGEST_MESSAGE)
     if name == "unusual":
         writer = Phrase("{resource} on {node}", resource=clue.program, node=clue.node) if clue.node else clue.program
         quotation = Phrase("{label}: {text}", label=writer, text=Phrase("“{words}”", words=words))

@@ -95,6 +95,11 @@ def without_parts(groups: list[LabelledParts], is_redundant: Callable[[Part], bo
 def _label(part: Part, finding: Finding | None) -> str:
     if part.aspect is Aspect.CAUSE and finding and finding.claim.lacks_cause:
         return Phrase("Details")
+    return speaker_label(part)
+
+
+def speaker_label(part: Part) -> str:
+    """Return who wrote a quoted message, or else the label of a part's aspect."""
     if part.aspect is Aspect.SAID and part.speaker and part.words:
         return Phrase("{speaker} said", speaker=part.speaker)
     return LABELS[part.aspect]

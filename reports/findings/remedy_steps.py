@@ -96,6 +96,7 @@ class RemedyStep(NamedTuple):
     heading: str
     alternatives: tuple[StepAlternative, ...] = ()  # each sentence begins with "Or: "
     outcome: str | None = None  # of its first choice
+    restores: tuple[str, ...] = ()
 
     @property
     def is_urgent(self) -> bool:
@@ -128,6 +129,7 @@ def numbered(steps: Iterable[Step]) -> list[RemedyStep]:
                 StepAlternative(other.as_alternative, labelled_commands(other)) for other in step.alternatives
             ),
             outcome=step.outcome.sentence if step.outcome else None,
+            restores=step.restores,
         )
         for number, step in enumerate(steps, 1)
     ]

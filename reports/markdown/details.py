@@ -1,5 +1,6 @@
 """The last parts of `report.md`: the story, failed operations, other findings, the cluster, and what was not read."""
 
+from collections.abc import Hashable
 from datetime import date
 
 from ha_report.common.translation import Phrase
@@ -21,10 +22,10 @@ LONGEST_STORY = 30  # steps
 MAX_ROWS = 100
 
 
-def other_findings_section(report: Report, say: Language, printed: set[str]) -> MarkdownSection:
-    """Return the errors below the first, then the titles of the other findings; sentences in `printed` are not repeated."""
-    dormant = set(map(id, report.dormant_bugs))
-    findings = [entry for entry in report.other_findings if id(entry) not in dormant]
+def other_findings_section(report: Report, say: Language, printed: set[Hashable]) -> MarkdownSection:
+    """Return the errors that head no block, then the titles of the other findings; what is `printed` is not repeated."""
+    left_out = {*map(id, report.dormant_bugs), *(id(block.headline.finding) for block in report.answer.blocks)}
+    findings = [entry for entry in report.other_findings if id(entry) not in left_out]
     detailed = [entry for entry in findings if entry.severity == "error" or not entry.claim.is_about_future]
     texts, length = list[str](), 0
     for finding in (*detailed, *(entry for entry in findings if entry not in detailed)):

@@ -1,12 +1,12 @@
 """A finding in Markdown: cause, remedy, proof and references."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.incidents.account.model import AccountLink
 from ha_report.knowledge.actions import MILD_EFFECTS
-from ha_report.results.finding import Aspect, Finding
+from ha_report.results.finding import Aspect, Finding, Part
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, parts_not_in_account
@@ -17,14 +17,13 @@ from reports.text.control_characters import one_line
 from reports.text.language import Language
 
 MAX_TEXT_LENGTH = 2_000  # characters of a log line, and of a sentence, which may quote one
-_BETWEEN_SENTENCES = lazy_compile(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
 _LINK = lazy_compile(r"(?:^|(?<=: ))https://[^\s<>`]+$")
 
 
 def finding_lines(
-    finding: Finding, report: Report, say: Language, printed: set[str] | None = None, *, is_short: bool = False
+    finding: Finding, report: Report, say: Language, printed: set[Hashable] | None = None, *, is_short: bool = False
 ) -> Iterator[str]:
-    """Yield one finding; sentences and commands that are in `printed` are left out, the others are added to it.
+    """Yield one finding; parts and steps that are in `printed` are left out, the others are added to it.
 
     With `is_short`, only the first lines of the proof are shown.
     """
@@ -37,46 +36,44 @@ def finding_lines(
     lines = report.proof(finding.evidence)
     shown = lines.first if is_short else (*lines.first, *lines.rest)
     yield from proof_block(shown)
-    for step in remedy_blocks(numbered_steps(finding), say, printed):
+    for step in remedy_blocks(_new_steps(finding, printed), say, printed):
         yield from step
     yield from reference_lines(finding, say)
 
 
 def explanation_blocks(
-    subject: Finding | Headline, say: Language, printed: set[str], account: Sequence[AccountLink] = ()
+    subject: Finding | Headline, say: Language, printed: set[Hashable], account: Sequence[AccountLink] = ()
 ) -> Iterator[list[str]]:
     """Yield the lines of each part of an explanation, without what is in `printed` or in the `account`."""
     own_parts = parts_not_in_account(labelled_parts(subject), account)
     finding = finding_of(subject)
     for labelled in with_clues(own_parts, finding):
         label = f"**{prose(labelled.label, say)}:**"
+        parts = tuple(part for part in labelled.parts if _part_key(part) not in printed)
+        printed.update(map(_part_key, parts))
+        if not parts:
+            continue
         if labelled.aspect is Aspect.SAID:
-            quotations = [prose(part.words or part.sentence, say) for part in labelled.parts]
-            new = [line for words in quotations if words not in printed for line in (f"> {words}", "")]
-            printed.update(quotations)
-            yield [label, "", *new] if new else []
-        elif labelled not in own_parts:
-            items = [
-                item for part in labelled.parts if (item := take_new_sentences(prose(part.sentence, say), printed))
+            yield [
+                label,
+                "",
+                *(line for part in parts for line in (f"> {prose(part.words or part.sentence, say)}", "")),
             ]
-            yield [label, "", *(f"- {item}" for item in items), ""] if items else []
-        elif text := take_new_sentences(prose(labelled.text, say), printed):
-            paragraph = text if isinstance(subject, Headline) and not subject.finding else f"{label} {text}"
-            yield [paragraph, ""]
+        elif labelled not in own_parts:
+            yield [label, "", *(f"- {prose(part.sentence, say)}" for part in parts), ""]
+        else:
+            text = prose(labelled._replace(parts=parts).text, say)
+            yield [f"{label} {text}" if finding else text, ""]
+
+
+def _part_key(part: Part) -> Hashable:
+    """Return what a part states, whichever lines prove it."""
+    return part.words or part._replace(proof=())
 
 
 def prose(text: str, say: Language) -> str:
     """Return a text in its language, as Markdown."""
     return escaped(shortened(say.text(text), MAX_TEXT_LENGTH))
-
-
-def take_new_sentences(text: str, printed: set[str]) -> str:
-    """Return the sentences of `text` that are not yet in `printed`, and add them to it."""
-    sentences = _BETWEEN_SENTENCES.split(text)
-    new = [sentence for sentence in sentences if sentence not in printed]
-    printed.update(sentences)
-    separator = "" if "。" in text else " "
-    return separator.join(new)
 
 
 def certainty_line(finding: Finding, say: Language) -> str:
@@ -100,34 +97,30 @@ def proof_block(evidence: Iterable[Evidence], longest: int = MAX_TEXT_LENGTH) ->
         yield from code_block(lines)
 
 
-def remedy_blocks(plan: Sequence[RemedyStep], say: Language, printed: set[str]) -> Iterator[list[str]]:
-    """Yield the lines of each step of the remedy and the verification, numbered consecutively."""
-    number = 0
+def remedy_blocks(plan: Sequence[RemedyStep], say: Language, printed: set[Hashable]) -> Iterator[list[str]]:
+    """Yield the lines of each step, with its commands in fences, and add it to `printed`."""
+    printed.update(map(_step_key, plan))
     for title, steps in group_under_headings(plan):
         heading = [f"**{prose(title, say)}**", ""]
         for step in steps:
-            lines = step_lines(step, number + 1, say, printed)
-            if lines:
-                number += 1
-                yield [*heading, *lines]
-                heading = []
+            commands = (line for command in step.commands for line in command_lines(command, say))
+            sentence = f"**{step.number}.** {prose(step.sentence, say)}".rstrip()
+            yield [*heading, sentence, "", *commands, *_outcome_and_alternatives(step, say)]
+            heading = []
 
 
-def step_lines(step: RemedyStep, number: int, say: Language, printed: set[str]) -> list[str]:
-    """Return a step: its sentence, and its commands in fences, as they are typed; nothing if all is in `printed`."""
-    text = prose(step.sentence, say)
-    has_risk = any(command.effect not in MILD_EFFECTS for command in step.commands)
-    sentence = text if has_risk or step.alternatives or step.outcome else take_new_sentences(text, printed)
-    commands = [line for command in step.commands for line in command_lines(command, say)]
-    all_commands = "\n".join(commands)
-    if not sentence and (not commands or all_commands in printed):
-        return []
-    printed |= {*_BETWEEN_SENTENCES.split(text), all_commands}
-    if sentence:
-        return [f"**{number}.** {sentence}", "", *commands, *_outcome_and_alternatives(step, say)]
-    if step.commands[0].labels:
-        return [f"**{number}.** {commands[0]}", *commands[1:]]
-    return [f"**{number}.**", "", *commands]
+def _new_steps(finding: Finding, printed: set[Hashable]) -> list[RemedyStep]:
+    """Return the steps of a finding, without the harmless ones that are `printed`."""
+    steps = (step for step in numbered_steps(finding) if _is_risky(step) or _step_key(step) not in printed)
+    return [step._replace(number=number) for number, step in enumerate(steps, 1)]
+
+
+def _is_risky(step: RemedyStep) -> bool:
+    return any(command.effect not in MILD_EFFECTS for command in step.commands)
+
+
+def _step_key(step: RemedyStep) -> Hashable:
+    return step.sentence, step.commands, step.alternatives
 
 
 def _outcome_and_alternatives(step: RemedyStep, say: Language) -> Iterator[str]:

@@ -4,10 +4,12 @@ The state, the cause, the steps and the evidence are visible; the sequence of ev
 """
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 
 from ha_report.common.translation import Phrase
 from reports.content.report_data import Report
+from reports.findings.block_order import divided_plan, state_above_blocks
+from reports.findings.block_parts import explanation_of
 from reports.findings.remedy_steps import closing_line, numbered
 from reports.incident_list.account_rows import event_rows
 from reports.markdown import details, evidence
@@ -16,11 +18,13 @@ from reports.markdown.finding import (
     certainty_line,
     explanation_blocks,
     finding_lines,
+    proof_block,
     prose,
     reference_lines,
     remedy_blocks,
 )
 from reports.markdown.mermaid_gantt import gantt
+from reports.summary.answer_data import Block
 from reports.text.formatting import common_folder, window_text
 from reports.text.language import Language, language_of
 
@@ -47,8 +51,8 @@ def text_of(report: Report, say: Language) -> str:
         "\n\n".join(filter(None, (details.versions_line(report, say), details.cluster_line(report, say), origin)))
         + "\n"
     )
-    printed = set[str]()  # sentences and commands, to print each once
-    top = fit_top([*headline_blocks(report, say), *cause_and_remedy_blocks(report, say, printed)], say)
+    printed = set[Hashable]()  # facts, parts and steps, to print each once
+    top = fit_top([*state_blocks(report, say), *cause_and_remedy_blocks(report, say, printed)], say)
     other_error_count = sum(finding.severity == "error" for finding in report.other_findings)
     room = max(
         min(BASE_BUDGET + other_error_count * BUDGET_PER_OTHER_ERROR, MAX_BYTES) - byte_size(top + footer),
@@ -113,10 +117,10 @@ def fit_top(pieces: Iterable[list[str]], say: Language) -> str:
     return "".join(texts)
 
 
-def headline_blocks(report: Report, say: Language) -> Iterator[list[str]]:
-    """Yield the state, one fact a line, and the headline."""
+def state_blocks(report: Report, say: Language) -> Iterator[list[str]]:
+    """Yield the state, one fact a line."""
     state = []
-    for part in report.state_lines:
+    for part in state_above_blocks(report.answer):
         text = prose(part.full_text, say)
         item = f"- **{text}**" if part.label else f"- {text}"
         state.append(item)
@@ -124,30 +128,49 @@ def headline_blocks(report: Report, say: Language) -> Iterator[list[str]]:
         yield [*state, ""]
     for warning in report.answer.warnings_above_headline:
         yield [f"**{prose(warning, say)}**", ""]
-    yield [f"# {prose(report.headline.sentence, say)}", ""]
 
 
-def cause_and_remedy_blocks(report: Report, say: Language, printed: set[str]) -> Iterator[list[str]]:
-    """Yield the cause, what is still in the way, the events, the files to attach if the cause is unknown, and the steps."""
-    answer, headline = report.answer, report.headline
-    if headline.finding:
-        yield [certainty_line(headline.finding, say), ""]
-    if agents := evidence.agents_line(report):
-        yield [prose(agents, say), ""]
-    account = report.main_incident.account if report.main_incident else ()
-    yield from explanation_blocks(headline, say, printed, account)
-    for label, finding in answer.related_troubles:
-        yield [f"**{prose(Phrase('{label}: {text}', label=label, text=finding.title), say)}**", ""]
-    if rows := event_rows(report):
-        times = (f"**{prose(row.time, say)}** " if row.time else "" for row in rows)
-        yield [*(f"- {time}{prose(row.text, say)}" for time, row in zip(times, rows, strict=True)), ""]
-    for label, text in answer.notes:
-        yield [f"**{prose(label, say)}:** {prose(text, say)}", ""]
-    if request := report.ticket.attachment_request:
-        yield [prose(request, say), ""]
-    plan = numbered(answer.plan)
-    yield from remedy_blocks(plan, say, printed)
+def cause_and_remedy_blocks(report: Report, say: Language, printed: set[Hashable]) -> Iterator[list[str]]:
+    """Yield each block with its steps; the first has the events, and the files to attach if its cause is unknown."""
+    answer, headline, plan = report.answer, report.headline, numbered(report.answer.plan)
+    steps = divided_plan(answer.blocks, plan)
+    for block, own_steps in zip(answer.blocks, steps.by_block, strict=True):
+        yield from _cause_pieces(block, report, say, printed)
+        if block is answer.blocks[0]:
+            yield from _event_pieces(report, say)
+        yield from remedy_blocks(own_steps, say, printed)
+    yield from remedy_blocks(steps.closing, say, printed)
     if closing := closing_line(plan):
         yield [prose(closing, say), ""]
     if finding_with_references := headline.finding or headline.reminder:
         yield [*reference_lines(finding_with_references, say)]
+
+
+def _cause_pieces(block: Block, report: Report, say: Language, printed: set[Hashable]) -> Iterator[list[str]]:
+    finding, is_first = block.headline.finding, block is report.answer.blocks[0]
+    yield [f"# {prose(block.headline.text, say)}", ""]
+    if block.state and len(report.answer.blocks) > 1:
+        yield [f"**{prose(block.state.short_text, say)}**", ""]
+    failures = [explanation_of(block, report).failure]
+    failures += [alike.sentence for alike in report.answer.alike if alike.first is finding]
+    yield from ([prose(text, say), ""] for text in failures if text)
+    if finding:
+        yield [certainty_line(finding, say), ""]
+    if is_first and (agents := evidence.agents_line(report)):
+        yield [prose(agents, say), ""]
+    account = report.main_incident.account if report.main_incident else ()
+    yield from explanation_blocks(block.headline, say, printed, account)
+    if not is_first:  # the proof of the first has a section of its own
+        yield [*proof_block(report.proof(block.headline.evidence).first)]
+    for label, related in block.related_troubles:
+        yield [f"**{prose(Phrase('{label}: {text}', label=label, text=related.title), say)}**", ""]
+
+
+def _event_pieces(report: Report, say: Language) -> Iterator[list[str]]:
+    if rows := event_rows(report):
+        times = (f"**{prose(row.time, say)}** " if row.time else "" for row in rows)
+        yield [*(f"- {time}{prose(row.text, say)}" for time, row in zip(times, rows, strict=True)), ""]
+    for label, text in report.answer.notes:
+        yield [f"**{prose(label, say)}:** {prose(text, say)}", ""]
+    if request := report.ticket.attachment_request:
+        yield [prose(request, say), ""]

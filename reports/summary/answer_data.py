@@ -90,7 +90,7 @@ class Block(NamedTuple):
     headline: Headline
     related_troubles: tuple[RelatedTrouble, ...] = ()
     steps: Steps = ()  # in the order of the plan; a step is in each block that needs it
-    resources: tuple[str, ...] = ()  # those that are down
+    resources: tuple[str, ...] = ()  # those that are down, or may be
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -114,10 +114,11 @@ class Answer(NamedTuple):
     events: tuple[AccountLink, ...] = ()  # a link keeps its `title` only if that is to be printed
     notes: tuple[tuple[str, str], ...] = ()  # labels and texts: a fence race, the replicas
     plan: Steps = ()
-    other_incidents: str | None = None  # a sentence
+    other_incidents: str | None = None  # a sentence on the only other one
     gaps: tuple[str, ...] = ()  # what the files lack
     alike: tuple[AlikeTroubles, ...] = ()
     blocks: tuple[Block, ...] = ()  # the first has the headline, the events and the notes
+    omits_outages: bool = False  # other services are down than those of the chosen incident
 
     @property
     def warnings_above_headline(self) -> list[str]:

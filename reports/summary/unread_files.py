@@ -1,22 +1,41 @@
 """Summarises the files that could not be read, for the outputs that do not list every file."""
 
 from collections import defaultdict
+from collections.abc import Iterable
 
-from ha_report.cluster.model.core import COLLECTED_BY, HARMLESS_SKIPS
+from ha_report.cluster.model.core import COLLECTED_BY, HARMLESS_SKIPS, NOT_NEEDED, InputFile
 from ha_report.common.translation import Phrase
 from reports.content.report_data import Report
 from reports.text.formatting import list_text
 
 _MAX_FILES = 3  # that are named for each reason
+_UNOPENED = "not about the cluster"  # in the note on such files
 
 
 def unread_file_notes(report: Report, folder: str = "") -> list[str]:
     """Return the skipped files, without `folder`, in a line for each reason; then the notes on the input."""
+    return [*_skipped_lines(report.inputs, folder), *_input_notes(report)]
+
+
+def notes_on_answer(report: Report) -> list[str]:
+    """Return the notes that bear on the answer.  Files of other programs matter only while a cause is open."""
+    needed = (entry for entry in report.inputs if not (entry.skipped or "").endswith(NOT_NEEDED))
+    notes = _input_notes(report)
+    causes = [block.headline.finding for block in report.answer.blocks]
+    if all(finding and finding.basis.names_cause for finding in causes):
+        notes = [note for note in notes if _UNOPENED not in note]
+    return [*_skipped_lines(needed, ""), *notes]
+
+
+def _input_notes(report: Report) -> list[str]:
+    return [note for note in report.notes if COLLECTED_BY not in note]
+
+
+def _skipped_lines(files: Iterable[InputFile], folder: str) -> list[str]:
     by_reason: dict[str, list[str]] = defaultdict(list)
-    for entry in report.inputs:
+    for entry in files:
         if entry.skipped and not entry.skipped.startswith(HARMLESS_SKIPS):
             by_reason[entry.skipped].append(entry.path.removeprefix(folder))
-    skipped = (
+    return [
         Phrase("{path}: skipped, {why}", path=list_text(paths, _MAX_FILES), why=why) for why, paths in by_reason.items()
-    )
-    return [*skipped, *(note for note in report.notes if COLLECTED_BY not in note)]
+    ]

@@ -8,6 +8,8 @@ from collections.abc import Iterable, Iterator
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect
+from reports.findings.block_order import divided_plan
+from reports.findings.block_parts import full_headline
 from reports.findings.labelled_parts import LabelledParts, labelled_parts, row_title, short_title
 from reports.findings.remedy_steps import RemedyStep, first_steps, numbered
 from reports.summary.answer_data import Headline
@@ -38,19 +40,24 @@ _COLOUR = lazy_compile(r"\x1b\[[\d;]*m")
 def state_and_headline(report: Summary, terminal: Terminal) -> list[str]:
     """Return what is down, and the headline."""
     report = report.in_local_time
-    return [*_state_rows(report, terminal), *_title_rows(report.headline, terminal)]
+    return [
+        *_state_rows(report, terminal),
+        *_title_rows(short_title(report.headline.sentence), report.headline, terminal),
+    ]
 
 
 def lines(report: Summary, terminal: Terminal) -> list[str]:
     """Return lines that take at most ROWS rows of the terminal."""
     report = report.in_local_time
     headline = report.headline
-    head = [*_state_rows(report, terminal), "", *_title_rows(headline, terminal)]
+    title = full_headline(headline.finding) if headline.finding else headline.text
+    head = [*_state_rows(report, terminal), "", *_title_rows(title, headline, terminal)]
     plan = numbered(report.answer.plan)
     room = ROWS - len(head) - len(_footer(len(plan), terminal))
     rest = room - len(_other_finding_rows(report, terminal, 1))
     reserved = len(_explanation_rows(headline, terminal, EXPLANATION_ROWS))
-    shown = _fitting_steps(plan, terminal, rest - min(reserved, _FIRST_ROWS), rest - reserved)
+    own_steps = divided_plan(report.answer.blocks, plan).by_block[0] or plan  # the others need their causes
+    shown = _fitting_steps(own_steps, terminal, rest - min(reserved, _FIRST_ROWS), rest - reserved)
     step_rows = _step_block(shown, terminal)
     explanation = _explanation_rows(headline, terminal, rest - _row_count(step_rows, terminal))
     body = [*explanation, *step_rows]
@@ -73,9 +80,9 @@ def _state_rows(report: Summary, terminal: Terminal) -> list[str]:
     return state if len(state) <= STATE_ROWS else [*state[: STATE_ROWS - 1], "  …"]
 
 
-def _title_rows(headline: Headline, terminal: Terminal) -> list[str]:
+def _title_rows(title: str, headline: Headline, terminal: Terminal) -> list[str]:
     confidence = confidence_of(headline, terminal)
-    title = terminal.say.text(short_title(headline.sentence))
+    title = terminal.say.text(title)
     rows = _wrap_and_truncate(title, TITLE_ROWS, terminal, after=terminal.say.aside(confidence), later="")
     return [terminal.paint(row, headline.severity) for row in rows]
 

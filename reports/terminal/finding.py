@@ -8,6 +8,7 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import is_known
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect, Finding
+from reports.findings.block_parts import full_headline
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts
 from reports.summary.answer_data import Headline, RelatedTrouble
@@ -61,21 +62,23 @@ def title_labels(finding: Finding, terminal: Terminal) -> str:
 
 def headline_lines(headline: Headline, terminal: Terminal) -> list[str]:
     """Return the headline, and how sure its cause is."""
-    title, confidence = terminal.say.text(headline.sentence), confidence_of(headline, terminal)
+    title, confidence = terminal.say.text(headline.text), confidence_of(headline, terminal)
     return terminal.wrapped(title + terminal.say.aside(confidence), style=headline.severity)
 
 
 def related_trouble_lines(related: RelatedTrouble, terminal: Terminal) -> list[str]:
     """Return a further trouble of the incident, with how sure its cause is."""
     finding = related.finding
-    text = terminal.say("{label}: {text}", label=related.label, text=finding.title)
+    text = terminal.say("{label}: {text}", label=related.label, text=full_headline(finding))
     return terminal.wrapped(text + terminal.say.aside(title_labels(finding, terminal)), style=finding.severity)
 
 
 def cause_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield the headline and its related troubles, each with its whole explanation."""
     say, headline = terminal.say, report.headline
-    yield from terminal.wrapped(headline.sentence, style=headline.severity)
+    yield from terminal.wrapped(
+        full_headline(headline.finding) if headline.finding else headline.text, style=headline.severity
+    )
     rule = say("rule {rule}", rule=headline.finding.rule) if headline.finding else ""
     yield from terminal.wrapped(say.joined([confidence_of(headline, terminal), rule]), style="soft")
     yield ""
@@ -100,12 +103,11 @@ def proof_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
 
 def explanation_lines(finding: Finding, terminal: Terminal, indent: str = "") -> Iterator[str]:
     """Yield all parts of a finding."""
-    return labelled_lines(with_clues(labelled_parts(finding), finding), terminal, indent, title=finding.title)
+    return labelled_lines(with_clues(labelled_parts(finding), finding), terminal, indent)
 
 
-def labelled_lines(groups: Sequence[LabelledParts], terminal: Terminal, indent: str, *, title: str) -> Iterator[str]:
-    """Yield parts with their labels in a column; a cause alone needs no label.  What `title` quotes is not repeated."""
-    groups = [_without_quotations(group, title) for group in groups]
+def labelled_lines(groups: Sequence[LabelledParts], terminal: Terminal, indent: str) -> Iterator[str]:
+    """Yield parts with their labels in a column; a cause alone needs no label."""
     if [group.aspect for group in groups] == [Aspect.CAUSE]:
         yield from terminal.wrapped(groups[0].text, indent)
         return
@@ -120,15 +122,6 @@ def labelled_lines(groups: Sequence[LabelledParts], terminal: Terminal, indent: 
         else:
             yield indent + terminal.paint(label, "head") + padded(label, column)[len(label) :] + lines.pop(0).lstrip()
         yield from lines
-
-
-def _without_quotations(group: LabelledParts, title: str) -> LabelledParts:
-    """Replace quotations with their file and line number if the title already contains them."""
-    new = tuple(part for part in group.parts if not (part.words and part.proof and part.words in title))
-    if new:
-        return group._replace(parts=new)
-    places = (part._replace(sentence=file_and_line(part.proof[0]), words=None, proof=()) for part in group.parts)
-    return group._replace(label=Phrase("Logged in"), parts=tuple(places))
 
 
 def _part_lines(group: LabelledParts, margin: str, terminal: Terminal) -> Iterator[str]:
@@ -158,6 +151,7 @@ def lines_command(report: "Report", arguments: Sequence[str], terminal: Terminal
     moment = time.isoformat(timespec="seconds").replace("+00:00", "Z")
     command = shlex.join(("ha-report", "lines", *arguments, "--unusual", "--around", moment))
     if command.isprintable():
+        yield ""
         yield from terminal.wrapped(Phrase("For the logs of all nodes at that moment:"), style="soft")
         yield f"$ {command}"
 

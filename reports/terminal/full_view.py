@@ -1,7 +1,7 @@
 """The whole report in a terminal, as `show --all` prints it."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.model.core import InputFile
 from ha_report.common.translation import Phrase
@@ -12,7 +12,15 @@ from reports.findings.remedy_steps import numbered
 from reports.incident_list.account_rows import event_rows
 from reports.incident_list.entry_texts import recovery_notes
 from reports.summary.summary_data import FailureGroup
-from reports.terminal.finding import cause_lines, explanation_lines, proof_lines, state_lines, story_lines, title_labels
+from reports.terminal.finding import (
+    cause_lines,
+    explanation_lines,
+    lines_command,
+    proof_lines,
+    state_lines,
+    story_lines,
+    title_labels,
+)
 from reports.terminal.incident_lines import event_lines, other_incident_lines
 from reports.terminal.step_lines import closing_lines, plan_lines
 from reports.terminal.style import WIDTH, Terminal, padded
@@ -46,8 +54,12 @@ def lines(
     encoding: str = "utf-8",
     language: str = "en",
     width: int = WIDTH,
+    arguments: Sequence[str] = (),
 ) -> list[str]:
-    """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters."""
+    """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters.
+
+    With `arguments`, another command reads the same files.
+    """
     report, terminal = report.in_local_time, Terminal(colour, language_of(language), width)
     notes = recovery_notes(report.main_incident.course) if report.main_incident else ()
     plan = numbered(report.answer.plan)
@@ -66,6 +78,7 @@ def lines(
         *other_findings_section(report, terminal),
         *cluster_section(report, terminal),
         *inputs_section(report, terminal),
+        *lines_command(report, arguments, terminal),
     ]
 
 

@@ -10,10 +10,12 @@ from reports.terminal.style import Terminal, display_width, padded
 from reports.text.formatting import common_day
 
 
-def event_lines(rows: Sequence[AccountRow], notes: Sequence[tuple[str, str]], terminal: Terminal) -> Iterator[str]:
+def event_lines(
+    rows: Sequence[AccountRow], notes: Sequence[tuple[str, str]], terminal: Terminal, title: str | None = None
+) -> Iterator[str]:
     """Yield events with their times in a column, and below them what took the time."""
     if rows or notes:
-        yield ""
+        yield from terminal.heading(title) if title else [""]
     times = [terminal.say.text(row.time) for row in rows]
     width = max(map(display_width, times), default=0)
     for row, time in zip(rows, times, strict=True):

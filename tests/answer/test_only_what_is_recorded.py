@@ -7,7 +7,7 @@ from tests.incidents.pacemaker_lines import idle, result, said
 from tests.incidents.small_cluster import cluster, edit, fenced, links_of, lost, recovery
 from tests.support.all_cases import Diagnosed
 from tests.support.cluster_data import diagnosed
-from tests.support.outputs import only_line, screen, wide_list
+from tests.support.outputs import full_screen, only_line, screen, wide_list
 from tests.support.timed_logs import line
 
 
@@ -34,8 +34,10 @@ def test_a_response_names_the_member_of_a_group_that_was_restarted(tmp_path):
 def test_an_empty_search_says_where_it_looked_and_quotes_the_last_lines(tmp_path):
     usual = [line(second, "Dummy(mail)[7]: INFO: queue has 3 entries", "blue") for second in range(0, 600, 17)]
     with cluster(tmp_path, *usual, *recovery(600)) as data:
-        text = screen(Diagnosed(tmp_path, data))
-    assert "Logs searched messages" in text
+        case = Diagnosed(tmp_path, data)
+        text = screen(case)
+    assert "Logs searched" not in text
+    assert "Logs searched messages" in full_screen(case)
     assert text.partition("Its last lines")[2].count("queue has 3 entries") == 3
 
 
@@ -76,8 +78,8 @@ def test_a_second_service_that_is_down_is_shown_with_its_last_change(tmp_path):
             log += [result(second + 2, "start", f"error ({name} has a bad setting)", name, node)]
             log += [result(second + 3, "stop", name=name, node=node)]
     with cluster(tmp_path, *log) as data:
-        also_found = screen(Diagnosed(tmp_path, data)).partition("Also found")[2].partition("To restore")[0]
-    assert "port=26" in also_found
+        block = screen(Diagnosed(tmp_path, data)).partition("#1 Down now: mail")[2].partition("To restore")[0]
+    assert "port=26" in block
 
 
 def test_the_totals_of_the_list_are_the_sums_of_its_rows(tmp_path):

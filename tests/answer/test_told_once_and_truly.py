@@ -60,7 +60,7 @@ def test_repeated_crashes_are_told_together_however_the_last_one_ended(tmp_path)
     with_peer = reboot_of_red(50) + back(81, "blue") + reboot_of_red(100) + back(131, "blue")
     (tmp_path / "messages").write_text(start(1) + with_peer + lost(140, "blue") + reboot_of_red(160))
     (tmp_path / "status.txt").write_text(status(row("web", "Stopped"), nodes=RED_ALONE))
-    assert printed("show", tmp_path).partition("Also found")[2].count("red went silent") == 1
+    assert printed("show", tmp_path).count("red went silent") == 1
 
 
 @pytest.mark.parametrize(

@@ -110,7 +110,7 @@ def test_show_prints_it_in_80_columns_without_colour(here):
 
 def test_a_command_with_a_long_path_stays_on_one_line_to_be_copied(here):
     folder = bundle(here / ("bundle" * 10))
-    [wide] = [line for line in run("show", folder).output.splitlines() if len(line) > 80]
+    wide = run("show", "--all", folder).output.splitlines()[-1]
     assert wide.startswith(f"$ ha-report lines {folder} --unusual --around ")
 
 

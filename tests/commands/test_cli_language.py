@@ -35,7 +35,7 @@ def test_page_and_markdown_are_in_the_language_and_the_json_in_english(run, tmp_
     run("demo", "dest", *options, **environment)
     japanese = language == "ja"
     assert f'<html lang="{language}">' in (tmp_path / "dest/index.html").read_text()
-    headline = "\n\n# node02でr" if japanese else "\n\n# r_ip could not start"
+    headline = "\n\n# node02に" if japanese else "\n\n# node02 has no interface"
     assert headline in (tmp_path / "dest/report.md").read_text()
     title = json.loads((tmp_path / "dest/report.json").read_text())["findings"][0]["title"]
     assert title.startswith("r_ip could not start on node02: node02 has no interface in 192.168.200.0/24")

@@ -90,7 +90,9 @@ def test_a_mistake_is_named(bundle, options, status, message):
 
 
 def test_the_command_at_the_end_of_show_can_be_pasted(bundle):
-    prompt, program, *arguments = shlex.split(run("show", bundle, "--timezone", "Asia/Tokyo").stdout.splitlines()[-1])
+    prompt, program, *arguments = shlex.split(
+        run("show", "--all", bundle, "--timezone", "Asia/Tokyo").stdout.splitlines()[-1]
+    )
     assert (prompt, program) == ("$", "ha-report")
     assert "09:49:56.000 node02 lookup: slow answer" in run(*arguments).stdout
 
@@ -98,7 +100,7 @@ def test_the_command_at_the_end_of_show_can_be_pasted(bundle):
 def test_show_leads_to_the_lines_also_where_no_operation_failed(tmp_path):
     fencing = "pacemaker-controld[9]:  notice: Peer node02 was not terminated (reboot) by node01 on behalf of pacemaker-controld.9: Error"
     write(tmp_path, {"node01/syslog": [line(5, "switch[4]: port is down"), line(9, fencing)]})
-    last = run("show", tmp_path).stdout.splitlines()[-1]
+    last = run("show", "--all", tmp_path).stdout.splitlines()[-1]
     assert last.startswith("$ ha-report lines ")
     assert "port is down" in run(*shlex.split(last)[2:]).stdout
 

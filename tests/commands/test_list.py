@@ -112,7 +112,7 @@ def test_a_trouble_after_a_settled_time_is_a_new_incident(incidents, tmp_path):
     steps = (0, "monitor", "not running"), (1, "stop", "ok"), (2, "start", "ok")
     lines = [result(begin + after, *step) for begin in range(400, 3200, 400) for after, *step in steps]
     assert [it["response"] for it in incidents(*lines)] == ["restarted web on red"] * 7
-    assert "The files show 7 incidents" in run("show", tmp_path).stdout
+    assert "--incident N for one of 7 incidents" in run("show", tmp_path).stdout
 
 
 def test_the_full_view_of_many_incidents_points_to_the_list(incidents, tmp_path):

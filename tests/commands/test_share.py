@@ -80,7 +80,8 @@ def test_the_archive_has_the_files_and_the_page_and_gives_the_same_diagnosis(out
     assert {"index.html", "report.md", "host2/journal.log", "host1/cib.xml"} <= members(archive).keys()
     shown = run("show", archive)
     assert (shown.exit_code, shown.stderr) == (0, "")
-    assert "shop could not start on host2 after user1 ran chown" in shown.stdout
+    assert "shop failed to start on host2" in shown.stdout
+    assert "user1 changed the owner" in shown.stdout
     assert "skipped" not in shown.stdout
 
 

@@ -87,12 +87,14 @@ def test_the_progress_of_a_fence_agent_is_not_its_error(show):
     assert "Opening session" not in text
 
 
-@pytest.mark.parametrize(("used", "cause"), [("91.00", "ORA-01113"), ("100.00", "archived logs is full")])
+@pytest.mark.parametrize(("used", "cause"), [("91.00", "SHOP is not open"), ("100.00", "archived logs is full")])
 def test_a_warning_of_oracle_is_the_cause_only_if_no_space_is_left(show, used, cause):
     log = agent(1, f"INFO: ORA-19815: WARNING: db_recovery_file_dest_size of 9 bytes is {used}% used", program="oracle")
     log += agent(1, "ERROR: oracle SHOP can not be opened: ORA-01113: file 2 needs media recovery", program="oracle")
     text = show({"messages": log + result(2, "start", 1)})
-    assert cause in text.partition("could not start on red:")[2][:60]
+    assert cause in text.partition(" said ")[0]
+    assert ("archived logs is full" in text) == (used == "100.00")
+    assert used == "100.00" or "ORA-01113" in text
 
 
 def test_the_step_asks_the_listener_that_failed(show):
@@ -190,7 +192,7 @@ def test_an_errno_is_not_the_name_of_what_is_missing(show):
         "ERROR: nginx: syntax is ok nginx: [emerg] bind() to unix:/run/a/b.sock failed (2: No such file or directory)"
     )
     log = agent(1, said, program="nginx") + result(2, "start", 1).replace("1 (unknown error)", "5 (not installed)")
-    assert "/run/a/b.sock" in show({"messages": log}).partition("could not start on red:")[2][:60]
+    assert "/run/a/b.sock" in show({"messages": log}).partition("“")[0]
 
 
 def test_the_noise_of_a_good_start_does_not_explain_a_failed_monitor(show):

@@ -277,6 +277,6 @@ def test_a_directory_can_be_shown_without_a_writable_disk(tmp_path):
         for source in (demo.path("nic"), tmp_path / "nic.tar")
     )
     assert shown.returncode == 0, shown.stderr
-    assert "r_ip could not start on node02" in shown.stdout
+    assert "node02 has no interface in 192.168.200.0/24" in shown.stdout
     assert refused.returncode == 1
     assert "TMPDIR" in refused.stderr

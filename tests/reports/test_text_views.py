@@ -9,7 +9,6 @@ from ha_report.cluster.model.core import InputFile, NodeState, ResourceState
 from ha_report.views.build_report import build_report
 from reports.markdown import ticket
 from reports.markdown.escaping import MarkdownSection, code_block, shortened
-from reports.markdown.finding import take_new_sentences
 from reports.terminal import full_view
 from reports.terminal.style import wrapped
 from reports.text.language import ENGLISH
@@ -107,14 +106,6 @@ def test_a_fold_has_as_many_pieces_as_there_is_room_for():
         assert len(fold.render_within(room, ENGLISH)) <= room
     assert fold.render_within(20, ENGLISH) == ""
     assert fold.render_within(200, ENGLISH).endswith(f"{'x' * 50}\n\n7 more are in report.json.\n\n</details>\n\n")
-
-
-@pytest.mark.parametrize(
-    ("text", "expected"),
-    [("It hung. It is off. Start it.", "It hung. Start it."), ("停止。電源断。起動。", "停止。起動。")],
-)
-def test_a_sentence_is_printed_once(text, expected):
-    assert take_new_sentences(text, {"It is off.", "電源断。"}) == expected
 
 
 def test_no_line_ends_the_fence_around_it():

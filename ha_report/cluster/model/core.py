@@ -332,6 +332,7 @@ WRITTEN_BY_HA_REPORT = "written by ha-report"
 OUTSIDE_WINDOW = "outside the time that was asked for"
 SAME_FILE_AS, UNPACKED_AS = "the same file as", "an archive: its files follow as"
 CONTAINED_IN = "all its lines are in"  # a file of another bundle
+NOT_NEEDED = "the report can do without it"
 HARMLESS_SKIPS = (EMPTY_FILE, NO_CONTENT, WRITTEN_BY_HA_REPORT, OUTSIDE_WINDOW, SAME_FILE_AS, UNPACKED_AS, CONTAINED_IN)
 COLLECTED_BY = ": collected by "  # in the note that names the collector of a bundle
 PARTLY_READ = "not read to its end"  # begins the reason why only part of a file was read

@@ -13,11 +13,13 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.cluster.cluster_data import per_cluster
 from ha_report.cluster.config.devices_in_logs import seems_fence_device
 from ha_report.cluster.config.lookups import agent_of, agent_type, parents_of, resource_of
+from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.fence_devices import STORAGE_AGENTS
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.history.nodes.fencing import fencings
+from ha_report.incidents.present_state import present_state
 from ha_report.placement.cib_at_time import StateFile, evaluate_cib, latest_evaluation
 from ha_report.placement.model import ResourceKind
 
@@ -64,6 +66,8 @@ def restart_warning(data: ClusterData, resource: str) -> Phrase | None:
     graph = _restart_graph(data)
     if graph is not None and name in graph.stopped:
         return None
+    if graph is None and _has_only_failed_to_start(data, name):
+        return Phrase("This interrupts {resource} only if it runs elsewhere.", resource=name)
     is_in_graph = graph is not None and name in graph.primitives
     dependents = _dependents(graph, name) if graph and is_in_graph else _later_in_group(data, name)
     others = list(islice(dependents, _MAX_NAMED + 1))
@@ -75,6 +79,12 @@ def restart_warning(data: ClusterData, resource: str) -> Phrase | None:
         "The following change normally restarts the resource wherever it runs. This interrupts {resources}.",
         resources=names,
     )
+
+
+def _has_only_failed_to_start(data: ClusterData, name: str) -> bool:
+    """Say whether a start has failed, and no node is known to run the resource.  A paste may omit one that does."""
+    has_failed = any(failed.operation == "start" for failed in failed_by_resource(data).get(name, ()))
+    return has_failed and not present_state(data).location(name).running
 
 
 def _unfencing_warning(data: ClusterData, device: str) -> Phrase | None:

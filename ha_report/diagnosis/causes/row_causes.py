@@ -41,7 +41,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSI
 from ha_report.knowledge.model import CandidateCause, Symptom
 from ha_report.knowledge.row_steps import Advice, CommandStep, RowCommand, RowStep
 from ha_report.logs.lines.agent_lines import agent_message
-from ha_report.logs.lines.message_form import without_header
+from ha_report.logs.lines.message_form import clause_of, without_header
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.results.step import Purpose, Step, Steps, commands_in
@@ -107,13 +107,21 @@ def without_textbook(row: Cause, reason: ProgramMessage) -> Cause:
     return row._replace(details="", fix=tuple(step for step in row.fix if step.commands))
 
 
+def _words_of(data: ClusterData, line: Evidence) -> str:
+    """Return a line for a sentence; of an agent's whole output, which the log has in one line, only the error."""
+    if r"\n" not in line.text:
+        return without_header(line)
+    output = line.text.partition(" output [ ")[2] or data.fields_of(line.text).message
+    return clause_of(output.partition(r"\nocf-exit-reason:")[0].removeprefix("ocf-exit-reason:"))
+
+
 def _plain_row(
     inquiry: Inquiry, match: FoundSymptom, proof: list[Evidence], open_causes: list[CandidateCause]
 ) -> Cause:
     """Return what a row says by itself, with the checks of the candidates that the files leave open."""
     data, trouble, symptom = inquiry.data, inquiry.trouble, match.symptom
     users = processes_using_path(data, trouble, symptom, inquiry.named)[:_MAX_PROOF]
-    logged = (Phrase("At that time the log says: {line}.", line=without_header(line)) for line in proof[:1])
+    logged = (Phrase("At that time the log says: {line}.", line=_words_of(data, line)) for line in proof[:1])
     affects_all_nodes = symptom.is_configuration_error and symptom.confidence == CERTAIN
     steps = (*_distinct_check_steps(open_causes), *symptom.remedy)
     return Cause(

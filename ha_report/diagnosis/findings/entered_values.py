@@ -37,9 +37,7 @@ def with_entered_values(data: ClusterData, decision: Decision, steps: Steps) -> 
     resource = decision.trouble.resource
     parameters = parameters_of(data, resource) or {}
     suspects = {parameters.get(name) for _, name in _parameters_set_by(corrections) if name}
-    conditional = {
-        step: step if _has_condition_on(step, suspects) else _if_values_stay(resource, step) for step in repairs
-    }
+    conditional = {step: step if _has_condition_on(step, suspects) else _if_values_stay(step) for step in repairs}
     if len(corrections) == len(repairs) == 1:
         return tuple(corrections[0].or_else(conditional[step]) if step in repairs else step for step in others)
     return *corrections, *(conditional.get(step, step) for step in others)
@@ -49,12 +47,10 @@ def _has_condition_on(step: Step, values: set[str | None]) -> bool:
     return step.doubted_value is not None and values == {step.doubted_value}
 
 
-def _if_values_stay(resource: str, step: Step) -> Step:
+def _if_values_stay(step: Step) -> Step:
     """Put the condition before a step and before each of its alternatives."""
-    sentence = Phrase(
-        "Only if you keep the new parameters of {resource}: {step}", resource=resource, step=step.sentence
-    )
-    alternatives = tuple(_if_values_stay(resource, other) for other in step.alternatives)
+    sentence = Phrase("Only if the new values stay: {step}", step=step.sentence)
+    alternatives = tuple(_if_values_stay(other) for other in step.alternatives)
     return replace(step, sentence=sentence, alternatives=alternatives)
 
 

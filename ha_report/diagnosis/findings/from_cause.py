@@ -15,7 +15,7 @@ from ha_report.diagnosis.advice import status_check
 from ha_report.diagnosis.cause import WHY_IT_CRASHED, Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.decide import decide
 from ha_report.diagnosis.findings.entered_values import with_entered_values
-from ha_report.diagnosis.findings.gist import gist_of_trouble
+from ha_report.diagnosis.findings.gist import gist_of_trouble, with_messages, without_message
 from ha_report.diagnosis.findings.new_claim import claim_on
 from ha_report.diagnosis.findings.remedy import FindingFrame, protected_config_files, remedy_for
 from ha_report.diagnosis.findings.title import open_question_of, quotation_clause, title_of_trouble
@@ -134,9 +134,10 @@ def completed(
     reasoning = claim.reasoning._replace(
         basis=cause.basis, tested=tuple(tested), quoted_messages=_messages_in_cause(decision, parts)
     )
+    told = _messages_in_cause(without_message(decision), parts)
     return draft._replace(
         title=title,
-        gist=_with_messages(gist or gist_of_trouble(decision, frame), decision, parts),
+        gist=with_messages(gist or gist_of_trouble(decision, frame), decision, parts, told),
         confidence=decision.confidence,
         cause=cause.details,
         open_question=open_question_of(decision, names_change=bool(frame.occasion)),
@@ -146,18 +147,6 @@ def completed(
         checks=checks,
         claim=claim._replace(reasoning=reasoning, repair=claim.repair._replace(cure=cause.cure)),
     )
-
-
-def _with_messages(gist: Gist, decision: Decision, parts: Sequence[Part]) -> Gist:
-    """Add the message that the cause rests on, and those whose words it has taken over."""
-    cause = decision.cause
-    said = [part for part in parts if part.words]
-    quotation = None
-    if message := cause.message:
-        cited = (part for part in said if any((line.file, line.line) == message.source for line in part.proof))
-        quotation = next((part for part in said if part.words == message.words), None) or next(cited, None)
-    told = _messages_in_cause(decision._replace(cause=cause._replace(message=None)), said)
-    return gist._replace(quotation=quotation, told_messages=told)
 
 
 def _messages_in_cause(decision: Decision, parts: Sequence[Part]) -> tuple[str, ...]:

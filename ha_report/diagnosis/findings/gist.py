@@ -1,16 +1,19 @@
 """Builds the headline of a finding from its cause.  Unlike the title, it leaves a program's words to the quotation."""
 
+from collections.abc import Sequence
+
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.reasons import with_reason
 from ha_report.common.sentence_case import begins_with_pronoun, capitalised
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.cause import Decision
+from ha_report.diagnosis.cause import CauseKind, Decision
 from ha_report.diagnosis.causes.triggers.model import Trigger
 from ha_report.diagnosis.causes.triggers.wording import trigger_clause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE, cause_clause, failure_clause, framed, with_fencing
 from ha_report.history.operations.model import Failure
-from ha_report.results.finding import Gist
+from ha_report.logs.lines.message_form import is_mentioned
+from ha_report.results.finding import Basis, Gist, Part
 
 
 def gist_of_failures(data: ClusterData, failures: list[Failure], decision: Decision, trigger: Trigger | None) -> Gist:
@@ -18,11 +21,18 @@ def gist_of_failures(data: ClusterData, failures: list[Failure], decision: Decis
     cause, clause = decision.cause, failure_clause(decision)
     if cause.headline:
         return Gist(with_fencing(data, failures, cause.headline))
-    if cause.basis.names_cause and clause and not begins_with_pronoun(clause):
-        return Gist(with_fencing(data, failures, capitalised(clause)), failure=framed(failures, "", None))
+    if cause.basis.names_cause and clause:
+        alone = with_reason(failures[0].resource, clause) if begins_with_pronoun(clause) else capitalised(clause)
+        return Gist(
+            with_fencing(data, failures, alone),
+            failure=framed(failures, "", None),
+            with_failure=with_fencing(data, failures, framed(failures, clause, None)),
+        )
+    if _is_exit_reason(decision):
+        clause = ""
     if decision.fact and decision.fact.clause:
         clause = Phrase.joined(["" if cause.quotation else clause, decision.fact.clause], "; ")
-    occasion = None if cause.basis.names_cause else trigger_clause(trigger, decision)
+    occasion = trigger_clause(trigger, decision) if cause.basis is Basis.NONE else None
     headline = framed(failures, clause, occasion)
     if len(headline) > LONGEST_HEADLINE:
         headline = framed(failures, clause, None)
@@ -32,9 +42,43 @@ def gist_of_failures(data: ClusterData, failures: list[Failure], decision: Decis
 def gist_of_trouble(decision: Decision, frame: FindingFrame) -> Gist:
     """Return the headline on any other trouble, such as a lost node or a daemon's error."""
     cause = decision.cause
-    clause = cause_clause(decision._replace(cause=cause._replace(message=None)), frame) or cause_clause(decision, frame)
+    if cause.quotation and not (cause.clause or cause.rests_on_rule):
+        return Gist(frame.heading or "")  # without a heading, the quotation is all that the title says
+    clause = cause_clause(without_message(decision), frame)
     if frame.heading and cause.basis.names_cause:
-        return Gist(capitalised(clause), failure=frame.heading)
+        return Gist(capitalised(clause), failure=frame.heading, with_failure=with_reason(frame.heading, clause))
     if frame.heading:
         clause = with_reason(frame.heading, clause)
     return Gist(clause if cause.basis.names_cause else clause + frame.occasion)
+
+
+def with_messages(gist: Gist, decision: Decision, parts: Sequence[Part], told: tuple[str, ...]) -> Gist:
+    """Add the message that the cause rests on, and those whose words its clause has `told`."""
+    quotation = _quotation(decision, [part for part in parts if part.words])
+    if not (decision.cause.quotation or _is_exit_reason(decision)):
+        return gist._replace(quotation=quotation, told_messages=told)
+    if quotation is None:
+        return Gist(told_messages=told)  # only the title has the words
+    if not gist.headline:
+        return Gist(quotation=quotation, told_messages=(*told, quotation.words or ""))
+    return gist._replace(quotation=quotation, told_messages=tuple(each for each in told if each != quotation.words))
+
+
+def without_message(decision: Decision) -> Decision:
+    """Return a decision whose cause has only our own words."""
+    return decision._replace(cause=decision.cause._replace(message=None))
+
+
+def _quotation(decision: Decision, said: Sequence[Part]) -> Part | None:
+    if message := decision.cause.message:
+        cited = (part for part in said if any((line.file, line.line) == message.source for line in part.proof))
+        return next((part for part in said if part.words == message.words), None) or next(cited, None)
+    if _is_exit_reason(decision):
+        return next((part for part in said if is_mentioned(decision.cause.clause, part.words or "")), None)
+    return None
+
+
+def _is_exit_reason(decision: Decision) -> bool:
+    """Say whether the clause of a cause is only what the agent of a failed operation said."""
+    cause = decision.cause
+    return decision.trouble.failure is not None and (cause.kind, cause.basis) == (CauseKind.RULE, Basis.QUOTED)

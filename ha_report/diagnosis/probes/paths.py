@@ -241,7 +241,11 @@ def _key_fault(inquiry: Inquiry, status: PathStatus) -> Fault | None:
         if certificate.checksum != key.checksum:
             words = {"path": certificate.path, "key": status.path, "node": inquiry.node}
             title = Phrase("the certificate {path} does not match the key {key}", **words)
-            part = inquiry.fact(Phrase("On {node}, {fault}.", fault=title, **words), certificate.source, key.source)
+            part = inquiry.fact(
+                Phrase("On {node}, {path} and {key} have different public keys.", **words),
+                certificate.source,
+                key.source,
+            )
             step = Step(
                 Phrase(
                     "On {node}, install the key that belongs to {path} as {key}, or put the earlier pair back.", **words

@@ -42,5 +42,5 @@ def test_the_audit_finds_the_port_that_the_spare_lacks():
 def test_both_the_dead_process_and_the_failed_restart_are_shown():
     arguments = ["show", "--incident", "2", str(KINDS / "oracle-archive-full.tar.xz")]
     text = " ".join(CliRunner().invoke(main, arguments, catch_exceptions=False).stdout.split())
-    assert re.search(r"could not start on node01; .{0,120}cannot be archived", text)
+    assert re.search(r"cannot be archived.* (could not|failed to) start on node01", text)
     assert "LGWR died unexpectedly" in text

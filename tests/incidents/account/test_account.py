@@ -43,7 +43,11 @@ def test_the_timeline_of_the_postmortem_shows_each_link_once():
 
 def test_every_output_leads_with_the_fault_and_then_says_what_is_wrong_now():
     shown = " ".join(run("show", EARLY_RETURN).split())
-    assert shown.index("spool could not stop") < shown.index("was back before its fencing") < shown.index(" 1. ")
+    assert (
+        shown.index(report_of(EARLY_RETURN).headline.text)
+        < shown.index("was back before its fencing")
+        < shown.index(" 1. ")
+    )
     assert "spool could not stop" in json.loads(run("list", EARLY_RETURN, "--format", "json"))["incidents"][-1]["title"]
     verdict = json.loads(run("show", EARLY_RETURN, "--format", "json"))
     assert "spool could not stop" in verdict["headline"]

@@ -10,6 +10,7 @@ from ha_report.incidents.present_state import present_state
 from ha_report.results.step import Purpose, StepKind, lines_of
 from ha_report.views.postmortem.internal_details import without_user_names
 from reports.exports import verdict_json
+from reports.findings.block_parts import full_headline
 from reports.findings.labelled_parts import short_title
 from reports.markdown import ticket
 from reports.markdown.finding import prose
@@ -39,27 +40,32 @@ def one_fault(case):
             yield f"the headline is {sentence!r}, the account has {fault.title!r}, and the list {entry.full_title!r}"
     if report.main_incident is None:
         return
-    sentence = report.headline.sentence
-    start = squeezed(one_line(short_title(sentence)[:START_OF_TITLE].partition("…")[0]))
-    outputs = {
-        "show": default_view.lines(report, Terminal()),
-        "show --brief": brief_view.lines(report, Terminal()),
-        "show --all": full_view.lines(report, colour=False),
-    }
-    yield from (f"{name} lacks the headline" for name, lines in outputs.items() if start not in squeezed(*lines))
+    yield from missing_headlines(report)
     verdict, first = json.loads(verdict_json.render(report)), report.answer.from_first_fault.headline
     if verdict["headline"] != short_title(first.sentence):
         yield "the verdict lacks the first fault"
     cause = verdict["cause"]
     if first.finding and not first.sentence.startswith(cause["title"][:START_OF_TITLE]):
         yield f"the verdict's cause is {cause['title']!r}"
-    if f"# {prose(sentence, ENGLISH)}" not in ticket.render(report):
+    if f"# {prose(report.headline.text, ENGLISH)}" not in ticket.render(report):
         yield "report.md lacks the headline"
     for each in (report, *report.tabs):
         loss = f"{prose(each.answer.data_loss.warning, ENGLISH)}\n\n" if each.answer.data_loss else ""
         opening = f"## Summary\n\n{loss}{prose(without_user_names(case.data, each.answer.from_first_fault.headline.sentence), ENGLISH)}"
         if opening not in as_markdown.text_of(each.postmortem, ENGLISH):
             yield f"the postmortem of incident {each.answer.incident} does not open with the headline"
+
+
+def missing_headlines(report):
+    headline = report.headline
+    with_failure = full_headline(headline.finding) if headline.finding else headline.text
+    outputs = {
+        "show": (default_view.lines(report, Terminal()), [block.headline.text for block in report.answer.blocks]),
+        "show --brief": (brief_view.lines(report, Terminal()), [with_failure[:START_OF_TITLE]]),
+        "show --all": (full_view.lines(report, colour=False), [with_failure]),
+    }
+    for name, (lines, texts) in outputs.items():
+        yield from (f"{name} lacks {text!r}" for text in texts if squeezed(one_line(text)) not in squeezed(*lines))
 
 
 def restoring_steps(case):

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.cluster.model.core import Evidence, InputFile
 from ha_report.results.command import Command
-from ha_report.results.finding import Aspect, Claim, Part, Topic
+from ha_report.results.finding import Aspect, Claim, Gist, Part, Topic
 from ha_report.results.step import Step
 from ha_report.views.build_report import build_without_timeline
 from reports.terminal import default_view
@@ -26,9 +26,11 @@ def shown(*findings, made=None):
     return "\n".join(default_view.lines(report, Terminal()))
 
 
-@pytest.mark.parametrize("title", ["shop could not start", f"shop could not start: {WORDS}"])
-def test_the_deciding_line_is_quoted_once_and_has_its_place(title):
-    text = shown(FINDING._replace(title=title))
+@pytest.mark.parametrize(
+    "gist", [Gist("shop could not start", quotation=PARTS[1]), Gist(f"shop: {WORDS}", told_messages=(WORDS,))]
+)
+def test_the_deciding_line_is_quoted_once_and_has_its_place(gist):
+    text = shown(FINDING._replace(title=f"shop could not start: {WORDS}", gist=gist))
     assert (text.count(WORDS), text.count("node02/syslog:138")) == (1, 1)
 
 

@@ -150,9 +150,7 @@ def _no_route_offer(data: ClusterData, failures: list[Failure]) -> Cause:
         if not first.nic:
             interfaces = interfaces_in_segment(data, first.address) if first.address else {}
             name = next((name for name, _ in interfaces.values()), Blank("INTERFACE"))
-            sentence = Phrase(
-                "If the interface has the same name on every node, set nic of {resource}:", resource=resource
-            )
+            sentence = Phrase("Set nic of {resource} to an interface that every node has:", resource=resource)
             set_nic = Step.run(sentence, *set_parameter(data, resource, "nic", name))
             fixes = (fixes[0].or_else(set_nic), *fixes[1:])
     parts, sources = _evidence(data, attempts, "ip")

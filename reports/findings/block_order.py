@@ -1,0 +1,61 @@
+"""Arranges the blocks and the plan of an answer as one text, for the terminal and the ticket."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ha_report.common.translation import Phrase
+from ha_report.results.step import Purpose
+from reports.findings.remedy_steps import FURTHER_STEPS_HEADING, RemedyStep
+from reports.summary.answer_data import Answer, Block, StateLine
+from reports.text.formatting import list_text
+
+
+class DividedPlan(NamedTuple):
+    """A plan in its own order, cut where the next block begins."""
+
+    by_block: list[list[RemedyStep]]
+    closing: list[RemedyStep]  # after the last block and the events; all steps, if there is only one block
+
+
+def divided_plan(blocks: Sequence[Block], plan: Sequence[RemedyStep]) -> DividedPlan:
+    """Put each restoring step below the last block that needs it, so that it is told once and after all its causes."""
+    if len(blocks) == 1:
+        return DividedPlan([[]], list(plan))
+    positions = {name: position for position, block in enumerate(blocks) for name in block.resources}
+    count = max((step.number for step in plan if step.purpose in (Purpose.PROTECT, Purpose.RESTORE)), default=0)
+    by_block: list[list[RemedyStep]] = [[] for _ in blocks]
+    position = 0
+    for step in plan[:count]:
+        position = max([position, *(positions.get(name, 0) for name in step.restores)])
+        by_block[position].append(step)
+    # "To fix the cause" would seem to mean that of the last block.
+    closing = [step if step.is_urgent else step._replace(heading=FURTHER_STEPS_HEADING) for step in plan[count:]]
+    return DividedPlan(by_block, closing)
+
+
+def block_heading(block: Block, answer: Answer) -> str:
+    """Return the state of one of several blocks, with its incident if they have different ones."""
+    if len(answer.blocks) == 1 or block.state is None:
+        return ""
+    text = block.state.short_text
+    if block.incident is None or has_one_incident(answer):
+        return text
+    return Phrase("#{number} {text}", number=block.incident, text=text)
+
+
+def has_one_incident(answer: Answer) -> bool:
+    """Say whether the events of an answer are those of all its blocks."""
+    return all(block.incident in (answer.incident, None) for block in answer.blocks)
+
+
+def state_above_blocks(answer: Answer) -> tuple[StateLine, ...]:
+    """Return the state lines without the times that the headings of the blocks have."""
+    if len(answer.blocks) == 1:
+        return answer.state_lines
+    headed = {name for block in answer.blocks if block.state for name in block.state.names}
+
+    def shortened(line: StateLine) -> StateLine:
+        is_headed = line.names and headed.issuperset(line.names)
+        return line._replace(text=list_text(line.names), since="") if is_headed and line.text else line
+
+    return tuple(map(shortened, answer.state_lines))

@@ -1,0 +1,117 @@
+"""Each service that is down has a block with its cause, its proof and its own steps."""
+
+import re
+
+import pytest
+
+from ha_report.common.sentence_case import capitalised
+from ha_report.common.translation import Phrase, translated
+from ha_report.results.finding import Aspect, Part
+from ha_report.results.step import Purpose, Step
+from reports.findings.block_order import divided_plan
+from reports.findings.labelled_parts import LabelledParts
+from reports.findings.remedy_steps import numbered
+from reports.findings.repeated_messages import without_repeated_messages
+from reports.summary.answer_data import Block
+from tests.incidents.pacemaker_lines import idle, result
+from tests.incidents.small_cluster import cluster, recovery
+from tests.support.all_cases import Diagnosed, each_case
+from tests.support.outputs import full_screen, printed, screen, ticket, unwrapped
+
+LONG_REASON = (
+    "the spool of the converter belongs to an older release of the program, which left a marker in its directory and"
+    " never came back to remove it, so the present release declines to touch anything in there"
+)
+
+
+def failed_everywhere(second, name, reason):
+    log = [idle(second - 50), result(0, "probe", "not running", name, "red"), result(second, "stop", name=name)]
+    for node in ("blue", "red"):
+        log += [result(second + 2, "start", f"error ({reason})", name, node)]
+        log += [result(second + 3, "stop", name=name, node=node)]
+    return log
+
+
+def assert_in_order(text, *pieces):
+    assert re.search(".*".join(map(re.escape, pieces)), text, re.DOTALL), text
+
+
+@each_case(["field/services/two-at-once"])
+@pytest.mark.parametrize("output", [screen, ticket])
+def test_each_cause_stands_above_its_own_steps(case, output):
+    text = output(case).replace("\\", "").replace("`", "")
+    assert_in_order(
+        text,
+        "PostgreSQL cannot use its TLS file",
+        "private key file",
+        "To restore g_db",
+        "nginx cannot open",
+        "open()",
+        "To restore g_web",
+    )
+    assert [block.services for block in case.report.answer.blocks] == [("g_db",), ("g_web",)]
+
+
+@each_case(["field/services/two-at-once"])
+def test_the_headline_is_the_cause_alone_and_the_title_keeps_what_failed(case):
+    headline = case.report.headline
+    assert headline.sentence == f"db could not start on node02: {headline.text}"
+
+
+@pytest.mark.parametrize(("incident", "restored"), [(1, []), (2, ["mail"]), (3, ["store"])])
+def test_a_chosen_incident_has_only_its_own_steps(tmp_path, incident, restored):
+    log = [
+        *recovery(200, "disk"),
+        *failed_everywhere(1500, "mail", "no spool"),
+        *failed_everywhere(3000, "shop", "no stock"),
+    ]
+    with cluster(tmp_path, *log):
+        text = printed("show", tmp_path, "--incident", incident)
+    assert re.findall(r"^To restore (.*)", text, re.MULTILINE) == restored
+    assert text.splitlines()[-1].endswith("Omit --incident for all that is down now.")
+
+
+def test_a_programs_words_are_quoted_whole_and_once_below_how_the_operation_ended(tmp_path):
+    with cluster(tmp_path, *failed_everywhere(600, "mail", LONG_REASON)) as data:
+        case = Diagnosed(tmp_path, data)
+        assert case.report.headline.text == "mail could not start on blue or red"
+        assert screen(case).count(LONG_REASON) == 1
+
+
+def test_the_first_event_is_left_to_the_full_view_if_it_repeats_the_headline(tmp_path):
+    with cluster(tmp_path, *recovery(600)) as data:
+        case = Diagnosed(tmp_path, data)
+        first, second, *_ = (unwrapped(link.statement.text) for link in case.report.answer.events)
+    assert first not in screen(case)
+    assert second in screen(case)
+    assert first in full_screen(case)
+
+
+def test_a_shared_step_is_told_once_after_all_its_causes_and_no_step_moves():
+    blocks = [Block(None, (name,), None, None, resources=(name,)) for name in ("db", "web")]
+    restoring = [Step("Do it.", purpose=Purpose.RESTORE, restores=names) for names in (("db",), ("db", "web"), ("db",))]
+    plan = divided_plan(blocks, numbered([Step("Save it.", purpose=Purpose.PROTECT), *restoring, Step("Tidy up.")]))
+    assert [[step.number for step in steps] for steps in plan.by_block] == [[1, 2], [3, 4]]
+    assert [step.heading for step in plan.closing] == ["Further steps"]
+
+
+def test_a_message_that_another_log_passes_on_is_dropped_but_not_the_same_error_on_another_file():
+    messages = [f"cannot open {path}: No such file or directory" for path in ("/srv/a", "/srv/a", "/srv/b")]
+    quoted, *others = (Part(Aspect.SAID, "", words=f"[{pid}] {words}") for pid, words in enumerate(messages))
+    [group] = without_repeated_messages([LabelledParts(Aspect.SAID, "shop said", tuple(others))], quoted)
+    assert group.parts == (others[1],)
+
+
+def test_a_capital_letter_changes_no_name_and_keeps_the_translation():
+    clause = capitalised(Phrase("{what} was gone", what=Phrase("the address")))
+    catalogue = {"{what} was gone": "{what}が消えた", "the address": "アドレス"}
+    assert clause == "The address was gone"
+    assert translated(clause, lambda template, *_: catalogue.get(template)) == "アドレスが消えた"
+    assert capitalised(Phrase("nginx has no key")) == "nginx has no key"
+    assert capitalised(Phrase("{node} has no key", node="two")) == "two has no key"
+
+
+def test_the_difference_that_is_the_cause_is_left_to_the_full_view():
+    difference = "and shop:root 755 on node01"
+    assert difference not in unwrapped(printed("show", "sample:outage"))
+    assert difference in unwrapped(printed("show", "--all", "sample:outage"))
