@@ -136,6 +136,7 @@ def measured(number: int, folder: Path) -> list[bool]:
     driver = started(f"{folder}/profile")
     try:
         held.append(line("interactive after", min(ready(driver, path.as_uri()) for _ in range(ROUNDS)), 2, "s"))
+        driver.execute_script("haReport.panel.open()")
         time.sleep(1)  # nobody reads faster
         for what, name, value in FILTERS:
             ms, count = driver.execute_script(FILTER, name, value)
@@ -165,7 +166,7 @@ def many_lines(number: int, folder: Path) -> list[bool]:
         took = min(ready(driver, path.as_uri()) for _ in range(ROUNDS))
         count = driver.execute_async_script("haReport.logView.then(({logs}) => arguments[0](logs.count))")
         held = [line(f"{count:,} lines: ready after", took, 1, "s", f"{path.stat().st_size / MEGABYTE:.1f} MB")]
-        driver.execute_script("document.querySelector('#events > details').open = true")
+        driver.execute_script("haReport.panel.open()")
         time.sleep(1)
         for words in SEARCHES:
             ms, hits = driver.execute_script(FILTER, "text", words)
@@ -182,6 +183,7 @@ def large(folder: Path) -> list[bool]:
     driver = started(f"{folder}/large")
     try:
         held = [line("large cluster: ready after", min(ready(driver, path.as_uri()) for _ in range(ROUNDS)), 2, "s")]
+        driver.execute_script("haReport.rows.expand(true)")
         zooms = [driver.execute_async_script(ZOOM) for _ in range(ROUNDS)]
         count = driver.execute_script("return document.querySelectorAll('#timeline *').length")
         return [*held, line("large cluster: a zoom", min(zooms), 400, "ms", f"{count:,} elements")]

@@ -36,11 +36,11 @@ class Shot(NamedTuple):
 
 
 SHOTS = (
-    Shot("page", 1440, 900),
-    Shot("page-dark", 1440, 900, scheme="dark"),
+    Shot("page", 1366, 768),
+    Shot("page-dark", 1366, 768, scheme="dark"),
     Shot("page-narrow", 390, 1200),
-    Shot("page-ja", 1440, 900, language="ja"),
-    Shot("page-logs", 1440, 900, fragment="#line=node02/journal.log:196"),
+    Shot("page-ja", 1366, 768, language="ja"),
+    Shot("page-logs", 1366, 768, fragment="#line=node02/journal.log:196"),
 )
 
 

@@ -63,7 +63,7 @@ def build_report(
     """
     from ha_report.answer.event_importance import event_table_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.incident_list.overview import overview_of  # noqa: PLC0415 - a terminal shows none
-    from ha_report.views.incident_tabs import other_tabs, tab_findings, tab_periods  # noqa: PLC0415 - a terminal shows none
+    from ha_report.views.incident_tabs import other_tabs, tab_findings  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.ticket_details import ticket_details  # noqa: PLC0415 - a terminal shows none
 
@@ -96,7 +96,6 @@ def build_report(
     report.differences = tuple(differences_of(data, quoted))
     report.postmortem = postmortem_of(data, report)
     report.tabs = () if question.incident else other_tabs(data, report)
-    report.tab_periods = tab_periods(report)
     report.ticket = ticket_details(data, report)
     report.contexts = with_routine_marked(data, report)
     return in_original_lines(report, data.line_maps)

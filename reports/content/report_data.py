@@ -4,7 +4,7 @@ Times are aware datetimes in UTC; unknown is None.
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import datetime, timezone
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
@@ -184,6 +184,7 @@ class Timeline(NamedTuple):
     quiet_lanes: tuple[Lane, ...]  # all other nodes and resources
     cluster: tuple[Lane, ...]  # partitions, changes of the configuration
     density: tuple[Density, ...]  # from coarse to fine
+    clone_outages: tuple[Fact, ...] = ()  # each from its failed check on; the bars of a clone only count its instances
 
     @property
     def lanes(self) -> tuple[Lane, ...]:
@@ -275,8 +276,6 @@ class Report(Summary):
     incident_count: int = 0
     overview: Overview = Overview()  # noqa: RUF009 - a tuple
     tabs: tuple[IncidentTab, ...] = ()
-    # What the page selects with each tab, by the number of its incident.
-    tab_periods: Mapping[int | None, tuple[datetime | None, datetime | None]] = field(default_factory=dict)
     ticket: TicketDetails = TicketDetails()  # noqa: RUF009 - a tuple
 
     def on_tab(self, tab: IncidentTab) -> "Report":
@@ -308,7 +307,9 @@ class Report(Summary):
     @property
     def headlines(self) -> tuple[Finding, ...]:
         """The findings that are the headline of the report, or of one of its incidents."""
-        headlines = self.headline, *(tab.answer.headline for tab in self.tabs)
+        told = {block.incident for block in self.answer.blocks}
+        answers = self.answer, *(tab.answer for tab in self.tabs if tab.entry.number not in told)
+        headlines = (block.headline for answer in answers for block in answer.blocks)
         return tuple(headline.finding for headline in headlines if headline.finding is not None)
 
     @property

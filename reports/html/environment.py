@@ -86,9 +86,13 @@ def render_page(template: jinja2.Template, styles: Sequence[str], scripts: Seque
 
 
 def load_asset(name: str) -> Asset:
-    """Return a style sheet or script of this package, which must not contain its own end tag."""
+    """Return a style sheet or script of this package, without indentation and lines of comment.
+
+    It must contain neither its own end tag nor a string of several lines.
+    """
     folder = "styles" if name.endswith(".css") else "scripts"
-    text = (TEMPLATES / folder / name).read_text(encoding="utf-8")
+    lines = (line.strip() for line in (TEMPLATES / folder / name).read_text(encoding="utf-8").splitlines())
+    text = "".join(f"{line}\n" for line in lines if line and not line.startswith("// "))
     digest = base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()
     return Asset(Markup(text), f"'sha256-{digest}'")  # noqa: S704 -- a file of this package, and no input
 

@@ -5,7 +5,7 @@ Content-Security-Policy allows only these, by their hash (CSP level 3, "hash-sou
 smuggled in would neither run nor load anything.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import timedelta, timezone
 from functools import partial
@@ -31,10 +31,9 @@ from reports.findings.remedy_steps import (
     numbered,
     numbered_steps,
 )
-from reports.html.embedded_data import data_block, report_blocks
+from reports.html.embedded_data import report_blocks
 from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
-from reports.html.first_screen import banner_of, chart_maker, first_screen
 from reports.html.markup import (
     event_table_rows,
     highlight_words,
@@ -43,7 +42,11 @@ from reports.html.markup import (
     time_element,
     whole_options,
 )
+from reports.html.overview import overview_of
+from reports.html.panels import Panel, drawn_timeline, panels_of
 from reports.html.placement_table import PlacementTable
+from reports.html.rail import rail_of
+from reports.html.top_bar import top_bar
 from reports.incident_list.entry_texts import downtime_text, services_text
 from reports.markdown import ticket
 from reports.postmortem.as_markdown import text_of
@@ -57,23 +60,26 @@ from reports.text.formatting import (
     window_text,
 )
 from reports.text.language import Language, language_of
-from reports.timeline.layout import TimelineLayout
-from reports.timeline.svg import SvgWriter
+from reports.timeline.layout import MARK_PRIORITY, TimelineLayout
+from reports.timeline.svg import HATCHINGS, SvgWriter
 
 STYLES = (
-    "page.css", "answer.css", "incidents.css", "cards.css", "cluster.css", "tables.css", "logs.css", "files.css", "keys.css",
-    "first_screen.css", "account.css", "story.css", "evidence.css", "timeline_marks.css",
-    "timeline_density.css", "timeline_bars.css", "timeline_lanes.css", "timeline_details.css", "timeline_moment.css", "timeline_incident.css", "metrics.css", "why.css", "sections.css", "panel.css", "print.css", "paper.css",
+    "page.css", "answer.css", "cards.css", "tables.css", "evidence.css", "sections.css",
+    "shell.css", "top_bar.css", "rail.css", "incident.css", "account.css", "story.css", "metrics.css",
+    "timeline_marks.css", "timeline_density.css", "timeline_bars.css", "timeline_lanes.css", "timeline_details.css",
+    "timeline_moment.css", "timeline_rows.css", "overview.css", "cluster.css", "why.css",
+    "logs.css", "files.css", "keys.css", "panel.css", "print.css", "paper.css",
 )  # fmt: skip
-# In this order: the first one makes `haReport`, which holds what the scripts share.
+# In this order: the first is in the head, and the second makes `haReport`, which holds what the scripts share.
 SCRIPTS = (
-    "page_data.js", "address.js", "folds.js", "menus.js", "panel.js", "copy.js", "tables.js", "story.js", "time_links.js", "keys.js", "download.js",
-    "timeline_axis.js", "timeline_lanes.js", "timeline_view.js", "timeline_details.js", "timeline_scope.js",
-    "timeline_state.js", "timeline_moment.js", "timeline.js",
-    "logs_data.js", "logs_patterns.js", "logs_search.js", "logs_rows.js", "logs_list.js", "logs_filters.js", "logs_context.js", "logs.js",
-    "files_compare.js", "files.js", "files_search.js", "citations.js", "event_pins.js", "incidents.js", "time_zone.js", "picture.js", "print.js",
+    "scripted.js", "page_data.js", "address.js", "views.js", "menus.js", "panel.js", "copy.js", "tables.js",
+    "story.js", "time_links.js", "keys.js", "download.js",
+    "timeline_axis.js", "timeline_lanes.js", "timeline_pins.js", "timeline_view.js", "timeline_details.js",
+    "timeline_scope.js", "timeline_state.js", "timeline_moment.js", "timeline.js", "timeline_rows.js", "incidents.js",
+    "logs_data.js", "logs_patterns.js", "logs_search.js", "logs_rows.js", "logs_list.js", "logs_filters.js",
+    "logs_context.js", "logs.js", "files_compare.js", "files.js", "files_search.js", "citations.js", "event_pins.js",
+    "time_zone.js", "picture.js", "print.js",
 )  # fmt: skip
-NODE_COLOURS = 8  # in the style sheet; the ninth node has the first colour again
 LONGEST_STORY = 14  # steps that are shown without unfolding, unless the account has more
 MAX_ROWS = 1_000  # of a plain table
 MAX_FINDINGS = 60  # with a card of their own
@@ -86,6 +92,7 @@ class FindingsBelow(NamedTuple):
     """The findings other than the headlines, grouped as the page shows them."""
 
     shown: list[Finding]  # a line each
+    past: list[Finding]  # likewise, in the overview
     advice: list[Finding]  # on the configuration; all are folded into one line
     left_out: int  # for which the page has no room
 
@@ -100,10 +107,7 @@ def render(
     """Return the text of index.html.  It embeds report.md and the fields of report.json, which are built here unless given."""
     if as_markdown is None:
         as_markdown = ticket.render(report, language)
-    blocks = [
-        *report_blocks(report, json_fields, logs.lines if logs else None),
-        data_block("colours", node_colours(report)),
-    ]
+    blocks = report_blocks(report, json_fields, logs.lines if logs else None)
     if logs:
         blocks += logs.blocks
     offset = report.zone.utcoffset(None) or timedelta(0)
@@ -116,19 +120,16 @@ def render(
         STYLES,
         SCRIPTS,
         report=report,
-        shell_switch=shell_switch_section(report),
         dated=common_day(report.window) is None,
         story=shortened_story([step for step in report.story if not step.is_routine], LONGEST_STORY),
         blocks=blocks,
         logs=logs,
         markdown=as_markdown,
         postmortem_markdown=partial(text_of, say=language_of(language)),
-        ticket_of=lambda tab: ticket.text_of(report.on_tab(tab), language_of(language)),
-        chart_of=chart_maker(report),
-        first_screen=first_screen,
-        banner_of=banner_of,
-        downtime_text=downtime_text,
+        ticket_of=partial(ticket.text_of, say=language_of(language)),
+        downtime_text=partial(downtime_text, compact=True),
         services_text=services_text,
+        has_rows=bool(report.timeline or report.story or report.charts),
         is_zone_known=is_known(report.zone),
         offset_ms=int(offset.total_seconds() * 1000),
     )
@@ -137,11 +138,14 @@ def render(
 def page_environment(report: Report, say: Language) -> jinja2.Environment:
     """Return the environment with the filters and functions that the page's templates use."""
     row_of_line = event_anchors(report).get
-    day, colour = common_day(report.window), partial(node_colour, node_colours(report))
+    day, timeline = common_day(report.window), drawn_timeline(report)
+    panels = panels_of(report, timeline)
+    overview = overview_of(report, timeline)
+    below = findings_below(report, has_overview=overview is not None)
     in_english = "" if say.code == "en" else Markup(' lang="en"')  # of elements that quote logs
     printed = partial(escaped, say=say)
     folder = common_folder([entry.path for entry in report.inputs])
-    layout = TimelineLayout(report.timeline, row_of_line) if report.timeline else None
+    layout = TimelineLayout(timeline, row_of_line) if timeline else None
     jinja = environment(say=say)
     # Jinja calls filters faster than functions: what is called for each event, mark or line is a filter.
     jinja.filters |= {
@@ -158,7 +162,6 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "marked": highlight_words,
         "whole_options": whole_options,
         "anchor": row_of_line,
-        "colour": colour,
         "further_reading": further_reading,
     }
     answers = None
@@ -168,11 +171,18 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "operation": operation_text,
         "layout": layout,
         "answers": answers,
-        "svg": SvgWriter(layout, colour, printed, day, in_english, folder=folder) if layout else None,
+        "svg": SvgWriter(layout, printed, day, in_english, folder=folder) if layout else None,
         "event_table_rows": partial(event_table_rows, printed=printed, path=path_printer(folder), day=day),
         "fail_counts": partial(counts_by_node, counts=counts_by_resource(report.fail_counts)),
         "finding_id": finding_ids(report),
-        "below": findings_below(report),
+        "top": top_bar(report.answer),
+        "panels": panels,
+        "rail": rail_of(report, panels),
+        "overview": overview,
+        "below": below,
+        "has_both_shells": _has_both_shells(panels, below),
+        "mark_kinds": MARK_PRIORITY,
+        "hatchings": HATCHINGS,
         "finding_markdown": partial(finding_markdown, report=report, say=say),
         "sections_of": lambda finding: group_under_headings(numbered_steps(finding)),
         "sections_of_plan": lambda plan: group_under_headings(numbered(plan)),
@@ -193,30 +203,32 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
     return jinja
 
 
-def findings_below(report: Report) -> FindingsBelow:
+def findings_below(report: Report, *, has_overview: bool = False) -> FindingsBelow:
     """Return the findings other than the headlines; those that a headline links to are never left out."""
     advice = [finding for finding in report.findings_below if finding.claim.topic is Topic.RISK]
     folded = set(map(id, (*advice, *report.dormant_bugs)))
     answers = report.answer, *(tab.answer for tab in report.tabs)
     links = {id(finding) for answer in answers for finding in answer.findings[:MAX_FINDINGS]}
     below = [finding for finding in report.findings_below if id(finding) not in folded]
-    shown = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or id(finding) in links]
-    return FindingsBelow(shown, advice, len(below) - len(shown))
+    listed = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or id(finding) in links]
+    if not has_overview:
+        return FindingsBelow(listed, [], advice, len(below) - len(listed))
+    present = [finding for finding in listed if finding.claim.over_us is None]
+    past = [finding for finding in listed if finding.claim.over_us is not None]
+    return FindingsBelow(present, past, advice, len(below) - len(listed))
+
+
+def _has_both_shells(panels: Sequence[Panel], below: FindingsBelow) -> bool:
+    """Say whether the page needs the switch between crm and pcs."""
+    plans = [numbered(panel.block.steps) for panel in panels]
+    plans += map(numbered_steps, (*below.shown, *below.past, *below.advice))
+    return any(map(has_shell_alternatives, plans))
 
 
 def finding_ids(report: Report) -> Callable[[Finding], str]:
     """Return the function that gives the element id of a finding; two findings with the same text have two ids."""
     numbers = {id(finding): number for number, finding in enumerate(report.findings, 1)}
     return lambda finding: f"finding-{numbers[id(finding)]}"
-
-
-def shell_switch_section(report: Report) -> str | None:
-    """Return the section that gets the crm/pcs switch: the first with commands for both shells."""
-    answers, below = (report.answer, *(tab.answer for tab in report.tabs)), findings_below(report)
-    if any(has_shell_alternatives(numbered(answer.plan)) for answer in answers):
-        return "verdict"
-    findings = (*below.shown, *below.advice)
-    return "findings" if any(has_shell_alternatives(numbered_steps(each)) for each in findings) else None
 
 
 def finding_markdown(finding: Finding, report: Report, say: Language) -> str:
@@ -230,16 +242,6 @@ def findings_by_setting(report: Report) -> dict[Source, Finding]:
         Source(line.file, line.line): finding for finding in reversed(report.findings) for line in finding.evidence
     }
     return {setting.source: quoted[setting.source] for setting in report.settings if setting.source in quoted}
-
-
-def node_colours(report: Report) -> dict[str, str]:
-    """Return the colour class of each node."""
-    return {card.node.name: f"n{number % NODE_COLOURS}" for number, card in enumerate(report.cards)}
-
-
-def node_colour(colours: Mapping[str, str], node: str | None) -> str:
-    """Return the colour class of a node; "" for an unknown node."""
-    return colours.get(node or "", "")
 
 
 def event_anchors(report: Report) -> dict[Source, str]:

@@ -1,6 +1,6 @@
 """Cuts the timeline down to one incident: its period, the lanes that changed in it, and a pin for each of its events."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
@@ -9,60 +9,26 @@ from ha_report.facts.model import Fact
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from reports.content.report_data import Lane, Timeline
 from reports.incident_list.model import IncidentEntry
-from reports.timeline.incident_lanes import Period, changed_lanes, resources_in, without_earlier_absences
-from reports.timeline.layout import DESKTOP_WIDTH, TOP_MARGIN, TimelineLayout
+from reports.timeline.incident_lanes import Period, changed_lanes, cut_to, resources_in, without_earlier_absences
+from reports.timeline.layout import TimelineLayout
+from reports.timeline.pins import Pin, pins_at
 
-MAX_LANES = 6  # more would push the first step off a laptop's screen
+MAX_LANES = 6  # more would push the events off a laptop's screen
+_WIDTH = 400  # pixels of the lanes beside the steps
 _REACH = 2  # lengths of the incident: a time that is further away would squeeze it into a corner
-_MARGIN = 0.1  # of the period, on both sides: it shows the states before and after
+_MARGIN = 0.22  # of the period, on both sides: it shows the states before and after
 _LEAST_LENGTH_S = 30  # a shorter incident gets as much room around it as one of this length
-_POINT_RADIUS = 5  # pixels
 _GRAVE_STATES = frozenset({"down", "twice", "not-promoted", "lost", "unclean", "fenced", "cut-off", "parted"})
 _CORE_ROLES = (LinkRole.FAULT, LinkRole.OBSTACLE, LinkRole.RESPONSE)
 
 
-class Pin(NamedTuple):
-    """Where an event is on the chart."""
-
-    number: int  # of the event, from 1
-    x: float  # in percent; the nearer edge if the event is outside the period
-    is_in_period: bool
-    y: int | None  # pixels from the top to the lane that it concerns; None if that is not shown
-
-
-class ChartRow(NamedTuple):
-    """A lane, with its place in pixels."""
-
-    lane: Lane
-    top: int
-    height: int
-
-
 class IncidentChart(NamedTuple):
-    """The timeline of an incident."""
+    """The part of the timeline that the page shows with an incident."""
 
     layout: TimelineLayout
-    rows: list[ChartRow]
+    lanes: list[Lane]
     pins: list[Pin]  # from left to right
     lanes_left_out: int  # that changed too
-
-    @property
-    def height(self) -> int:
-        """The height of all rows in pixels."""
-        return sum(row.height for row in self.rows)
-
-    def pin_extents(self, row: ChartRow) -> list[tuple[float, int, int]]:
-        """Return where pins cross a row, which its texts avoid, as `TimelineLayout.mark_extents` does for marks."""
-        crossing = (pin for pin in self.pins if pin.is_in_period and (pin.y or 0) < row.top + row.height)
-        return [(pin.x * DESKTOP_WIDTH / 100, _POINT_RADIUS, _POINT_RADIUS) for pin in crossing]
-
-    def spread_pins(self, distance: float) -> list[tuple[Pin, float]]:
-        """Return each pin with the position of its number, at least `distance` percent from its neighbours."""
-        positions: list[float] = []
-        for pin in self.pins:
-            positions.append(max(pin.x, positions[-1] + distance) if positions else pin.x)
-        limits = (100 - distance * later for later in reversed(range(len(positions))))
-        return [(pin, round(min(x, limit), 3)) for pin, x, limit in zip(self.pins, positions, limits, strict=True)]
 
 
 def incident_chart(
@@ -71,24 +37,34 @@ def incident_chart(
     events: Sequence[AccountLink],
     facts: Mapping[str, Fact],
     as_of_us: int | None,
+    *,
+    stated: Collection[str] = (),
 ) -> IncidentChart | None:
-    """Return the chart of an incident, or of the planned work in `events`; None if no lane shows anything of it."""
-    own_facts = [facts[name] for name in entry.facts if name in facts] if entry else []
+    """Return the chart of an incident, or of the planned work in `events`; None if no lane shows anything of it.
+
+    `stated` are the ids of the facts in the state above the chart.
+    """
+    own_facts = [facts[name] for name in (*(entry.facts if entry else ()), *stated) if name in facts]
     period = _period(timeline, entry, events, own_facts)
     if period is None:
         return None
     begin, end = (time.astimezone(timeline.begin.tzinfo) for time in period)
     timeline = timeline._replace(nodes=tuple(without_earlier_absences(node, begin, facts) for node in timeline.nodes))
-    stated_facts = [facts[name] for event in events for name in event.statement.facts if name in facts]
-    lanes = list(changed_lanes(timeline, (begin, end), own_facts + stated_facts if entry else None))
+    event_facts = [facts[name] for event in events for name in event.statement.facts if name in facts]
+    resources = {fact.resource for fact in own_facts + event_facts} if own_facts else None
+    lanes = list(changed_lanes(timeline, (begin, end), resources))
+    if not (lanes or entry):  # a calm cluster shows where its services ran
+        lanes = [lane for whole in timeline.lanes if (lane := cut_to(whole, period)).bars]
     if not lanes:
         return None
     subjects = [_lane_of(event, lanes, facts) for event in events]
-    best = sorted(lanes, key=lambda lane: _rank(lane, subjects, entry))[:MAX_LANES]
-    layout = TimelineLayout(timeline._replace(begin=begin, end=end), row_of_line=lambda _: None)
-    rows = list(_rows(layout, [lane for lane in lanes if lane in best]))
-    pins = sorted(_pins(layout, rows, events, subjects, _now(timeline, events, as_of_us)), key=lambda pin: pin.x)
-    return IncidentChart(layout, rows, pins, len(lanes) - len(rows))
+    down = {facts[name].resource for name in stated if name in facts}
+    best = sorted(lanes, key=lambda lane: (down.isdisjoint(resources_in(lane)), *_rank(lane, subjects, entry)))
+    shown = [lane for lane in lanes if lane in best[:MAX_LANES]]
+    layout = TimelineLayout(timeline._replace(begin=begin, end=end), row_of_line=lambda _: None, width=_WIDTH)
+    now = _now(timeline, events, as_of_us)
+    times = {number: time for number, event in enumerate(events, 1) if (time := _time_of(event, now))}
+    return IncidentChart(layout, shown, pins_at(times, layout), len(lanes) - len(shown))
 
 
 def _period(
@@ -101,11 +77,15 @@ def _period(
         core_us += entry.begin.time_us, entry.end_us, *(fact.time_us for fact in facts)
     core = [time for time in map(instant, filter(None, core_us)) if timeline.begin <= time <= timeline.end]
     if not core:
+        if entry is None:
+            return timeline.focus or (timeline.begin, timeline.end)
         return (timeline.begin, timeline.end) if lasts else None
     first, last = min(core), max(core)
     least_length = timedelta(seconds=_LEAST_LENGTH_S)
     reach = max(last - first, least_length) * _REACH
-    others = filter(None, (_time_of(event, timeline.end) for event in events))
+    others = [*filter(None, (_time_of(event, timeline.end) for event in events))]
+    if entry and entry.begin.earliest_us:
+        others.append(instant(entry.begin.earliest_us))
     times = [first, last, *(time for time in others if first - reach <= time <= last + reach)]
     if lasts:
         times.append(min(last + reach, timeline.end))
@@ -141,25 +121,3 @@ def _rank(lane: Lane, subjects: Sequence[Lane | None], entry: IncidentEntry | No
     is_main_service = entry is not None and any(lane.name == each.service for each in entry.downtimes[:1])
     is_grave = any(bar.state in _GRAVE_STATES for bar in lane.bars)
     return not is_main_service, lane not in subjects, not is_grave
-
-
-def _rows(layout: TimelineLayout, lanes: Sequence[Lane]) -> Iterator[ChartRow]:
-    top = 0
-    for lane in lanes:
-        height = TOP_MARGIN + layout.height(lane.bars)
-        yield ChartRow(lane, top, height)
-        top += height
-
-
-def _pins(
-    layout: TimelineLayout,
-    rows: Sequence[ChartRow],
-    events: Sequence[AccountLink],
-    subjects: Sequence[Lane | None],
-    now: datetime,
-) -> Iterator[Pin]:
-    for number, (event, lane) in enumerate(zip(events, subjects, strict=True), 1):
-        if time := _time_of(event, now):
-            x = layout.x_percent(time)
-            y = next((row.top + (row.height + TOP_MARGIN) // 2 for row in rows if row.lane is lane), None)
-            yield Pin(number, round(min(max(x, 0), 100), 3), is_in_period=0 <= x <= 100, y=y)  # noqa: PLR2004 -- percent

@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 
-from ha_report.cluster.grouping import grouped
 from ha_report.common.times import instant
 from ha_report.facts.model import Fact, FactKind
 from reports.content.report_data import Bar, Lane, Timeline
@@ -12,28 +11,31 @@ from reports.timeline.lane_members import with_members
 _CALM_STATES = frozenset(
     {"online", "starting", "started", "promoted", "unpromoted", "clone", "multi-primary", "disabled", "removed"}
 )
-_CLONE_OUTAGES = {FactKind.NOT_PROMOTED: "not-promoted", FactKind.DOWN: "down"}  # the later covers the earlier
-_MAX_CLONE_OUTAGES = 50  # of one kind in a lane: more could not be told apart
 
 Period = tuple[datetime, datetime]
 
 
-def changed_lanes(timeline: Timeline, period: Period, facts: Sequence[Fact] | None) -> Iterator[Lane]:
+def changed_lanes(timeline: Timeline, period: Period, resources: Collection[str | None] | None) -> Iterator[Lane]:
     """Yield the lanes that changed in a period, or were in trouble.
 
-    Given the `facts` of an incident, other resources are left out, as their changes belong to other incidents.
+    Given the `resources` of an incident, others are left out, as their changes belong to other incidents.
     """
-    by_resource = grouped(facts or (), lambda fact: fact.resource)
     for whole in timeline.lanes:
         names = resources_in(whole)
-        own_facts = [fact for name in sorted(names) for fact in by_resource.get(name, ())]
-        if names and facts is not None and not own_facts:
-            continue
-        lane = _cut_to(whole, period)
-        if lane.kind == "clone":
-            lane = _cut_to(_with_outages(lane, own_facts, timeline), period)
-        if lane.bars and (own_facts or _has_changed(lane, period)):
-            yield lane
+        if not names or resources is None:
+            lane = cut_to(whole, period)
+            if lane.bars and _has_changed(lane, period):
+                yield lane
+        elif any(name in resources for name in names):
+            parts = _members_if_partly_down(whole, timeline.end)
+            yield from (lane for part in parts if (lane := cut_to(part, period)).bars)
+
+
+def _members_if_partly_down(lane: Lane, end: datetime) -> Sequence[Lane]:
+    """Return the members of a group of which only a part is still down, and else the lane itself."""
+    members = lane.members if lane.kind == "group" else ()
+    states = {bar.state for member in members for bar in member.bars if bar.end == end}
+    return members if states >= {"down", "started"} else [lane]
 
 
 def without_earlier_absences(node: Lane, begin: datetime, facts: Mapping[str, Fact]) -> Lane:
@@ -54,7 +56,7 @@ def resources_in(lane: Lane) -> Collection[str]:
     return {member.instance_of or member.name for member in with_members([lane])}
 
 
-def _cut_to(lane: Lane, period: Period) -> Lane:
+def cut_to(lane: Lane, period: Period) -> Lane:
     """Return a lane with the bars that reach into a period.  Marks and the DC are left to the whole timeline."""
     begin, end = period
     bars: list[Bar] = []
@@ -77,33 +79,3 @@ def _continues(bar: Bar, earlier: Bar) -> bool:
 def _has_changed(lane: Lane, period: Period) -> bool:
     first, *later = lane.bars
     return bool(later) or first.end < period[1] or first.state not in _CALM_STATES
-
-
-def _with_outages(lane: Lane, facts: Sequence[Fact], timeline: Timeline) -> Lane:
-    """Add to the lane of a clone, which only counts its instances, when it was certainly down or not promoted."""
-    bars = list(lane.bars)
-    for kind, state in _CLONE_OUTAGES.items():
-        outages = [fact for fact in facts if fact.kind is kind and not fact.is_intended]
-        for fact in outages[-_MAX_CLONE_OUTAGES:]:
-            if cover := _outage_bar(fact, state, timeline):
-                bars = [*_uncovered(bars, cover), cover]
-    return lane._replace(bars=tuple(sorted(bars, key=lambda bar: bar.begin)))
-
-
-def _outage_bar(fact: Fact, state: str, timeline: Timeline) -> Bar | None:
-    if fact.begin.latest_us is None:
-        return None
-    begin = instant(fact.begin.latest_us)
-    end = timeline.end if fact.end is None else instant(fact.end.earliest_us or fact.begin.latest_us)
-    if begin >= end:
-        return None
-    zone = timeline.begin.tzinfo
-    return Bar(begin.astimezone(zone), end.astimezone(zone), state, facts=(fact.id,), outage=fact)
-
-
-def _uncovered(bars: Sequence[Bar], cover: Bar) -> Iterator[Bar]:
-    for bar in bars:
-        if bar.begin < cover.begin:
-            yield bar._replace(end=min(bar.end, cover.begin))
-        if bar.end > cover.end:
-            yield bar._replace(begin=max(bar.begin, cover.end))

@@ -25,12 +25,13 @@ CHARACTER_WIDTH = 6.7  # pixels of a letter; a CJK character is as wide as two
 MIN_MARK_DISTANCE = 17  # pixels: marks closer than this would overlap
 MARK_EXTENT = 9  # pixels from the edge of a mark to its centre
 DIGIT_WIDTH = 7  # pixels of a digit in the number behind a mark
+_TICK_WIDTH = 100  # pixels for the label of a tick
 SNAPSHOT_WIDTH = 16  # pixels of a state that only one snapshot shows, for no length of time
 # Pixels of bars, of lanes with bars that overlap, and above them.
-BAR_HEIGHT, STACKED_BARS_HEIGHT, TOP_MARGIN = 18, 30, 4
+BAR_HEIGHT, STACKED_BARS_HEIGHT, TOP_MARGIN = 26, 34, 2
 # Percent of the strip's height: the errors at its top, and the space between them and the lines.
 ERRORS_HEIGHT, GAP = 34, 8
-_IN_LEGEND = ("down", "possibly", "twice", "silent", "busy")  # states whose bars may have no text
+_IN_LEGEND = ("down", "maybe", "planned", "possibly", "twice", "silent", "busy")  # states whose bars may have no text
 _MINUTE, _HOUR, _DAY = 60, 3600, 86400
 # Distances between ticks, in seconds; timeline_axis.js has the same.
 STEPS_S = (
@@ -107,6 +108,7 @@ class TimelineLayout(NamedTuple):
 
     timeline: Timeline
     row_of_line: Callable[[Source], str | None]  # the id of the table row that shows a log line
+    width: int = DESKTOP_WIDTH
 
     def row_ids(self, lines: Sequence[Evidence]) -> str:
         """Return the ids of the table rows that show `lines`, "-" for a line without; "" if none has one."""
@@ -152,7 +154,7 @@ class TimelineLayout(NamedTuple):
     @property
     def ticks(self) -> list[Tick]:
         """The ticks of the axis."""
-        return ticks(self.timeline.begin, self.timeline.end)
+        return ticks(self.timeline.begin, self.timeline.end, most=min(self.width // _TICK_WIDTH, 8))
 
     def height(self, bars: Sequence[Bar]) -> int:
         """Return the height of the bars of a lane in pixels."""
@@ -178,26 +180,26 @@ class TimelineLayout(NamedTuple):
             return BarLabel("")
         if bar.begin == bar.end:
             return BarLabel("short", self.x_attribute(bar.begin), SNAPSHOT_WIDTH // 2, fits_phone=True)
-        begin, end = (min(max(edge, 0), 100) * DESKTOP_WIDTH / 100 for edge in self._edges(bar))
+        begin, end = (min(max(edge, 0), 100) * self.width / 100 for edge in self._edges(bar))
         if end - begin <= width_of("x"):  # as most bars of a long history are
             return BarLabel("")
         spans = free_spans(begin, end, mark_extents)
         for name, text in (("long", long), ("short", short)):
-            free = _first_span_with_room(spans, text, DESKTOP_WIDTH)
+            free = _first_span_with_room(spans, text, 1)
             if free is not None:
                 x, dx = _text_position(free, begin, is_centred=name == "short" or bar.state == "down")
-                if _first_span_with_room([free], text, PHONE_WIDTH):
+                if _first_span_with_room([free], text, self.width / PHONE_WIDTH):
                     on_phone = None
                 else:
-                    on_phone = _first_span_with_room(spans, short, PHONE_WIDTH)
+                    on_phone = _first_span_with_room(spans, short, self.width / PHONE_WIDTH)
                 other = ""
                 if on_phone and bar.state == "down":
-                    other = f"{on_phone.middle * 100 / DESKTOP_WIDTH:.3f}%"
+                    other = f"{on_phone.middle * 100 / self.width:.3f}%"
                 return BarLabel(
                     name,
-                    f"{x * 100 / DESKTOP_WIDTH:.3f}%",
+                    f"{x * 100 / self.width:.3f}%",
                     dx,
-                    _first_span_with_room([free], text, PHONE_WIDTH) is not None,
+                    _first_span_with_room([free], text, self.width / PHONE_WIDTH) is not None,
                     other,
                 )
         return BarLabel("")
@@ -224,7 +226,7 @@ class TimelineLayout(NamedTuple):
             yield group
 
     def _x_pixels(self, mark: Mark) -> float:
-        return self.x_percent(mark.time) * DESKTOP_WIDTH / 100
+        return self.x_percent(mark.time) * self.width / 100
 
     def mark_extents(self, marks: Sequence[ShownMark]) -> list[tuple[float, int, int]]:
         """Return the positions of marks on a common screen, and their extent to the left and right, in pixels."""
@@ -293,9 +295,9 @@ def _text_position(free: FreeSpan, bar_begin: float, *, is_centred: bool) -> tup
     return free.mark, round(free.begin - free.mark) + 4
 
 
-def _first_span_with_room(spans: Iterable[FreeSpan], text: str, width: int) -> FreeSpan | None:
-    """Return the first span with room for a text on a screen with lanes of this width."""
-    needed = width_of(text) * DESKTOP_WIDTH / width
+def _first_span_with_room(spans: Iterable[FreeSpan], text: str, shrinkage: float) -> FreeSpan | None:
+    """Return the first span with room for a text on a screen whose lanes are so many times narrower."""
+    needed = width_of(text) * shrinkage
     return next((free for free in spans if text and free.end - free.begin > needed), None)
 
 

@@ -34,10 +34,12 @@ from reports.timeline.layout import (
 SentenceMacro = Callable[..., str]  # of the template; it escapes what it prints
 
 _SNAPSHOT_SIGNS = {"online": "✓", "offline": "✕"}  # of a node that only one snapshot shows, for no length of time
-_HATCHED_STATES = ("possibly", "unsure", "twice", "silent", "unclean", "busy", "parted")
-_HATCHED_EDGE = 4  # pixels
-_STATES_ON_A_NODE = ("started", "promoted", "unpromoted", "part", "possibly")
-_STATES_WITHOUT_TEXT = ("silent", "busy")
+HATCHINGS = {
+    **dict.fromkeys(("maybe", "possibly", "unsure"), "hatch-down"),
+    **dict.fromkeys(("silent", "busy", "unseen"), "hatch"),
+}
+_STATES_ON_A_NODE = ("started", "promoted", "unpromoted", "part", "possibly", "maybe")
+_STATES_WITHOUT_TEXT = ("silent", "busy", "maybe", "unseen", "up", "planned")
 _SECTION_GAP = 11  # pixels between the lanes of nodes and of resources, in timeline_lanes.css
 _SELECTOR_WORDS = ("how",)  # words of a mark that choose its sentence and do not appear in it
 
@@ -76,7 +78,6 @@ class SvgWriter:
     """Writes what a lane contains; everything is escaped."""
 
     layout: TimelineLayout
-    colour: Callable[[str | None], str]  # the class of a node's colour
     printed: Callable[[str], str]  # a text as the page prints it, in its language
     day: date | None  # the day that times need not repeat
     in_english: str  # the attribute of elements that quote logs
@@ -119,19 +120,18 @@ class SvgWriter:
         box, label = layout.box(bar, height), layout.bar_label(bar, text, short, mark_extents)
         roomy = "roomy" if label.fits_phone else ""
         dc_class = "dc" if bar.is_dc else ""
-        classes = filter(None, ("bar", bar.state, dc_class, self.colour(bar.node), roomy))
+        classes = filter(None, ("bar", bar.state, dc_class, roomy))
         if in_one_snapshot:
             time = clock_text(bar.begin, self.day)
         else:
             time = f"{span_text(bar.begin, bar.end, self.day)} ({length})"
         frame = f'x="{box.x}" width="{box.width}" y="{box.y}" height="{box.height}"'
-        hatch = _hatching(box, has_text=bool(text)) if bar.state in _HATCHED_STATES else ""
+        hatch = f'<rect {frame} fill="url(#{HATCHINGS[bar.state]})"/>' if bar.state in HATCHINGS else ""
         worded_state = "down-since" if bar.state == "down" and not is_over else bar.state
         words = state_macro(worded_state, bar.is_dc, bar.node, bar.quantity)
         tracks = bar.tracks if bar.tracks > 1 else ""
         rows = layout.row_ids([bar.evidence]) if bar.evidence else ""
         description = self._desc_element([bar.evidence]) if bar.evidence else ""
-        arrow = _arrow(box) if bar.state == "down" and is_over and not self.excerpt_of else ""
         return (
             f'<g class="{" ".join(classes)}"{_data_attribute("text", text)}{_data_attribute("short", short)}'
             f"{_data_attribute('node', self._node_of(bar))}"
@@ -140,7 +140,6 @@ class SvgWriter:
             f"{_data_attribute('rows', rows)}"
             f"><title>{subject}: {str(words).strip()}, {time}</title>"
             f'{description}<rect class="body" {frame}/>{hatch}'
-            f"{arrow}"
             f"{_bar_text(label, box, text, short)}</g>\n"
         )
 
@@ -168,7 +167,7 @@ class SvgWriter:
         if bar.begin == bar.end:  # it has room only for a sign
             sign = _SNAPSHOT_SIGNS.get(bar.state, "")
             return f"{sign} {words}".strip(), sign
-        if self.excerpt_of and bar.state == "possibly":  # without a legend, the node's name alone would read as uptime
+        if bar.state == "possibly":  # the node's name alone would read as uptime
             return words, str(state_macro("possibly-short", bar.is_dc, "", 0, brief=True)).strip()
         return words, self._node_of(bar)
 
@@ -229,18 +228,6 @@ class SvgWriter:
 def _data_attribute(name: str, value: object) -> str:
     """Return a data attribute; "" if it has no value."""
     return f' data-{name}="{value}"' if value else ""
-
-
-def _hatching(box: Box, *, has_text: bool) -> str:
-    """Return the hatching of a bar; with a text, only a strip along its lower edge is hatched."""
-    y, height = (box.y + box.height - 1, _HATCHED_EDGE) if has_text else (box.y, box.height)
-    return f'<rect x="{box.x}" width="{box.width}" y="{y}" height="{height}" fill="url(#hatch)"/>'
-
-
-def _arrow(box: Box) -> str:
-    """Return the arrowhead at the end of an outage, where the resource runs again."""
-    y = box.y + box.height // 2
-    return f'<svg class="at end" x="{box.end}" y="{y}"><path class="tip" d="M-8-4v8L0 0z"/></svg>'
 
 
 def _bar_text(label: BarLabel, box: Box, text: str, short: str) -> str:

@@ -6,7 +6,8 @@ import pytest
 
 from ha_report.reporting.sharing.shortest_copy import subject_of
 from reports.exports import verdict_json
-from reports.html.first_screen import banner_of, first_screen
+from reports.html.page import render
+from reports.html.panels import panels_of
 from reports.markdown import ticket
 from reports.postmortem import as_markdown
 from reports.text.language import ENGLISH
@@ -40,8 +41,8 @@ def test_the_loss_is_told_once_and_before_the_failed_monitor(tmp_path, options):
 
 def test_the_page_and_the_ticket_lead_with_it_and_the_verdict_keeps_its_fields(tmp_path):
     report = report_on(tmp_path, restarted())
-    banner, verdict = banner_of(report.answer), json.loads(verdict_json.render(report))
-    assert (banner.tone, banner.main[0].text) == ("bad", "Possible data loss in db")
+    verdict = json.loads(verdict_json.render(report))
+    assert '<li class="on-data">Possible data loss in db</li>' in render(report)
     assert f"# {LOSS}" in ticket.render(report)
     assert verdict["headline"].startswith("db failed its monitor")
     assert verdict["data_warnings"][0].endswith("Its data was from 00:09:00.")
@@ -49,7 +50,7 @@ def test_the_page_and_the_ticket_lead_with_it_and_the_verdict_keeps_its_fields(t
 
 def test_the_page_keeps_the_clues_to_the_fault(tmp_path):
     report = report_on(tmp_path, restarted(later=[line(598, "kernel: tape0: error: the drive is jammed")]))
-    assert any("jammed" in group.text for group in first_screen(report).explanation)
+    assert any("jammed" in group.text for group in panels_of(report, None)[0].explanation.first)
 
 
 def test_the_open_cause_of_the_fault_is_still_pursued(tmp_path):

@@ -28,8 +28,7 @@ def test_a_standby_that_an_event_requests_is_no_second_event(case):
 
 @each_case([BANNED_GROUP])
 def test_the_constraint_is_quoted_below_the_headline_and_not_again_in_the_evidence(case):
-    screens = of_class(tree_of(render(case.report)), "first-screen")
-    [screen] = [each for each in screens if each.find(".//h1") is not None]
+    screen = of_class(tree_of(render(case.report)), "incident")[0]
     proof, evidence = (" ".join(text_lines(of_class(screen, name)[0])) for name in ("deciding", "explanation"))
     assert '<rsc_location id="cli-ban-grp_dwh' in proof
     assert "cib.xml:400" in proof
@@ -37,9 +36,9 @@ def test_the_constraint_is_quoted_below_the_headline_and_not_again_in_the_eviden
 
 
 @each_case(["busy_night/01-crlf-config"])
-def test_a_carriage_return_in_the_headline_is_drawn_as_an_escape(case):
+def test_a_carriage_return_in_the_proof_is_drawn_as_an_escape(case):
     page = render(case.report)
-    [symbol] = of_class(tree_of(page).find(".//h1"), "cr")
+    [symbol] = of_class(of_class(tree_of(page), "deciding")[0], "cr")
     assert "".join(symbol.itertext()) == "␍"
     assert r'"\\r"' in page.partition(".cr::before")[2].partition("}")[0]
 

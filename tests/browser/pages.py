@@ -63,14 +63,44 @@ def opened(browser, address):
     browser.get(address)
     ready = "return performance.getEntriesByName('ha-report:events').length > 0 || !document.querySelector('.events')"
     WebDriverWait(browser, 20, 0.02).until(lambda it: it.execute_script(ready))
-    unfold_tables(browser)
 
 
-def unfold_tables(browser):
-    """Open the events and the failed operations, which are folded below a story."""
-    browser.execute_script(
-        "document.querySelectorAll(':is(#events, #failures) > details').forEach((it) => (it.open = true))"
-    )
+def _click(browser, selector):
+    """Click an element, if the page has it, and wait until the result is drawn."""
+    script = """
+    document.querySelector(arguments[0])?.click();
+    setTimeout(() => requestAnimationFrame(() => requestAnimationFrame(arguments[1])));
+    """
+    browser.execute_async_script(script, selector)
+
+
+def open_logs(browser):
+    """Open the pane of the logs."""
+    _click(browser, "#open-logs[aria-expanded=false]")
+
+
+def with_logs(browser, address):
+    """Open a page and its logs."""
+    opened(browser, address)
+    open_logs(browser)
+
+
+def all_rows(browser):
+    """Add every lane, mark and event to the timeline."""
+    _click(browser, "#expand[aria-pressed=false]")
+
+
+def go_to(browser, view):
+    """Show a view, with its sections unfolded."""
+    _click(browser, f"#views [href='#{view}']")
+    WebDriverWait(browser, 10, 0.02).until(lambda it: found(it, f"#{view}.chosen"))
+    unfold(browser)
+
+
+def show_all_views(browser):
+    """Show all views below each other, with all rows, so that one check covers them."""
+    all_rows(browser)
+    browser.execute_script("document.querySelectorAll('.view').forEach((it) => it.classList.add('chosen'))")
 
 
 def unfold(browser):

@@ -11,7 +11,15 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 
 from tests.browser.axe import AXE, RUN
-from tests.browser.pages import found, media, opened, resized, seen
+from tests.browser.pages import (
+    all_rows,
+    found,
+    media,
+    opened,
+    resized,
+    seen,
+    show_all_views,
+)
 
 pytestmark = pytest.mark.browser
 NAMES = ["demo nic", "demo nic, ja", "demo heartbeat", "nothing known", "32 nodes"]
@@ -62,6 +70,7 @@ def address(request, pages, timelines):
 def open_all(browser, address, width=1366, scheme="light"):
     media(browser, scheme)
     opened(browser, address)
+    show_all_views(browser)
     resized(browser, width)
     browser.execute_script("document.querySelectorAll('details').forEach((it) => (it.open = true))")
 
@@ -108,6 +117,7 @@ def walked(browser, most=400):
 
 def test_the_keyboard_goes_through_the_page_in_order_and_always_shows_where_it_is(browser, pages):
     opened(browser, pages["one failed start"])
+    all_rows(browser)
     stops = walked(browser)
     assert [html for html, in_view, outlined, _ in stops if not (in_view and outlined)] == []
     order = [place for *_, place in stops]
@@ -123,6 +133,7 @@ def test_the_skip_link_jumps_past_the_navigation(browser, pages):
 
 def test_there_is_no_keyboard_trap(browser, pages):
     opened(browser, pages["demo nic"])
+    found(browser, ".incident .lines > summary")[0].click()
     summary = found(browser, "#verdict details.around summary")[0]
     summary.send_keys(Keys.ENTER)
     assert seen(browser, "#verdict .around li")
@@ -142,7 +153,8 @@ def test_nothing_overflows_the_screen_or_overlaps(browser, address):
 
 def test_nothing_moves_by_itself(browser, pages):
     opened(browser, pages["demo nic"])
-    found(browser, "#timeline [data-do=in]")[0].click()
+    found(browser, ".incident .lines > summary")[0].click()
+    found(browser, "[data-do=in]")[0].click()
     found(browser, "#verdict details.around summary")[0].click()
     assert browser.execute_script("return document.getAnimations().length") == 0
     behaviour = "return [...document.querySelectorAll('*')].map((it) => getComputedStyle(it).scrollBehavior)"
@@ -151,6 +163,7 @@ def test_nothing_moves_by_itself(browser, pages):
 
 def test_failures_are_marked_by_more_than_colour(browser, pages):
     opened(browser, pages["demo nic"])
+    show_all_views(browser)
     for row in found(browser, ".story li.error"):
         assert "✕" in row.text
         assert row.find_element(By.CSS_SELECTOR, ".sr").get_attribute("textContent") == "went wrong:"

@@ -19,7 +19,19 @@ from selenium.webdriver.common.by import By
 from ha_report.results.command import Command
 from ha_report.results.step import Step
 from tests.browser.copies import CATCH, file_next_to
-from tests.browser.pages import found, media, on_paper, opened, page_of, screen, seen, unfold
+from tests.browser.pages import (
+    all_rows,
+    found,
+    go_to,
+    media,
+    on_paper,
+    open_logs,
+    opened,
+    page_of,
+    screen,
+    seen,
+    unfold,
+)
 from tests.browser.timelines import settled
 from tests.reports.exports.schema import CLOSED
 from tests.reports.sample_data import NO_ROUTE, nic_none
@@ -36,8 +48,7 @@ def downloads(browser, tmp_path):
 
 
 def downloaded(browser, downloads, kind, name):
-    if kind != "png":
-        found(browser, "#exports summary")[0].click()
+    found(browser, "#exports summary")[0].click()
     found(browser, f"[data-download={kind}]")[0].click()
     for _ in range(400):
         if (downloads / name).exists() and not list(downloads.glob("*.crdownload")):
@@ -57,7 +68,7 @@ def test_a_command_is_copied_without_its_prompt(browser, pages):
 def test_the_copy_for_a_ticket_is_report_md(browser, pages, name):
     opened(browser, pages[name])
     browser.execute_script(CATCH)
-    browser.find_element(By.CSS_SELECTOR, "button.main").click()
+    browser.find_element(By.CSS_SELECTOR, "header [data-copy]").click()
     assert browser.execute_script("return window.copied") == [file_next_to(pages[name], "report.md")]
 
 
@@ -73,12 +84,14 @@ def test_each_finding_can_be_copied_with_its_proof_and_commands(browser, pages):
     opened(browser, pages["demo heartbeat"])
     browser.execute_script(CATCH)
     browser.execute_script(
-        "document.querySelectorAll('#verdict .lines, #findings details').forEach((it) => (it.open = true))"
+        "document.querySelectorAll('#verdict .lines, .findings details').forEach((it) => (it.open = true))"
     )
-    buttons = copy_findings(browser, ":is(#verdict, #findings)")
-    browser.execute_script("scrollTo(0, 0)")
-    found(browser, ".incidents a")[0].click()  # the earlier incident has its finding on its own tab
+    buttons = copy_findings(browser, "#verdict")
+    found(browser, "#rail [href='#incident-1']")[0].click()
     buttons += copy_findings(browser, "#incident-1")
+    for view in ("overview", "cluster"):
+        go_to(browser, view)
+        buttons += copy_findings(browser, f"#{view}")
     copied = browser.execute_script("return window.copied")
     report = json.loads(file_next_to(pages["demo heartbeat"], "report.json"))
     findings = [report["findings"][int(button.get_attribute("data-copy").split("-")[1]) - 1] for button in buttons]
@@ -105,7 +118,7 @@ def test_a_command_with_a_placeholder_is_copied_only_once_it_is_filled_in(browse
 
 def test_the_copy_of_the_postmortem_is_postmortem_md(browser, pages):
     opened(browser, pages["demo nic"])
-    unfold(browser)
+    go_to(browser, "postmortem")
     browser.execute_script(CATCH)
     found(browser, "#postmortem [data-copy]")[0].click()
     assert browser.execute_script("return window.copied") == [file_next_to(pages["demo nic"], "postmortem.md")]
@@ -163,7 +176,7 @@ image.onload = () => {
 };
 image.src = `data:image/png;base64,${data}`;
 """
-WHITE, INK, NODE = 0xFFFFFF, 0x26211B, 0x524136  # blue, green, red; the last is the third colour of nodes
+WHITE, INK, RUNNING = 0xFFFFFF, 0x26211B, 0xE2F0D9  # blue, green, red
 
 
 @pytest.mark.parametrize(("scheme", "width"), [("light", 1366), ("dark", 1366), ("light", 390)])
@@ -171,7 +184,7 @@ def test_the_picture_has_the_whole_timeline_on_a_light_background(browser, timel
     screen(browser, width, 900)
     media(browser, scheme)
     opened(browser, timelines["32 nodes"])
-    on_paper(browser, "all")
+    all_rows(browser)
     settled(browser)
     look = (
         "const plot = document.querySelector('[data-plot]'); const { width, height } = plot.getBoundingClientRect();"
@@ -184,16 +197,19 @@ def test_the_picture_has_the_whole_timeline_on_a_light_background(browser, timel
     assert browser.get_log("browser") == []
     browser.get("about:blank")
     data = base64.b64encode(picture).decode()
-    seen_width, seen_height, corner, white, ink, node = browser.execute_async_script(LOOK, data, [WHITE, INK, NODE])
+    seen_width, seen_height, corner, white, ink, running = browser.execute_async_script(
+        LOOK, data, [WHITE, INK, RUNNING]
+    )
     assert (seen_width, corner) == (2480, WHITE)
     assert seen_height > 2 * height
     assert white > 0.3
     assert 0.001 < ink < 0.1
-    assert node > 0.005
+    assert running > 0.005
 
 
 def test_printing_hides_the_controls_and_keeps_the_headers(browser, pages):
     opened(browser, pages["one failed start"])
+    unfold(browser)
     on_paper(browser, "all")
     media(browser, kind="print")
     assert seen(browser, "nav, .filters, .command button, .opens button") == []
@@ -235,12 +251,13 @@ def test_the_postmortem_is_printed_alone(no_scripts, pages, tmp_path):
 
 def test_table_headers_repeat_on_every_printed_page(browser, pages, tmp_path):
     opened(browser, pages["5,000 events"])
+    open_logs(browser)
     browser.find_element(By.ID, "routine-lines").click()
     on_paper(browser, "all")
     leaves = text_of(printed(browser, tmp_path, "A4"), "-layout").split("\f")
     with_rows = [leaf for leaf in leaves if "is now member" in leaf]
     assert len(with_rows) > 1
-    assert [leaf for leaf in with_rows if not re.search(r"Time +Node +Message +Line", leaf)] == []
+    assert [leaf for leaf in with_rows if not re.search(r"Time +Node +Message", leaf)] == []
 
 
 @pytest.mark.parametrize("paper", PAPER)
@@ -259,7 +276,7 @@ def test_everything_on_paper_holds_the_verdict_the_story_and_every_proof_and_not
     for finding in report["findings"]:
         for line in finding["evidence"] if finding["rule"] != "known-issue" else ():
             assert f"{line['file']}:{line['line']}".replace(" ", "") in text.replace(" ", "")
-    assert "What happened" in text or not report["story"]
+    assert "All events" in text or not report["story"]
 
 
 def test_on_paper_the_times_of_the_timeline_stand_side_by_side(browser, timelines, tmp_path):
@@ -273,7 +290,7 @@ def test_on_paper_the_times_of_the_timeline_stand_side_by_side(browser, timeline
     for left, top, right, _ in words:
         lines[top].append((float(left), float(right)))
     axes = [sorted(line) for line in lines.values() if len(line) > 3]
-    assert len(axes) == 1
+    assert len(axes) == 2  # the timeline, and the overview
     assert all(before[1] + 3 < after[0] for line in axes for before, after in pairwise(line))
 
 

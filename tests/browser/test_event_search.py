@@ -5,7 +5,7 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import WebDriverWait
 
-from tests.browser.pages import found, lines, opened, seen
+from tests.browser.pages import found, lines, seen, with_logs
 from tests.browser.table_filters import choose, counted, search
 
 pytestmark = pytest.mark.browser
@@ -29,7 +29,7 @@ def pressed(browser, *keys):
     ],
 )
 def test_fields_quotes_and_minus_narrow_the_search(browser, pages, words, wanted, unwanted):
-    opened(browser, pages["one failed start"])
+    with_logs(browser, pages["one failed start"])
     search(browser, "events-table", words)
     shown = lines(browser)
     assert 0 < len(shown) < 22
@@ -38,7 +38,7 @@ def test_fields_quotes_and_minus_narrow_the_search(browser, pages, words, wanted
 
 
 def test_a_whole_name_finds_no_longer_one(browser, pages):
-    opened(browser, pages["5,000 events"])
+    with_logs(browser, pages["5,000 events"])
     search(browser, "events-table", "node:node0")
     many = counted(browser, "events-table")
     search(browser, "events-table", "node:node03")
@@ -47,7 +47,7 @@ def test_a_whole_name_finds_no_longer_one(browser, pages):
 
 
 def test_a_field_that_is_being_typed_hides_nothing(browser, pages):
-    opened(browser, pages["one failed start"])
+    with_logs(browser, pages["one failed start"])
     search(browser, "events-table", "r_ip")
     before = counted(browser, "events-table")
     for unfinished in ("r_ip -", "r_ip -node:", "r_ip kind:"):
@@ -56,13 +56,13 @@ def test_a_field_that_is_being_typed_hides_nothing(browser, pages):
 
 
 def test_what_was_searched_is_marked(browser, pages):
-    opened(browser, pages["one failed start"])
+    with_logs(browser, pages["one failed start"])
     search(browser, "events-table", "R_IP -quorum kind:operation")
     assert {mark.text for mark in seen(browser, "#events-table mark")} == {"r_ip"}
 
 
 def test_the_url_preserves_the_search_and_filters(browser, pages):
-    opened(browser, pages["one failed start"])
+    with_logs(browser, pages["one failed start"])
     search(browser, "events-table", '"on node02"')
     choose(browser, "events-table", "node", "node02")
     choose(browser, "events-table", "severity", "error")
@@ -70,7 +70,7 @@ def test_the_url_preserves_the_search_and_filters(browser, pages):
     shown, address = lines(browser), browser.current_url
     assert "node:node02" in address
     browser.get("about:blank")
-    opened(browser, address)
+    with_logs(browser, address)
     assert lines(browser) == shown
     [clear] = seen(browser, ".filters[data-for=events-table] [data-clear]")
     clear.click()
@@ -78,7 +78,7 @@ def test_the_url_preserves_the_search_and_filters(browser, pages):
 
 
 def test_two_keys_go_from_failure_to_failure_and_back(browser, pages):
-    opened(browser, pages["334 repeats"])
+    with_logs(browser, pages["334 repeats"])
     pressed(browser, "j")
     [first] = [row.text for row in seen(browser, ".events tr.target")]
     pressed(browser, "j")
@@ -89,7 +89,7 @@ def test_two_keys_go_from_failure_to_failure_and_back(browser, pages):
 
 
 def test_shortcuts_are_ignored_while_typing(browser, pages):
-    opened(browser, pages["334 repeats"])
+    with_logs(browser, pages["334 repeats"])
     field = browser.find_element(By.CSS_SELECTOR, ".filters[data-for=events-table] [data-filter=text]")
     field.send_keys("jk?")
     assert field.get_attribute("value") == "jk?"
@@ -97,7 +97,7 @@ def test_shortcuts_are_ignored_while_typing(browser, pages):
 
 
 def test_a_question_mark_opens_the_help_which_can_disable_shortcuts(browser, pages):
-    opened(browser, pages["334 repeats"])
+    with_logs(browser, pages["334 repeats"])
     pressed(browser, "?")
     [dialog] = seen(browser, "dialog")
     assert "next and previous failure" in dialog.text

@@ -6,7 +6,14 @@ from selenium.webdriver.common.by import By
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.reading.read_sources import read_cluster_data
-from tests.browser.pages import found, lines, opened, page_of, screen, seen
+from tests.browser.pages import (
+    found,
+    lines,
+    opened,
+    page_of,
+    screen,
+    seen,
+)
 
 pytestmark = pytest.mark.browser
 CIB = """<cib validate-with="pacemaker-3.0" have-quorum="1" dc-uuid="1" epoch="1" num_updates="0" admin_epoch="0"><configuration>
@@ -33,7 +40,7 @@ def test_a_click_on_a_line_shows_the_lines_of_all_nodes_around_it_in_its_place(b
     opened(browser, pages["demo nic"])
     details = around(browser)
     near = details.find_elements(By.CSS_SELECTOR, "li")
-    assert len({line.value_of_css_property("border-left-color") for line in near}) == 2
+    assert {line.text.partition("/")[0] for line in near} == {"node01", "node02"}
     [quoted] = details.find_elements(By.CSS_SELECTOR, "li.quoted code")
     assert "Result of start operation for r_ip on node02" in quoted.text
     assert len(near) > 5
@@ -79,6 +86,7 @@ def without_ticket(tmp_path_factory):
 
 def test_why_it_runs_nowhere_lands_on_the_open_answer(no_scripts, without_ticket):
     no_scripts.get(without_ticket)
+    found(no_scripts, ".incident .lines > summary")[0].click()
     no_scripts.find_element(By.LINK_TEXT, "Why it is not running").click()
     assert "site-berlin" in seen(no_scripts, "tr:target details p")[0].text
 

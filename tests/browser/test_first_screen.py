@@ -1,4 +1,4 @@
-"""The first screen: the banner, the headline, the timeline of the incident with its events, and the steps."""
+"""The first screen: the state, the headline, the timeline of the incident with its events, and the steps."""
 
 from dataclasses import replace
 from itertools import pairwise
@@ -11,7 +11,16 @@ from ha_report import demo
 from ha_report.reporting.masked_report import report_on
 from reports.write_report import write_report
 from tests.browser.axe import AXE, RUN
-from tests.browser.pages import SEEN, found, media, opened, screen, seen, texts
+from tests.browser.pages import (
+    all_rows,
+    found,
+    media,
+    opened,
+    screen,
+    seen,
+    texts,
+)
+from tests.browser.timelines import settled
 from tests.support.cluster_data import data_of
 
 pytestmark = pytest.mark.browser
@@ -53,30 +62,45 @@ def test_a_pin_opens_the_log_line_of_its_event(browser, addresses):
     assert texts(browser, ".shown-in-panel") == ["shop failed to start on node02"]
 
 
-def test_only_the_state_and_the_headline_are_bold(browser, addresses):
+def test_the_pins_of_the_events_are_in_the_margin_of_the_logs(browser, addresses):
     opened(browser, addresses["outage"])
-    script = f"{SEEN} return seen.filter((it) => getComputedStyle(it).fontWeight > 400).map((it) => it.textContent)"
-    assert browser.execute_script(script, "#verdict *") == ["Down now:", *texts(browser, "h1")]
+    seen(browser, ".links .fault a")[0].click()
+    pins = WebDriverWait(browser, 10, 0.02).until(lambda it: texts(it, ".events .target .event-number"))
+    assert pins == texts(browser, ".links .fault .event-number")
 
 
-def test_the_downtime_of_the_list_is_stated_once(browser, addresses):
-    opened(browser, addresses["morning"])
-    downtime = found(browser, "[aria-selected=true] .soft")[0].get_attribute("textContent")
-    assert [downtime in text for text in texts(browser, ".answer, .choice, .first-screen")] == [True, False, False]
+def test_there_is_one_timeline_and_all_rows_adds_to_it(browser, addresses):
     opened(browser, addresses["outage"])
-    assert "Impact" not in texts(browser, "#verdict dt")
+    assert texts(browser, ".lane .text") == ["node01", "vip", "shop"]
+    assert seen(browser, "#rail, #story, .lanes .mark") == []
+    timelines = seen(browser, ".lanes")
+    all_rows(browser)
+    assert seen(browser, ".lanes") == timelines[:1] == timelines
+    assert {"node02", "fence", "g_shop"} < set(texts(browser, ".lane .text"))
+    assert seen(browser, "#story li")
+
+
+def test_a_pin_stays_at_its_time_when_the_timeline_is_zoomed(browser, addresses):
+    opened(browser, addresses["outage"])
+    all_rows(browser)
+    found(browser, "[data-do=in]")[0].click()
+    settled(browser)
+    [pin], [mark] = found(browser, "#timeline .pin.fault line"), seen(browser, ".of-group > .track .failed .at")
+    assert float(pin.get_dom_attribute("x1")[:-1]) == pytest.approx(float(mark.get_dom_attribute("x")[:-1]), abs=1)
 
 
 @pytest.mark.parametrize("name", SOURCES)
-def test_a_laptop_shows_all_from_the_state_to_the_first_step_without_scrolling(browser, addresses, name):
+def test_a_laptop_shows_the_cause_and_the_first_step_beside_the_timeline(browser, addresses, name):
     opened(browser, addresses[name])
-    parts = [seen(browser, each)[0] for each in (".answer", "h1", ".deciding", ".chart", ".links", ".steps li")]
+    parts = [seen(browser, each)[0] for each in (".answer", "h1", ".deciding", ".lanes", ".links")]
     assert all(bottom_of(upper) <= lower.rect["y"] for upper, lower in pairwise(parts))
-    assert bottom_of(parts[-1]) <= 768
+    step, events = seen(browser, ".steps li")[0], parts[-1]
+    assert events.rect["x"] + events.rect["width"] < step.rect["x"]
+    assert max(bottom_of(step), bottom_of(events)) <= 768
 
 
-@pytest.mark.parametrize("name", SOURCES)
-def test_on_a_phone_step_1_follows_the_headline_and_its_proof(browser, addresses, name):
+@pytest.mark.parametrize("name", ["outage", "related trouble"])
+def test_on_a_phone_step_1_follows_the_proof_while_a_service_is_down(browser, addresses, name):
     screen(browser, 390, 844)
     opened(browser, addresses[name])
     step, (first, second, *_) = seen(browser, ".steps li")[0], seen(browser, ".links li")
@@ -97,12 +121,12 @@ def test_markup_in_an_event_stays_text(browser, tmp_path):
     assert found(browser, "img") == []
 
 
-def test_a_fault_and_its_obstacle_share_one_banner_and_one_box_of_steps(browser, addresses):
+def test_a_fault_and_its_obstacle_share_one_state_and_one_box_of_steps(browser, addresses):
     media(browser, "dark")
     opened(browser, addresses["related trouble"])
-    assert texts(browser, "h1")[0].startswith("vip and app are not started")
+    assert "banned from node01" in texts(browser, "h1")[0]
     assert texts(browser, ".fault .what")[0].startswith("node02 was lost")
-    assert texts(browser, ".links .tag") == ["How it began", "cause not known"]
+    assert texts(browser, ".links .fault :is(.tag, .role)") == ["cause not known", "fault"]
     assert len(seen(browser, ".answer")) == 1
     [steps] = texts(browser, ".remedy")
     assert "--clear" in steps

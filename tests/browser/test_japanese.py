@@ -4,7 +4,15 @@ import re
 
 import pytest
 
-from tests.browser.pages import SEEN, found, opened, resized, texts
+from tests.browser.pages import (
+    SEEN,
+    found,
+    open_logs,
+    opened,
+    resized,
+    show_all_views,
+    texts,
+)
 
 pytestmark = pytest.mark.browser
 JAPANESE = re.compile("[぀-ヿ一-鿿]")
@@ -41,6 +49,8 @@ def test_the_page_says_that_it_is_japanese(browser, address):
 @pytest.mark.translations
 def test_headings_buttons_and_columns_are_japanese(browser, address):
     opened(browser, address)
+    open_logs(browser)
+    show_all_views(browser)
     for kind in (
         "h1",
         "h2",
@@ -75,6 +85,7 @@ def test_lines_of_logs_are_marked_as_english(browser, address):
 @pytest.mark.translations
 def test_numbers_filled_in_by_scripts_appear_in_japanese_sentences(browser, address):
     opened(browser, address)
+    open_logs(browser)
     assert re.fullmatch(r"定常的な[\d,]+行", found(browser, ".events .folded")[0].get_attribute("textContent"))
     search = found(browser, ".filters[data-for=events-table] input")[0]
     search.send_keys("corosync")
@@ -84,6 +95,7 @@ def test_numbers_filled_in_by_scripts_appear_in_japanese_sentences(browser, addr
 
 def test_no_label_is_cut_off_or_broken_badly(browser, address):
     opened(browser, address)
+    show_all_views(browser)
     for width in (1366, 360):
         resized(browser, width)
         assert browser.execute_script("return document.documentElement.scrollWidth") <= width

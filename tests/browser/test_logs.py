@@ -5,7 +5,18 @@ from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select, WebDriverWait
 
 from tests.browser.axe import AXE
-from tests.browser.pages import found, lines, lines_in_view, media, opened, resized, seen, texts
+from tests.browser.pages import (
+    all_rows,
+    found,
+    lines,
+    lines_in_view,
+    media,
+    open_logs,
+    opened,
+    resized,
+    seen,
+    texts,
+)
 from tests.browser.table_filters import search
 from tests.masking.outputs import run
 from tests.reports.html.logged import FAILURE, WITH_UNDATED_LOG, line, write_bundle
@@ -38,9 +49,10 @@ def selected(browser):
 
 def test_a_citation_opens_its_line_among_its_neighbours_and_the_facts(browser, address):
     opened(browser, address)
+    open_logs(browser)
     search(browser, "events-table", "quorum")
     browser.execute_script("scrollTo(0, 0)")  # the driver does not scroll to a link that is under the sticky header
-    seen(browser, "#verdict .proof a")[0].click()
+    seen(browser, ".deciding a")[0].click()
     assert "Permission denied" in selected(browser)
     assert "Started shop.service" in "".join(lines_in_view(browser))
     assert "shop failed to start on node02" in texts(browser, ".landmark .message")
@@ -59,6 +71,7 @@ def box_of(browser, element):
 )
 def test_the_logs_open_beside_a_claim_and_escape_returns_to_it(browser, address, claim):
     opened(browser, address)
+    all_rows(browser)
     link = seen(browser, claim)[0]
     browser.execute_script("arguments[0].scrollIntoView({block: 'center'})", link)
     link.click()
@@ -137,12 +150,12 @@ def test_a_search_with_alternatives_finds_the_lines_of_each(browser, address):
 
 def test_a_search_finds_routine_lines_and_leads_to_their_context(browser, address):
     opened(browser, address)
-    assert "04:28:35 – 04:31:48" in texts(browser, "#logs-held")[0]
+    assert "04:28:35 – 04:31:48" in " ".join(found(browser, "#keys #logs-held")[0].get_attribute("textContent").split())
     press(browser, "/", "program:systemd reloading", Keys.ENTER)
     result = selected(browser)
     assert all("Reloading" in text for text in lines(browser))
     press(browser, Keys.ENTER)
-    assert selected(browser) == result
+    assert selected(browser) == result.rpartition(" ")[0]  # a result also names its file
     assert any("Reloading" not in text for text in lines_in_view(browser))
 
 
@@ -165,7 +178,7 @@ def test_a_search_finds_the_header_of_a_line_and_the_lines_of_files(browser, tmp
 
 def test_hiding_the_clusters_lines_keeps_the_folds_and_the_landmarks(browser, address):
     opened(browser, f"{address}#q=-program:pacemaker")
-    assert not any("pacemaker" in text for text in texts(browser, ".events td.kind"))
+    assert {"pacemaker" in text for text in texts(browser, ".events .writer")} == {False}
     assert found(browser, ".events .folded")
     assert "shop failed to start on node02" in texts(browser, ".landmark .message")
 
@@ -192,6 +205,7 @@ def test_side_by_side_each_node_has_a_column(browser, address):
 
 def test_the_timeline_and_the_logs_follow_each_other(browser, address):
     opened(browser, address + DENIED)
+    all_rows(browser)
     begin = "return haReport.timeline.view[0]"
     before = browser.execute_script(begin)
     press(browser, Keys.HOME)

@@ -6,7 +6,18 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 
 from reports.html.page import LONGEST_STORY, SCRIPTS
-from tests.browser.pages import found, lines, media, opened, resized, screen, seen
+from tests.browser.pages import (
+    all_rows,
+    found,
+    lines,
+    media,
+    open_logs,
+    opened,
+    resized,
+    screen,
+    seen,
+    show_all_views,
+)
 from tests.reports.samples import SAMPLES
 
 pytestmark = pytest.mark.browser
@@ -24,9 +35,11 @@ def test_a_page_is_sound(browser, address):
     opened(browser, address)
     assert_nothing_goes_wrong_and_nothing_is_fetched(browser, address)
     assert_the_verdict_stands_in_the_first_screen(browser)
+    show_all_views(browser)
     assert_every_control_has_a_name_and_every_table_a_caption(browser)
     assert_no_page_is_wider_than_the_screen(browser)
     resized(browser, 1366, 768)
+    open_logs(browser)
     assert_every_text_can_be_read_against_its_ground(browser)
 
 
@@ -86,6 +99,7 @@ def test_the_content_security_policy_blocks_an_injected_script(browser, pages, u
 
 def test_hostile_lines_do_nothing(browser, pages):
     opened(browser, pages["hostile"])
+    open_logs(browser)
     assert browser.title.startswith("<script>alert(1)</script>")
     assert found(browser, "img") == []
     assert len(found(browser, "script:not([type])")) == len(SCRIPTS)
@@ -97,7 +111,7 @@ def test_hostile_lines_do_nothing(browser, pages):
 def test_the_cause_the_first_command_and_the_deciding_line_are_on_the_first_screen(browser, pages):
     screen(browser, 1400, 900)
     browser.get(pages["demo nic"])
-    wanted = [seen(browser, selector)[0] for selector in (".explanation dd", ".remedy .command", ".deciding mark")]
+    wanted = [seen(browser, selector)[0] for selector in ("h1", ".remedy .command", ".deciding code")]
     assert max(element.rect["y"] + element.rect["height"] for element in wanted) < 900
 
 
@@ -112,7 +126,7 @@ def test_the_dark_page_is_dark_and_paper_is_light(browser, pages):
     ground = "return getComputedStyle(document.body).backgroundColor"
     media(browser, "dark")
     browser.get(pages["nothing failed"])
-    assert browser.execute_script(ground) == "rgb(19, 23, 26)"
+    assert browser.execute_script(ground) == "rgb(26, 32, 37)"
     media(browser, "dark", "print")
     assert browser.execute_script(ground) == "rgb(255, 255, 255)"
 
@@ -130,9 +144,8 @@ def test_the_page_is_readable_without_scripts(no_scripts, pages):
     no_scripts.get(pages["one failed start"])
     assert "r_ip could not start on node02" in no_scripts.find_element(By.TAG_NAME, "h1").text
     assert seen(no_scripts, "button, .filters, .log-tools") == []
+    found(no_scripts, "#all-rows > summary")[0].click()
     assert len(seen(no_scripts, ".story li")) == 3
-    assert lines(no_scripts) == []
-    no_scripts.find_element(By.ID, "events-head").click()
     assert len(lines(no_scripts)) == 9
     no_scripts.find_element(By.ID, "all-events").click()
     assert len(lines(no_scripts)) == 24
@@ -140,6 +153,7 @@ def test_the_page_is_readable_without_scripts(no_scripts, pages):
 
 def test_a_long_story_is_folded_and_says_how_much(browser, pages):
     opened(browser, pages["long story"])
+    all_rows(browser)
     shown = seen(browser, ".story > li")
     assert len([step for step in shown if step.get_attribute("class") != "folded"]) == LONGEST_STORY
     folded = seen(browser, ".story .folded summary")

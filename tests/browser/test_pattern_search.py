@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.browser.pages import opened, texts
+from tests.browser.pages import texts, with_logs
 from tests.masking.outputs import run
 from tests.reports.html.logged import FAILURE, line, write_bundle
 
@@ -52,20 +52,20 @@ def results(browser, words):
 
 
 def test_a_term_is_a_pattern_unless_it_is_quoted_invalid_or_logged(browser, address):
-    opened(browser, address)
+    with_logs(browser, address)
     assert {words: results(browser, words) for words in RESULTS} == RESULTS
     assert browser.get_log("browser") == []
 
 
 def test_the_match_of_a_pattern_with_groups_is_marked_and_the_line_stays_whole(browser, address):
-    opened(browser, address)
+    with_logs(browser, address)
     results(browser, r"(took)\s(\d+)")
     assert texts(browser, ".events mark") == ["took 42"]
     assert MESSAGES["b"][1] in "".join(texts(browser, ".events .message"))
 
 
 def test_a_pattern_that_would_never_end_is_given_up_and_the_next_one_works(browser, address):
-    opened(browser, address)
+    with_logs(browser, address)
     assert results(browser, r"(.+.?)+timeout") == ""
     assert "took too long" in texts(browser, "#slow-search")[0]
     assert texts(browser, "#no-lines") == []

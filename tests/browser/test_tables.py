@@ -5,7 +5,15 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import WebDriverWait
 
-from tests.browser.pages import lines, opened, resized, seen, unfold
+from tests.browser.pages import (
+    go_to,
+    lines,
+    opened,
+    resized,
+    seen,
+    texts,
+    with_logs,
+)
 from tests.browser.table_filters import choose, counted, search
 
 pytestmark = pytest.mark.browser
@@ -14,11 +22,11 @@ BEGIN_MS = 1_795_399_260_000
 
 
 def rows(browser, table):
-    return [row.text for row in seen(browser, f"#{table} tbody tr")]
+    return texts(browser, f"#{table} tbody tr")
 
 
 def test_a_long_list_scrolls_without_gaps_and_draws_only_a_part(browser, pages):
-    opened(browser, pages["5,000 events"])
+    with_logs(browser, pages["5,000 events"])
     assert len(lines(browser)) < 50
     browser.find_element(By.ID, "routine-lines").click()
     frame = browser.find_element(By.ID, "events-frame")
@@ -34,7 +42,7 @@ def test_a_long_list_scrolls_without_gaps_and_draws_only_a_part(browser, pages):
 
 
 def test_a_search_goes_through_all_events_by_text_node_and_line(browser, pages):
-    opened(browser, pages["5,000 events"])
+    with_logs(browser, pages["5,000 events"])
     search(browser, "events-table", "node03 pacemaker.log:4")
     shown = lines(browser)
     assert shown
@@ -46,7 +54,7 @@ def test_a_search_goes_through_all_events_by_text_node_and_line(browser, pages):
 
 
 def test_severity_node_and_kind_filter_the_events(browser, pages):
-    opened(browser, pages["one failed start"])
+    with_logs(browser, pages["one failed start"])
     at_first = lines(browser)
     choose(browser, "events-table", "severity", "error")
     assert {line.split()[0] for line in lines(browser)} == {"error"}
@@ -62,7 +70,8 @@ def test_severity_node_and_kind_filter_the_events(browser, pages):
 
 
 def test_a_span_of_the_timeline_filters_events_and_failures(browser, pages):
-    opened(browser, pages["334 repeats"])
+    with_logs(browser, pages["334 repeats"])
+    go_to(browser, "cluster")
     browser.execute_script(SPAN.format(BEGIN_MS + 60_000, BEGIN_MS + 120_000))
     assert counted(browser, "events-table") == "7 of 334"
     assert len(rows(browser, "failures-table")) == 1
@@ -76,7 +85,7 @@ def test_a_span_of_the_timeline_filters_events_and_failures(browser, pages):
 
 def test_plain_tables_filter_by_word_and_by_list(browser, pages):
     opened(browser, pages["large cluster"])
-    unfold(browser)
+    go_to(browser, "cluster")
     search(browser, "resources-table", "p_fs_1 example")
     assert len(rows(browser, "resources-table")) == 10
     choose(browser, "resources-table", "node", "prod-db-01.example.com")
@@ -87,7 +96,7 @@ def test_plain_tables_filter_by_word_and_by_list(browser, pages):
 @pytest.mark.parametrize(("table", "head"), [("inputs-table", "Size"), ("inputs-table", "File")])
 def test_a_column_sorts_up_then_down_and_says_so(browser, pages, table, head):
     opened(browser, pages["one failed start"])
-    unfold(browser)
+    go_to(browser, "inputs")
     cell = browser.find_element(By.XPATH, f"//table[@id='{table}']//th[normalize-space()='{head}']")
     column = browser.execute_script("return arguments[0].cellIndex", cell)
     keys = (
@@ -104,6 +113,7 @@ def test_a_column_sorts_up_then_down_and_says_so(browser, pages, table, head):
 
 def test_a_proof_leads_to_its_line_even_one_that_was_left_out(browser, pages):
     opened(browser, pages["334 repeats"])
+    go_to(browser, "cluster")
     details = browser.find_element(By.CSS_SELECTOR, "#failures details.sources")
     details.find_element(By.TAG_NAME, "summary").click()
     details.find_elements(By.TAG_NAME, "a")[20].click()
@@ -114,17 +124,18 @@ def test_a_proof_leads_to_its_line_even_one_that_was_left_out(browser, pages):
 def test_a_link_to_an_event_opens_the_page_at_it(browser, pages):
     opened(browser, pages["5,000 events"] + "#e2501")
     [row] = seen(browser, ".events tr.target")
-    assert "pacemaker.log:2502" in row.text
+    assert "pacemaker.log:2502" in row.get_attribute("textContent")
 
 
 def test_a_time_leads_to_its_moment_in_the_timeline(browser, pages):
     opened(browser, pages["one failed start"])
+    go_to(browser, "cluster")
     [link, *_] = seen(browser, "#failures td a.time-link")
     assert link.get_attribute("href").endswith("#t=2026-11-23T02:01:25.575Z/2026-11-23T02:01:45.575Z")
 
 
 def test_a_filter_of_long_names_fits_a_phone(browser, pages):
-    opened(browser, pages["one failed start"])
+    with_logs(browser, pages["one failed start"])
     browser.execute_script(
         "document.querySelectorAll('.filters select').forEach((it) => it.append(new Option('a_long_name_'.repeat(9))));"
     )

@@ -12,7 +12,16 @@ from ha_report.common.phrases import format_time
 from ha_report.common.times import unknown_zone
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
-from tests.browser.pages import found, opened, page_of, seen, texts
+from tests.browser.pages import (
+    all_rows,
+    found,
+    open_logs,
+    opened,
+    page_of,
+    seen,
+    show_all_views,
+    texts,
+)
 from tests.browser.timelines import drag, settled
 from tests.reports.sample_data import BEGIN_US, NO_ROUTE, nic_none
 from tests.support.cluster_data import data_of
@@ -44,16 +53,17 @@ def choose(browser, zone):
     Select(browser.find_element("id", "zone")).select_by_value(zone)
 
 
-def times(browser):
+def times(browser, *, has_scripts=True):
     """Return the hours of all times that a reader sees, less those in quoted lines."""
+    if has_scripts:
+        show_all_views(browser)
     shown = texts(
         browser,
-        "header, h1, .answer, .links, .parts, .tags, #timeline h2, .axis, .story, #failures td, #events td.when, footer",
+        "header, h1, .lead, #period, .links, .parts, .tags, #timeline-period, .axis, .story, #failures td, #events td.when, footer",
     )
     shown += browser.execute_script(
-        "return [...document.querySelectorAll('svg title, .scale text')].map((it) => it.textContent)"
+        "return [...document.querySelectorAll('svg title, .still .tick')].map((it) => it.textContent)"
     )
-    shown += browser.execute_script("return [...document.querySelectorAll('.second')].map((it) => it.ariaLabel)")
     return {time[:2] for text in shown for time in CLOCK.findall(text)}
 
 
@@ -67,7 +77,7 @@ def test_every_time_is_shown_in_the_zone_that_is_chosen(in_new_york, tokyo):
         assert times(in_new_york) == {hour}
         assert f"r_ip failed at {hour}:01:35" in in_new_york.find_element("tag name", "h1").text
         assert texts(in_new_york, "#timeline .axis .name") == [name]
-        assert f"All times are in {name}." in texts(in_new_york, "footer")[0]
+        assert f"All times are in {name}." in texts(in_new_york, "#made-by")[0]
         assert f" {name}" in " ".join(texts(in_new_york, ".answer"))
 
 
@@ -88,6 +98,7 @@ def test_quoted_lines_and_commands_stay(in_new_york, tokyo):
 
 def test_another_day_is_shown_in_the_header_and_in_the_events(in_new_york, tokyo):
     opened(in_new_york, tokyo)
+    open_logs(in_new_york)
     choose(in_new_york, "reader")
     assert "2026-11-22 21:01" in texts(in_new_york, "header")[0]
     assert not any("2026" in text for text in texts(in_new_york, "#events td"))
@@ -110,7 +121,7 @@ def test_links_on_the_page_and_a_reload_keep_the_zone_and_the_search(in_new_york
     # A citation shows its line in context, which ends the search.
     for link, search, place in (
         ("#story .time-link", "r_ip", "t="),
-        ("header nav a", "r_ip", "#timeline"),
+        ("header nav a", "r_ip", "#verdict"),
         ("#story .error .place", "", "line="),
     ):
         in_new_york.execute_script("document.querySelector(arguments[0]).click()", link)
@@ -144,6 +155,7 @@ def test_a_bar_says_in_the_chosen_zone_since_when_a_resource_is_down(in_new_york
     with data_of(folder) as made:
         address = page_of((made, findings_of(made)), tmp_path / "page")
     opened(in_new_york, address)
+    all_rows(in_new_york)
     for zone, hour in (("cluster", "02"), ("reader", "21")):
         choose(in_new_york, zone)
         bars = in_new_york.find_elements("css selector", "#timeline .bar.down text")
@@ -153,6 +165,7 @@ def test_a_bar_says_in_the_chosen_zone_since_when_a_resource_is_down(in_new_york
 
 def test_the_selected_time_is_shown_in_the_chosen_zone(in_new_york, tokyo):
     opened(in_new_york, tokyo)
+    all_rows(in_new_york)
     drag(in_new_york, 0.2, 0.8, held=Keys.SHIFT)
     for zone, hour in (("cluster", "11"), ("reader", "21")):
         choose(in_new_york, zone)
@@ -174,4 +187,4 @@ def test_without_scripts_the_page_has_the_cluster_s_zone(no_scripts, tokyo):
     no_scripts.get(tokyo)
     assert seen(no_scripts, "#zone") == []
     assert found(no_scripts, "header")[0].text.count("UTC+09:00") == 1
-    assert times(no_scripts) == {"11"}
+    assert times(no_scripts, has_scripts=False) == {"11"}

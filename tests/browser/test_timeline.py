@@ -7,19 +7,21 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import WebDriverWait
 
+from tests.browser.pages import go_to, open_logs, seen, show_all_views
 from tests.browser.timelines import drag, found, opened, press, settled, view
 from tests.reports.sample_data import BEGIN
 
 pytestmark = pytest.mark.browser
 
 
-def test_a_whole_incident_is_in_view_at_first(browser, timelines):
-    opened(browser, timelines["one failed start"])
-    assert view(browser) == [0, 15.735]
+def opened_whole(browser, address):
+    opened(browser, address)
+    press(browser, "0")
+    settled(browser)
 
 
 def test_a_month_is_zoomed_to_the_incident_and_one_button_shows_all(browser, timelines):
-    opened(browser, timelines["a month"])
+    opened(browser, timelines["a month"] + "#incident=1")
     begin, end = view(browser)
     assert begin < 86_400 < end
     assert end - begin < 60
@@ -31,7 +33,7 @@ def test_a_month_is_zoomed_to_the_incident_and_one_button_shows_all(browser, tim
 
 
 def test_keys_zoom_and_pan(browser, timelines):
-    opened(browser, timelines["one failed start"])
+    opened_whole(browser, timelines["one failed start"])
     press(browser, "+")
     begin, end = view(browser)
     assert end - begin == pytest.approx(15.735 * 0.6, abs=0.01)
@@ -46,7 +48,7 @@ def test_keys_zoom_and_pan(browser, timelines):
 
 
 def test_the_wheel_zooms_with_control_and_else_scrolls_the_page(browser, timelines):
-    opened(browser, timelines["one failed start"])
+    opened_whole(browser, timelines["one failed start"])
     script = (
         "const box = document.querySelector('[data-plot]').getBoundingClientRect();"
         "return !document.querySelector('.density .track').dispatchEvent(new WheelEvent('wheel', {deltaY: -120,"
@@ -61,7 +63,7 @@ def test_the_wheel_zooms_with_control_and_else_scrolls_the_page(browser, timelin
 
 
 def test_a_drag_moves_the_view(browser, timelines):
-    opened(browser, timelines["one failed start"])
+    opened_whole(browser, timelines["one failed start"])
     press(browser, "+", "+")
     begin = view(browser)[0]
     drag(browser, 0.7, 0.4)
@@ -69,7 +71,7 @@ def test_a_drag_moves_the_view(browser, timelines):
 
 
 def test_two_fingers_zoom(browser, timelines):
-    opened(browser, timelines["one failed start"])
+    opened_whole(browser, timelines["one failed start"])
     script = (
         "const lane = document.querySelector('.density .track'); const box = lane.getBoundingClientRect();"
         "const touch = (type, pointerId, part) => lane.dispatchEvent(new PointerEvent(type, {pointerId, bubbles: true,"
@@ -86,7 +88,7 @@ def test_two_fingers_zoom(browser, timelines):
 
 @pytest.mark.parametrize("way", ["shift", "button"])
 def test_a_time_selection_is_applied_to_the_tables_and_can_be_cleared(browser, timelines, way):
-    opened(browser, timelines["one failed start"])
+    opened_whole(browser, timelines["one failed start"])
     browser.execute_script(
         "window.spans = []; document.addEventListener('ha-report:span', (event) => spans.push(event.detail))"
     )
@@ -104,7 +106,8 @@ def test_a_time_selection_is_applied_to_the_tables_and_can_be_cleared(browser, t
 
 
 def test_a_selected_time_filters_the_events(browser, timelines):
-    opened(browser, timelines["one failed start"])
+    opened_whole(browser, timelines["one failed start"])
+    open_logs(browser)
     drag(browser, 0.02, 0.3, held=Keys.SHIFT)
     texts = [row.text for row in browser.find_elements(By.CSS_SELECTOR, "#events td.num") if row.is_displayed()]
     assert texts
@@ -112,7 +115,7 @@ def test_a_selected_time_filters_the_events(browser, timelines):
 
 
 def test_a_selected_time_filters_the_story(browser, timelines):
-    opened(browser, timelines["one failed start"])
+    opened_whole(browser, timelines["one failed start"])
     steps = "return [...document.querySelectorAll('#story li')].filter((it) => it.checkVisibility()).map((it) => it.textContent)"
     every = browser.execute_script(steps)
     zero, failure = BEGIN.timestamp() * 1000, 35_600
@@ -127,7 +130,8 @@ def test_a_selected_time_filters_the_story(browser, timelines):
 
 
 def test_the_heading_of_the_failures_says_that_a_selected_time_leaves_some_out(browser, timelines):
-    opened(browser, timelines["one failed start"])
+    opened_whole(browser, timelines["one failed start"])
+    show_all_views(browser)
     count = found(browser, "#failures h2 .soft")
     assert count.text == "1"
     drag(browser, 0.02, 0.3, held=Keys.SHIFT)
@@ -161,7 +165,7 @@ def test_the_url_preserves_and_restores_the_view(browser, timelines):
     browser.get("about:blank")
     opened(browser, address)
     assert view(browser) == pytest.approx(before, abs=0.002)
-    press(browser, "0")
+    found(browser, "[data-do=focus]").click()
     WebDriverWait(browser, 5).until(lambda it: "#" not in it.current_url)
 
 
@@ -174,10 +178,11 @@ def test_a_link_to_a_moment_shows_what_was_around_it(browser, timelines):
 
 
 def test_a_time_on_the_page_leads_to_the_timeline(browser, timelines):
-    opened(browser, timelines["one failed start"])
+    opened_whole(browser, timelines["one failed start"])
+    go_to(browser, "cluster")
     link = found(browser, "#failures .time-link")
     browser.execute_script("arguments[0].scrollIntoView(); arguments[0].click()", link)
-    settled(browser)
+    WebDriverWait(browser, 5).until(lambda it: seen(it, "#timeline"))
     assert browser.execute_script("return document.getElementById('timeline').getBoundingClientRect().top") >= 0
     assert browser.get_log("browser") == []
 
@@ -187,5 +192,5 @@ def test_a_time_on_the_page_leads_to_the_timeline(browser, timelines):
 )
 def test_a_link_that_leads_nowhere_does_no_harm(browser, timelines, wrong):
     opened(browser, f"{timelines['one failed start']}#{wrong}")
-    assert view(browser) == [0, 15.735]
+    assert found(browser, "[data-do=focus]").get_attribute("aria-pressed") == "true"
     assert browser.get_log("browser") == []

@@ -75,6 +75,7 @@ def test_enter_opens_a_mark_also_after_a_drag(browser, timelines):
 def test_without_scripts_the_timeline_is_drawn_and_its_marks_are_links(browser, timelines):
     browser.execute_cdp_cmd("Emulation.setScriptExecutionDisabled", {"value": True})
     browser.get(timelines["one failed start"])
+    found(browser, "#all-rows > summary").click()
     timeline = found(browser, "#timeline")
     assert "02:01:30" in timeline.text
     assert found(browser, "#timeline .bar.started text").text == "node01"

@@ -6,7 +6,11 @@ from itertools import pairwise
 import pytest
 from selenium.webdriver.common.by import By
 
-from tests.browser.pages import media, resized
+from tests.browser.pages import (
+    media,
+    on_paper,
+    resized,
+)
 from tests.browser.timelines import MADE, found, opened, press, settled, view
 
 pytestmark = pytest.mark.browser
@@ -29,6 +33,7 @@ def test_without_any_time_there_is_no_timeline(browser, timelines):
 def test_without_scripts_a_fold_opens(browser, timelines):
     browser.execute_cdp_cmd("Emulation.setScriptExecutionDisabled", {"value": True})
     browser.get(timelines["32 nodes"])
+    found(browser, "#all-rows > summary").click()
     inner = found(browser, "#fold-quiet ~ .inner")
     assert not inner.is_displayed()
     found(browser, "label[for=fold-quiet]").click()
@@ -53,7 +58,7 @@ def test_axis_labels_do_not_overlap(browser, timelines):
             press(browser, key)
             settled(browser)
             axes = browser.execute_script(
-                "return [...document.querySelectorAll('.axis .track')].map((axis) => [...axis.querySelectorAll('.tick')]"
+                "return [...document.querySelectorAll('#timeline .axis .track')].map((axis) => [...axis.querySelectorAll('.tick')]"
                 ".map((it) => it.getBoundingClientRect()).filter((it) => it.width).map(({ left, right }) => [left, right]))"
             )
             assert all(axes)
@@ -72,7 +77,7 @@ const luminance = (colour) => rgb(colour).map((part) => part / 255)
   .reduce((sum, part, index) => sum + part * [0.2126, 0.7152, 0.0722][index], 0);
 return [...document.querySelectorAll('.bar text')].filter((text) => text.checkVisibility()).map((text) => {
   const ground = getComputedStyle(text.parentElement.querySelector('.body')).fill;
-  const card = getComputedStyle(document.querySelector('.card.lanes')).backgroundColor;
+  const card = getComputedStyle(document.body).backgroundColor;
   const pair = [luminance(getComputedStyle(text).fill), luminance(ground === 'none' ? card : ground)];
   const [light, dark] = pair.sort((a, b) => b - a);
   return [text.textContent, (light + 0.05) / (dark + 0.05)];
@@ -105,8 +110,9 @@ def test_what_happened_in_a_large_cluster_is_seen_and_the_rest_is_folded(browser
     assert found(browser, "label[for=fold-quiet]").text == "171 resources: nothing happened"
 
 
-def test_a_printout_shows_the_whole_period(browser, timelines):
-    opened(browser, timelines["a month"])
+def test_a_printout_of_everything_shows_the_whole_period(browser, timelines):
+    opened(browser, timelines["a month"] + "#incident=1")
+    on_paper(browser, "all")
     browser.execute_script("dispatchEvent(new Event('beforeprint'))")
     begin, end = view(browser)
     assert (begin, end > 29 * 86_400) == (0, True)

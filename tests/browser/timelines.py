@@ -3,6 +3,7 @@
 from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.common.by import By
 
+from tests.browser import pages
 from tests.reports import sample_data
 from tests.reports.sample_data import HOSTILE, NO_ROUTE, cluster_data, event, result
 from tests.reports.timeline.long_histories import months
@@ -31,10 +32,9 @@ MADE = {
 
 
 def opened(browser, address):
-    """Open a page; the timeline is drawn once the browser has a frame for it."""
-    browser.get(address)
-    browser.execute_script("document.querySelector('#events > details').open = true")
-    settled(browser)
+    """Open a page with all rows of its timeline."""
+    pages.opened(browser, address)
+    pages.all_rows(browser)
 
 
 def settled(browser):

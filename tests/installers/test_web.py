@@ -123,11 +123,11 @@ def test_the_year_is_that_of_the_file_and_zone_and_language_can_be_chosen(page, 
 def test_the_sample_has_working_links_files_to_save_and_an_audit(page):
     page.click("sample")
     with page.in_frame():
-        found(page.browser, 'nav a[href="#events"]')[0].click()
-        page.until(lambda: found(page.browser, "#events:target > details[open]"))
+        found(page.browser, "#open-logs")[0].click()
+        page.until(lambda: found(page.browser, "#events.docked"))
         found(page.browser, '#events input[type="search"]')[0].send_keys("shop")
         page.until(lambda: "q=shop" in page.browser.execute_script("return location.hash"))
-        found(page.browser, "#verdict .proof a")[0].send_keys("\n")
+        found(page.browser, ".deciding a")[0].send_keys("\n")
         page.until(lambda: "shop[436]" in found(page.browser, "#selected-line")[0].text)
     assert "/var/lib/shop" in page.saved("#save-page", "outage-report.html").read_text()
     assert "/var/lib/shop" in page.saved("#save-postmortem", "outage-postmortem.md").read_text()
@@ -159,8 +159,8 @@ def test_the_only_toolbar_saves_the_postmortem_of_the_incident_that_is_shown(pag
     page.drop(demo.path("morning"))
     assert "was fenced" not in page.saved("#save-postmortem", "morning-postmortem.md").read_text()
     with page.in_frame():
-        assert not any(control.is_displayed() for control in found(page.browser, "header :is(button, summary)"))
-        found(page.browser, ".incidents a")[0].click()
+        assert not any(control.is_displayed() for control in found(page.browser, "header [data-copy]"))
+        found(page.browser, "#rail [href='#incident-1']")[0].click()
     assert "node01 was fenced" in page.saved("#save-postmortem", "morning-postmortem.md").read_text()
     page["ticket"].click()
     page.until(lambda: page["ticket"].text == "Copied")

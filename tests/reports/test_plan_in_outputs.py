@@ -51,7 +51,8 @@ each_text = pytest.mark.parametrize("text_of", TEXTS.values(), ids=TEXTS)
 
 def report_with(*plan):
     report = build_report(nic_none(), [NO_ROUTE], version=VERSION)
-    return replace(report, answer=report.answer._replace(plan=plan))
+    block = report.answer.blocks[0]._replace(steps=plan)
+    return replace(report, answer=report.answer._replace(plan=plan, blocks=(block,)))
 
 
 @each_text

@@ -36,7 +36,7 @@ CASES = {
     "unexplained/positive-repeated-record": ("terminal", "page", "timeline"),
 }
 # Classes and ids of the long parts of the page: further lines of proofs, routine events, advice, bugs, the configuration.
-LONG_PARTS = {"lines", "routine", "advice", "bugs", "settings", "timeline", "brief"}
+LONG_PARTS = {"lines", "routine", "advice", "bugs", "settings", "timeline", "brief", "tools", "still"}
 YEAR = re.compile(r"\b20\d\d(?=-\d\d-\d\d)")  # many files have no year, and get the latest that fits
 
 
@@ -45,7 +45,7 @@ def timelines(tree):
     for lanes in of_class(tree, "lanes"):
         yield f"({lanes.get('aria-label', 'The whole timeline')})"
         yield from timeline_lines(lanes)
-    for legend in tree.iterfind(".//section[@id='timeline']/p[@class='legend']"):
+    for legend in tree.iterfind(".//div[@id='timeline']/p[@class='legend']"):
         yield from text_lines(legend)
 
 

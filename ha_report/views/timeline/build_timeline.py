@@ -11,18 +11,22 @@ from string import ascii_uppercase
 
 from ha_report.answer.event_importance import event_table_of
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.config.lookups import known_nodes, multi_node_resources
 from ha_report.cluster.event_lookups import events_at
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, SETTLED
 from ha_report.common.numerals import natural_sort_key
 from ha_report.common.phrases import listed
 from ha_report.common.times import instant, microseconds, utc
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.network_episodes import fact_of_partition
 from ha_report.history.model import Span
 from ha_report.history.nodes.partitions import Partition, partitions
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import all_run_intervals
+from ha_report.incidents.present_state import present_state
+from ha_report.incidents.service_downtime import since_failed_check
 from ha_report.views.timeline.affected_lanes import split_off_quiet_lanes
 from ha_report.views.timeline.bar_facts import with_facts
 from ha_report.views.timeline.density import density_of
@@ -88,7 +92,13 @@ def build_timeline(
         quiet_lanes=tuple(quiet),
         cluster=tuple(cluster),
         density=density_of(data, errors, begin, end),
+        clone_outages=() if for_terminal else _clone_outages(data),
     )
+
+
+def _clone_outages(data: ClusterData) -> tuple[Fact, ...]:
+    outages, cloned = facts_of(data, FactKind.DOWN, FactKind.NOT_PROMOTED), multi_node_resources(data)
+    return tuple(since_failed_check(data, outage) for outage in outages if outage.resource in cloned)
 
 
 def _window(data: ClusterData) -> tuple[datetime | None, datetime | None]:
@@ -106,7 +116,8 @@ def _window(data: ClusterData) -> tuple[datetime | None, datetime | None]:
     if begin is None or end is None:
         return begin, end
     later += [instant(entry.last_time_us) for entry in data.inputs if entry.last_time_us is not None]
-    latest_end = end + max((end - begin) / 4, timedelta(microseconds=SETTLED))
+    reach_us = CAUSE_TO_EFFECT if present_state(data).unintended_outages else SETTLED  # it is drawn up to its status
+    latest_end = end + max((end - begin) / 4, timedelta(microseconds=reach_us))
     return begin, max([end, *(time for time in later if time <= latest_end)])
 
 

@@ -66,6 +66,12 @@ def dated_periods(data: ClusterData, name: str) -> list[NodePeriod]:
             periods[index] = period._replace(state=Membership.LEFT)
         elif begin_us and before.begin_us and period.begin_us and before.begin_us < begin_us < period.begin_us:
             periods[index - 1 : index + 1] = before._replace(end_us=begin_us), period._replace(begin_us=begin_us)
+    for index, period in enumerate(periods[:2]):  # nothing is known of the node before it went silent
+        absence = by_first_period.get(period)
+        is_first_known = index == 0 or periods[0].begin_us is None
+        begin_us = absence.begin.latest_us if absence and is_first_known else None
+        if begin_us and period.begin_us:
+            periods[index] = period._replace(begin_us=min(begin_us, period.begin_us))
     unlogged = _fencings_with_unknown_end(data, name)
     return [period for period in periods if period not in unlogged]
 

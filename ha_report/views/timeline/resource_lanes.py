@@ -65,7 +65,8 @@ def resource_lanes(data: ClusterData, lane_data: LaneData) -> list[Lane]:
     members: dict[Container, list[str]] = defaultdict(list)
     in_snapshot = (base_name(resource.id) for resource in data.resources)
     for name in dict.fromkeys([*in_snapshot, *runs, *lane_data.marks]):  # the others in order of time
-        if name in runs or name in lane_data.marks:
+        has_history = name in runs or name in lane_data.marks
+        if has_history or any(bar.state == "down" for bar in lane_data.outage_bars.get(name, ())):
             members[_container(data, name)].append(name)
     cloned = multi_node_resources(data)
     return [_container_lane(data, container, names, cloned, runs, lane_data) for container, names in members.items()]
@@ -135,10 +136,9 @@ def _runs_before_logs(data: ClusterData, names: list[str], runs: Sequence[RunInt
 def _single_lane(data: ClusterData, name: str, runs: Sequence[RunInterval], lane_data: LaneData) -> Lane:
     """Return the lane of a resource that should run on one node at a time."""
     others = lane_data.outage_bars.get(name, ())
-    uncertain_bars = [bar for bar in others if bar.state == "possibly"]
-    running = _assign_tracks(
-        [*subtract_bars((_run_bar(run, lane_data) for run in runs), uncertain_bars), *uncertain_bars]
-    )
+    doubts = [bar for bar in others if bar.state == "possibly"]
+    uncertain_bars = subtract_bars(doubts, [bar for bar in others if bar.state == "down"])  # as the state has it
+    running = _assign_tracks([*subtract_bars((_run_bar(run, lane_data) for run in runs), doubts), *uncertain_bars])
     bars = [*running, *subtract_bars((bar for bar in others if bar.state != "possibly"), uncertain_bars)]
     ordered = sorted(bars, key=lambda bar: (bar.state == "twice", bar.begin))
     return Lane(
@@ -263,10 +263,9 @@ def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
     An outage lasts while any member is down; its `quantity` is 1 if other members ran for a part of it.
     """
     member_bars = [bar for lane in members for bar in lane.bars]
-    uncertain_bars = _merge_overlapping(
-        bar._replace(track=0, tracks=1) for bar in member_bars if bar.state == "possibly"
-    )
+    doubts = _merge_overlapping(bar._replace(track=0, tracks=1) for bar in member_bars if bar.state == "possibly")
     downs = _merge_overlapping(bar for bar in member_bars if bar.state == "down")
+    uncertain_bars = subtract_bars(doubts, downs)
     running = subtract_bars(bars, downs)
     parts = sorted(bar.begin for bar in bars if bar.state == "part")
     outages = [

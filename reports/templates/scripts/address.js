@@ -1,5 +1,5 @@
 // Keeps the view in the URL fragment, so that a link opens the same view:
-// #t=FROM/TO&q=SEARCH&zone=ZONE&incident=NUMBER&line=FILE:LINE.
+// #t=FROM/TO&q=SEARCH&zone=ZONE&view=NAME&incident=NUMBER&line=FILE:LINE.
 "use strict";
 
 (() => {
@@ -26,7 +26,7 @@
   const write = (kept) => {
     known = kept;
     const hash = [...kept].map((pair) => pair.join("=")).join("&");
-    history.replaceState(null, "", hash ? `#${hash}` : location.pathname + location.search);
+    history.replaceState({ parts: [...kept] }, "", hash ? `#${hash}` : location.pathname + location.search);
   };
   const writeBehindPlace = (kept) => {
     known = kept;
@@ -41,6 +41,18 @@
     },
     // null where the address does not have it
     get: (name) => (parts().has(name) ? decoded(parts().get(name)) : null),
+    leavePlace: () => write(parts()),
+    // Like `set`, but a place stays in the address.
+    keep(name, value) {
+      if (this.get(name) === value) {
+        return;
+      }
+      if (isPlace() && value !== null) {
+        writeBehindPlace(parts().set(name, encoded(value)));
+      } else {
+        this.set(name, value);
+      }
+    },
     // Keeps the other parts; null removes this one.
     set(name, value) {
       const kept = parts();
@@ -55,9 +67,12 @@
     },
   };
 
-  // A link to a time or place changes neither the search nor the zone.
+  // A link to a time or place changes neither the search nor the zone. Back returns to the view and the incident too.
+  history.replaceState({ parts: [...known] }, "");
   addEventListener("hashchange", () => {
-    const lasting = [...known].filter(([name]) => !["t", "line"].includes(name));
+    const isReturn = history.state !== null;
+    const ended = ["t", "line", ...(isReturn ? ["view", "incident"] : []), ...(parts().has("t") ? ["view"] : [])];
+    const lasting = [...known].filter(([name]) => !ended.includes(name));
     (isPlace() ? writeBehindPlace : write)(new Map([...lasting, ...parts()]));
   });
 })();

@@ -6,7 +6,7 @@
 
   // Each of the other incidents has a ticket of its own.
   const ticket = (button) =>
-    document.querySelector(".incident:not([hidden]) .ticket")?.content.textContent ?? templateOf(button);
+    document.querySelector(".incident.chosen .ticket")?.content.textContent ?? templateOf(button);
 
   const forShell = (value) => (/^[\w@%+=:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`);
   const typed = (piece) => (piece.tagName === "INPUT" ? forShell(piece.value.trim()) : piece.textContent);

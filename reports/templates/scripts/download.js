@@ -78,7 +78,6 @@
   };
 
   const isReadable = ["report-data", "events-data"].every(readable);
-  document.getElementById("exports").hidden = !isReadable;
   for (const button of all("[data-download]")) {
     button.hidden = !isReadable;
     button.addEventListener("click", () => download(FILES[button.dataset.download]));

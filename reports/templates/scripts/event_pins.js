@@ -2,8 +2,8 @@
 "use strict";
 
 for (const account of haReport.all(".account")) {
-  const parts = haReport.all("[data-event]", account);
-  const pointAt = (number) => parts.forEach((it) => it.classList.toggle("pointed-at", it.dataset.event === number));
+  const parts = () => haReport.all("[data-event]", account);
+  const pointAt = (number) => parts().forEach((it) => it.classList.toggle("pointed-at", it.dataset.event === number));
 
   for (const name of ["pointerover", "focusin"]) {
     account.addEventListener(name, ({ target }) => pointAt(target.closest("[data-event]")?.dataset.event));
@@ -11,7 +11,13 @@ for (const account of haReport.all(".account")) {
   for (const name of ["pointerleave", "focusout"]) {
     account.addEventListener(name, () => pointAt(null));
   }
-  for (const pin of haReport.all(".pin", account)) {
-    pin.addEventListener("click", () => account.querySelector(`[data-event="${pin.dataset.event}"] .what a`)?.click());
-  }
+  account.addEventListener("click", ({ target }) => {
+    const number = target.closest(".pin, .when, .event-number")?.closest("[data-event]")?.dataset.event;
+    account.querySelector(`[data-event="${number}"] .what a`)?.click();
+  });
+}
+
+// In the overview, a pin stands for an incident.
+for (const pin of haReport.all("#overview .pin")) {
+  pin.addEventListener("click", () => document.querySelector(`#overview a[href="#incident-${pin.dataset.event}"]`)?.click());
 }

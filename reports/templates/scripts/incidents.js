@@ -1,104 +1,82 @@
-// Makes tabs of the links to several incidents. A tab also selects the time of its incident in the rest of the page.
-// #incident=2 in the address keeps the tab.
+// Shows one incident at a time, chosen in the rail. #incident=2 in the address keeps it.
 "use strict";
 
 (() => {
-  const list = document.querySelector(".incidents");
-  if (!list) {
-    return;
+  const { address, all, views } = haReport;
+  const panels = all(".incident");
+  const rail = document.getElementById("rail");
+  const links = all("#rail a[href^='#incident-']");
+  const postmortems = all("#postmortem [data-incident]");
+  const keyOf = (panel) => panel.id.replace("incident-", "");
+  let chosen = null;
+
+  const markInRail = () => {
+    const own = links.find((link) => link.hash === `#${chosen.id}`);
+    links.forEach((link) => link.setAttribute("aria-current", link === own));
+    if (own && rail.scrollHeight > rail.clientHeight) {
+      own.scrollIntoView({ block: "nearest" });
+    }
+  };
+
+  const open = (panel) => {
+    if (panel === chosen) {
+      return;
+    }
+    chosen = panel;
+    panels.forEach((it) => it.classList.toggle("chosen", it === panel));
+    const postmortem = postmortems.find(({ dataset }) => dataset.incident === panel.dataset.number) ?? postmortems[0];
+    postmortems.forEach((it) => (it.hidden = it !== postmortem));
+    address.keep("incident", panel === panels[0] ? null : keyOf(panel));
+    document.dispatchEvent(new CustomEvent("ha-report:incident", { detail: panel }));
+    markInRail();
+  };
+
+  const choose = (link) => {
+    const panel = document.getElementById(link.hash.slice(1));
+    if (document.body.dataset.view !== "postmortem") {
+      views.show();
+    }
+    ["t", "line"].forEach((name) => address.set(name, null));
+    address.leavePlace();
+    open(panel);
+    link.focus({ preventScroll: true });
+    scrollTo(0, 0);
+  };
+
+  // On a phone, the list would push the incident off the screen.
+  const foldOnPhone = () => {
+    if (matchMedia("screen and (max-width: 56.25em)").matches) {
+      all("#rail > details").forEach((list) => (list.open = false));
+    }
+  };
+
+  for (const link of links) {
+    link.addEventListener("click", (event) => {
+      if (!(event.ctrlKey || event.metaKey)) {
+        event.preventDefault();
+        choose(link);
+        foldOnPhone();
+      }
+    });
+    link.addEventListener("keydown", (event) => {
+      const shown = links.filter((it) => !it.closest("details:not([open])"));
+      const at = shown.indexOf(link);
+      const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
+      if (next !== undefined) {
+        event.preventDefault();
+        choose(shown.at(next % shown.length));
+      }
+    });
   }
-  const { address, all } = haReport;
-  const tabs = all("a", list);
-  const panelOf = (tab) => document.getElementById(tab.hash.slice(1));
-  const numberOf = (tab) => tab.hash.split("-")[1];
-  const tabWith = (number) => tabs.find((tab) => numberOf(tab) === number);
-  const mainTab = tabs.find((tab) => panelOf(tab).querySelector("h1"));
 
-  const centreChosenTab = () => {
-    const chosen = list.querySelector("[aria-selected=true]");
-    list.scrollLeft = chosen.offsetLeft - (list.clientWidth - chosen.offsetWidth) / 2;
-  };
-
-  const open = (chosen) => {
-    for (const tab of tabs) {
-      const isChosen = tab === chosen;
-      tab.setAttribute("aria-selected", isChosen);
-      tab.tabIndex = isChosen ? 0 : -1;
-      panelOf(tab).hidden = !isChosen;
-    }
-    centreChosenTab();
-    all("[data-incident]").forEach((part) => (part.hidden = part.dataset.incident !== numberOf(chosen)));
-    all("[data-state-of]").forEach((state) => (state.hidden = state.dataset.stateOf !== numberOf(chosen)));
-    document.dispatchEvent(new CustomEvent("ha-report:incident", { detail: numberOf(chosen) }));
-  };
-
-  const periodOf = ({ dataset }) => (dataset.from ? [Date.parse(dataset.from), Date.parse(dataset.to)] : [null, null]);
-
-  const showInTimeline = (tab, isKeptInAddress) => {
-    const [from, to] = periodOf(tab);
-    const { timeline } = haReport;
-    if (from !== null && timeline?.show) {
-      timeline.show(from - timeline.begin, to - timeline.begin, isKeptInAddress);
-    }
-  };
-
-  const selectTime = (tab) => {
-    const [from, to] = periodOf(tab);
-    document.dispatchEvent(new CustomEvent("ha-report:span", { detail: { from, to, isIncident: true } }));
-    showInTimeline(tab, true);
-  };
-
-  const choose = (tab) => {
-    open(tab);
-    selectTime(tab);
-    address.set("incident", tab === mainTab ? null : numberOf(tab));
-    tab.focus();
-  };
-
-  list.setAttribute("role", "tablist");
-  for (const tab of tabs) {
-    tab.setAttribute("role", "tab");
-    tab.setAttribute("aria-controls", panelOf(tab).id);
-    panelOf(tab).setAttribute("role", "tabpanel");
-    panelOf(tab).setAttribute("aria-label", tab.textContent);
-  }
-  list.addEventListener("click", (event) => {
-    const tab = event.target.closest("a");
-    if (tab) {
-      event.preventDefault();
-      choose(tab);
-    }
-  });
-  list.addEventListener("keydown", (event) => {
-    const at = tabs.indexOf(event.target);
-    const next = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: tabs.length - 1, " ": at }[event.key];
-    if (at >= 0 && next !== undefined) {
-      event.preventDefault();
-      choose(tabs.at(next % tabs.length));
-    }
-  });
-
-  // A link to something in a closed incident opens it.
   const follow = () => {
-    const target = location.hash.length > 1 && document.getElementById(decodeURIComponent(location.hash.slice(1)));
-    const panel = target && target.closest(".incident");
-    if (panel && panel.hidden) {
-      const tab = tabs.find((each) => panelOf(each) === panel);
-      open(tab);
-      selectTime(tab);
-      target.scrollIntoView();
-    }
+    open(panels.find((panel) => keyOf(panel) === address.get("incident")) ?? panels[0]);
+    views.follow();
+    haReport.rows?.followTime();
   };
-  const asked = tabWith(address.get("incident"));
-  open(asked ?? mainTab);
-  new ResizeObserver(centreChosenTab).observe(list);
-  if (address.get("t") === null) {
-    if (asked) {
-      selectTime(asked);
-    } else if (!haReport.timeline?.focus) {
-      showInTimeline(mainTab, false);
-    }
-  }
-  follow();
+
+  panels.forEach((panel) => panel.addEventListener("ha-report:reveal", () => open(panel)));
   addEventListener("hashchange", follow);
+  foldOnPhone();
+  follow();
 })();

@@ -11,12 +11,12 @@
   }
   const [LEAST_FOLDED, FEW, AROUND, PAGE] = [2, 12, 3, 15]; // rows
   const frame = table.parentElement;
-  const section = document.querySelector("#events > details");
+  const section = document.getElementById("events");
   const [routine, sideBySide, inContext, toFailure] = ["routine-lines", "side-by-side", "in-context", "to-failure"].map(
     (id) => document.getElementById(id),
   );
   const narrow = matchMedia("screen and (max-width: 56.25em)");
-  const layout = { nodes: null, patterns: null, colours: {} };
+  const layout = { nodes: null, patterns: null, pins: new Map() };
   const unfolded = new Set();
   let logs, filters, context, list;
   let rows = [];
@@ -40,7 +40,7 @@
   const fold = () => {
     const showsAll = routine.checked || filters.isSearch() || rows.length <= FEW;
     const isMinor = (row) => logs.isRoutine(row) || (logs.isXml(row) && !logs.cited.has(row));
-    const isHidden = (row) => !showsAll && isMinor(row) && !unfolded.has(row);
+    const isHidden = (row) => !showsAll && isMinor(row) && !unfolded.has(row) && !layout.pins.has(row);
     starts = [];
     rows.forEach((row, position) => {
       if (!(position > 0 && isHidden(row) && isHidden(rows[position - 1]))) {
@@ -101,14 +101,13 @@
     logRows.drawHead(layout);
     document.getElementById("no-lines").hidden = rows.length > 0 || isWaiting || isGivenUp;
     inContext.hidden = !filters.isSearch();
-    context.slider.max = Math.max(rows.length - 1, 0);
-    context.drawMap(rows);
+    context.drawMap(rows, filters.isSearch());
     fold();
     scrollTo(anchor);
   };
 
   const moved = () => {
-    const items = section.open ? list.inView() : [];
+    const items = panel.isOpen() ? list.inView() : [];
     const seen = items.map((item) => rows[starts[item]]);
     context.showInTimeline(seen, section.matches(":hover, :focus-within"));
     if (items.length === 0) {
@@ -119,7 +118,7 @@
       anchor = rows[middle];
     }
     if (document.activeElement !== context.slider) {
-      context.slider.value = middle;
+      context.slider.value = context.positionOf(rows[middle]);
     }
     context.slider.ariaValueText = logRows.clock(logs.time[rows[middle]]);
   };
@@ -149,17 +148,7 @@
     }
   };
 
-  const open = () => {
-    if (panel.isOpen()) {
-      return;
-    }
-    if (!section.open) {
-      section.open = true;
-      scrollTo(anchor);
-    }
-    section.scrollIntoView();
-    frame.scrollIntoView({ block: "nearest" }); // on a low screen
-  };
+  const { open } = panel;
 
   // Shows a row among its neighbours, whatever was filtered or folded.
   const show = (row) => {
@@ -251,10 +240,7 @@
     narrow.addEventListener("change", () => sideBySide.checked && refresh());
     inContext.addEventListener("click", () => show(selected));
     toFailure.addEventListener("click", () => show(rowOfFailure()));
-    context.slider.addEventListener("input", () => scrollTo(rows[context.slider.value]));
-    section.addEventListener("toggle", () =>
-      table.contains(document.activeElement) || isPrinting ? moved() : scrollTo(anchor),
-    );
+    context.slider.addEventListener("input", () => scrollTo(logs.order[context.slider.value]));
   };
 
   // The rest of the page
@@ -262,6 +248,16 @@
   const rowOfFailure = () => {
     const us = haReport.timeOfFailure() * 1000;
     return logs.order.find((row) => logs.time[row] >= us) ?? logs.order.find((row) => logs.severity[row] === 2);
+  };
+
+  // The events of the chosen incident have their pins in the margin.
+  const showIncident = () => {
+    const rowOf = ({ dataset }) => logs.rowAt(...address.pathAndLine(dataset.place));
+    const events = all(".incident.chosen .links [data-place]").reverse(); // of two at one line, the first stays
+    layout.pins = new Map(events.map((event) => [rowOf(event), event.closest("li")]));
+    toFailure.hidden = rowOfFailure() === undefined;
+    anchor = rowOfFailure() ?? logs.order[0];
+    refresh();
   };
 
   const look = ({ from, to }) => {
@@ -275,15 +271,13 @@
     const asked = address.get("q");
     if (asked !== null && asked !== filters.query()) {
       filters.set(asked);
-      if (address.get("t") === null && location.hash.includes("q=")) {
+      if (location.hash.includes("q=")) {
         open();
       }
     }
   };
 
-  let isPrinting = false;
   const drawForPaper = () => {
-    isPrinting = true;
     if (rows.length === logs.order.length && !routine.checked && logs.key.size > 0 && logs.count > FEW) {
       rows = rows.filter((row) => logs.key.has(row));
       fold();
@@ -293,13 +287,12 @@
 
   const listenToPage = () => {
     document.addEventListener("ha-report:look", ({ detail }) => look(detail));
-    document.addEventListener("ha-report:span", ({ detail: { from, to, isMoment, isIncident } }) => {
+    document.addEventListener("ha-report:span", ({ detail: { from, to, isMoment } }) => {
       if (isMoment) {
         scrollTo(rowNear(((from + to) / 2) * 1000));
-      } else if (isIncident) {
-        scrollTo(rowOfFailure());
       }
     });
+    document.addEventListener("ha-report:incident", showIncident);
     document.addEventListener("ha-report:panel", () => (clearTimeout(written), scrollTo(anchor)));
     document.addEventListener("ha-report:zone", () => {
       refresh();
@@ -309,7 +302,7 @@
     });
     addEventListener("hashchange", followAddress);
     addEventListener("beforeprint", drawForPaper);
-    addEventListener("afterprint", () => ((isPrinting = false), refresh()));
+    addEventListener("afterprint", refresh);
   };
 
   // A shared address may hold both a search and one of its results.
@@ -324,9 +317,8 @@
     }
   };
 
-  const start = ([events, lines, colours]) => {
+  const start = ([events, lines]) => {
     logs = haReport.readLogs(events, lines, table.dataset);
-    layout.colours = colours;
     filters = haReport.logFilters(logs, refresh);
     context = haReport.logContext(logs);
     list = haReport.longList(frame, table.tBodies[0], elementOf, moved);
@@ -334,9 +326,8 @@
     all("[data-live]", section).forEach((element) => (element.hidden = false));
     section.querySelector("h2 .soft").textContent = thousands(logs.count);
     frame.classList.add("live");
-    toFailure.hidden = rowOfFailure() === undefined;
-    anchor = rowOfFailure() ?? logs.order[0];
-    refresh();
+    context.slider.max = Math.max(logs.order.length - 1, 0);
+    showIncident();
     listenToReader();
     listenToPage();
     followAddress();
@@ -355,5 +346,5 @@
   };
 
   const embedded = document.getElementById("lines-data") && block("lines-data");
-  haReport.logView = Promise.all([block("events-data"), embedded, block("colours")]).then(start, stayPlain);
+  haReport.logView = Promise.all([block("events-data"), embedded]).then(start, stayPlain);
 })();

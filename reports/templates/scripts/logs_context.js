@@ -4,23 +4,27 @@
 
 haReport.logContext = (logs) => {
   const { address, block, logRows, made, timeline, visible } = haReport;
-  const [BINS, HEIGHT] = [200, 10]; // the viewBox of the map
+  const [WIDTH, HEIGHT] = [200, 10]; // the viewBox of the map
+  const BINS = 70;
   const map = document.querySelector(".log-map");
   const panel = document.getElementById("selected-line");
   const inTimeline = (row) => logs.time[row] / 1000 - timeline.begin;
 
-  // A single line among thousands must still be seen, so a bar has a least height.
-  const drawMap = (rows) => {
-    const bins = Math.min(BINS, rows.length);
-    const width = BINS / bins;
-    const counts = { unusual: new Uint32Array(bins), complaint: new Uint32Array(bins), error: new Uint32Array(bins) };
-    rows.forEach((row, position) => {
-      const bin = Math.floor((position * bins) / rows.length);
-      counts.unusual[bin] += logs.isUnusual(row);
-      counts.complaint[bin] += logs.isComplaint(row) || logs.severity[row] === 1;
+  const positions = new Uint32Array(logs.size);
+  logs.order.forEach((row, position) => (positions[row] = position));
+  const positionOf = (row) => positions[row];
+
+  // Shows where among all lines the matches of a search are, or else the lines that are not routine.
+  const drawMap = (rows, isSearch) => {
+    const width = WIDTH / BINS;
+    const counts = { unusual: new Uint32Array(BINS), error: new Uint32Array(BINS) };
+    for (const row of rows.filter((it) => isSearch || !logs.isRoutine(it))) {
+      const bin = Math.floor((positions[row] * BINS) / logs.order.length);
+      counts.unusual[bin] += 1;
       counts.error[bin] += logs.severity[row] === 2;
-    });
-    const heightOf = (count) => HEIGHT * (0.35 + (0.65 * count * bins) / rows.length);
+    }
+    const most = Math.max(...counts.unusual);
+    const heightOf = (count) => HEIGHT * (0.15 + (0.85 * count) / most); // a single line must still be seen
     const barOf = (count, bin) =>
       count ? `M${bin * width} ${HEIGHT}v${-heightOf(count)}h${width * 0.8}V${HEIGHT}z` : "";
     for (const [name, ofBins] of Object.entries(counts)) {
@@ -70,5 +74,5 @@ haReport.logContext = (logs) => {
     }
   };
 
-  return { describe, drawMap, showInTimeline, slider: map.querySelector("input") };
+  return { describe, drawMap, positionOf, showInTimeline, slider: map.querySelector("input") };
 };

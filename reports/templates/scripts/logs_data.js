@@ -157,7 +157,7 @@
       const cited = Object.keys(whole).map((row) => this.shownAs[row]);
       this.columns.whole = { values: [null, ...Object.values(whole)], codes: new Uint32Array(this.size) };
       cited.forEach((row, number) => (this.columns.whole.codes[row] = number + 1));
-      for (const place of all("#verdict .parts .place")) {
+      for (const place of all("#verdict :is(.parts, .deciding) .place")) {
         const [, path, line] = /^(.*):(\d+)$/s.exec(place.textContent.trim()) ?? [];
         cited.push(this.rowAt(path, Number(line)));
       }

@@ -73,10 +73,10 @@ haReport.logFilters = (logs, onChange) => {
   controls.addEventListener("change", changed); // some drivers and old browsers send only this for a select
   clearer.addEventListener("click", () => set(""));
   chip.addEventListener("click", showAllTimes);
-  // An incident or a moment only scrolls the logs: its cause may stand before it.
+  // A moment only scrolls the logs: its cause may stand before it.
   document.addEventListener("ha-report:span", ({ detail }) => {
     const before = span;
-    span = detail.from === null || detail.isMoment || detail.isIncident ? null : detail;
+    span = detail.from === null || detail.isMoment ? null : detail;
     if (span !== before) {
       onChange();
     }

@@ -22,10 +22,10 @@
     return parts.flatMap((part, number) => (number ? [document.createElement("wbr"), part] : [part]));
   };
 
-  const nodeCell = (name, colours) =>
+  const nodeCell = (name) =>
     name === null
       ? made("span", "soft", table.dataset.unnamed)
-      : made("span", name.length < 20 ? "nowrap" : "", made("span", `dot ${colours[name] ?? ""}`), ...breakable(name));
+      : made("span", name.length < 20 ? "nowrap" : "", ...breakable(name));
 
   const messageCell = (text, severity) => {
     const message = text.split(/\s*\|\s/, 1)[0].trim();
@@ -55,10 +55,10 @@
     );
   };
 
-  const placeCell = (place) => {
+  const placeLink = (place) => {
     const link = linkTo(address.ofLine(place), "place", place.split("/").at(-1));
     link.title = place;
-    return made("td", "where", link);
+    return made("span", "where", " ", link);
   };
 
   const wide = (colSpan, ...content) =>
@@ -85,32 +85,27 @@
   const mark = (element, patterns) =>
     patterns.forEach((pattern) => unmarkedTexts(element).forEach((text) => markText(text, pattern)));
 
-  // A layout has `nodes`, those with a column of their own or null, the `colours` of nodes, and the `patterns`
+  // A layout has `nodes`, those with a column of their own or null, the `pins` of rows, and the `patterns`
   // to mark or null.
 
-  const widthOf = ({ nodes }) => {
-    if (nodes) {
-      return nodes.length + 1;
-    }
-    return haReport.panel.isOpen() ? 3 : 5;
-  };
+  const widthOf = ({ nodes }) => (nodes ? nodes.length + 1 : 3);
 
-  const cellsOf = (logs, row, { nodes, colours }) => {
+  const cellsOf = (logs, row, { nodes }) => {
     const node = logs.value("node", row);
     const writer = visible(logs.value("program", row) ?? logs.value("kind", row) ?? "");
     const message = messageCell(logs.value("text", row), logs.severity[row]);
     if (logs.isUnusual(row)) {
       message.prepend(made("span", "sr", `${table.dataset.unusual} `));
     }
+    message.prepend(made("span", "writer", writer && `${writer} `));
     if (nodes) {
-      message.prepend(made("span", "soft", writer && `${writer}: `));
       if (!node) {
         return [Object.assign(message, { colSpan: nodes.length })];
       }
       return nodes.map((name) => (name === node ? message : made("td", "")));
     }
-    const source = Object.assign(made("td", "kind", writer), { title: writer });
-    return [made("td", "", nodeCell(node, colours)), source, message, placeCell(logs.placesOf(row)[0])];
+    message.append(placeLink(logs.placesOf(row)[0]));
+    return [made("td", "", nodeCell(node)), message];
   };
 
   const rowOf = (logs, row, layout) => {
@@ -120,6 +115,10 @@
     }
     const className = `${SIGNS[logs.severity[row]]?.[0] ?? "notice"} ${MARKS[logs.mark[row]]}`;
     const line = made("tr", className, timeCell(logs.time[row]), ...cellsOf(logs, row, layout));
+    const event = layout.pins.get(row);
+    if (event) {
+      line.cells[0].prepend(made("span", `event-number ${event.classList[0]}`, event.dataset.event));
+    }
     line.classList.toggle("cited", logs.cited.has(row));
     line.classList.toggle("xml", logs.isXml(row) && !layout.patterns);
     if (layout.patterns) {
@@ -139,11 +138,12 @@
     return made("tr", "folded", wide(widthOf(layout), Object.assign(button, { type: "button", tabIndex: -1 })));
   };
 
-  const heads = table ? [...table.tHead.rows[0].cells] : [];
-  const drawHead = ({ nodes, colours }) => {
-    const headOf = (node) => Object.assign(made("th", "", nodeCell(node, colours)), { scope: "col" });
+  const heads = table ? all("th:not(.kind, .where)", table) : [];
+  const drawHead = ({ nodes, patterns }) => {
+    const headOf = (node) => Object.assign(made("th", "", nodeCell(node)), { scope: "col" });
     table.tHead.rows[0].replaceChildren(...(nodes ? [heads[0], ...nodes.map(headOf)] : heads));
     table.classList.toggle("by-node", nodes !== null);
+    table.classList.toggle("searched", patterns !== null);
     table.style.setProperty("--nodes", nodes?.length ?? 0);
   };
 

@@ -3,9 +3,8 @@
 
 (() => {
   const section = document.getElementById("events");
-  const fold = section.querySelector("details");
+  const button = document.getElementById("open-logs");
   let origin = null; // the link or mark that opened the panel
-  let wasOpen = false;
 
   const isOpen = () => section.classList.contains("docked");
 
@@ -27,19 +26,14 @@
   const dock = (isDocked) => {
     keepingPlace(() => {
       section.classList.toggle("docked", isDocked);
-      fold.open = isDocked || wasOpen;
+      button.setAttribute("aria-expanded", isDocked);
     });
     document.dispatchEvent(new Event("ha-report:panel"));
   };
 
-  // A link within the logs leaves them where they are.
   const open = () => {
-    if (section.contains(origin)) {
-      return;
-    }
     origin?.classList.add("shown-in-panel");
     if (!isOpen()) {
-      wasOpen = fold.open;
       dock(true);
     }
   };
@@ -55,9 +49,12 @@
 
   const noteClick = (event) => {
     const link = event.target.closest?.("a[href]");
-    if (link?.hash === "#events") {
-      close();
-    } else if (isOpen() && event.target.closest("#close-panel, #events > details > summary")) {
+    if (link === button && !isOpen()) {
+      event.preventDefault();
+      setOrigin(link);
+      open();
+      (document.getElementById("events-frame") ?? document.getElementById("close-panel")).focus({ preventScroll: true });
+    } else if (event.target.closest?.("#close-panel, #open-logs")) {
       event.preventDefault();
       close();
     } else if (link && !link.closest("dialog, .docked")) {
@@ -72,6 +69,11 @@
     }
   };
   document.addEventListener("keydown", closeOnEscape, { capture: true }); // before a menu closes
+
+  const follow = () => location.hash === "#events" && open();
+  addEventListener("hashchange", follow);
+  button.setAttribute("aria-expanded", false);
+  follow();
 
   haReport.panel = { isOpen, keepingPlace, open, setOrigin };
 })();

@@ -140,11 +140,16 @@
   };
 
   const drawing = () => {
-    const headline = all("h1").find((element) => element.checkVisibility());
-    const elements = [headline, timeline.one("h2"), timeline.plot, timeline.one(".legend")].filter(Boolean);
+    haReport.views.show();
+    if (!timeline.plot.checkVisibility()) {
+      haReport.rows.expand(true);
+    }
+    const parts = all(".incident.chosen :is(.lead, #timeline-period, [data-plot], .legend, .links)");
+    const elements = parts.filter((element) => element.checkVisibility());
     return onPaper(elements, () => {
       const whole = svg("svg", { xmlns: "http://www.w3.org/2000/svg" });
       whole.append(svg("rect", { width: "100%", height: "100%", fill: "#fff" }));
+      whole.append(copyOf(document.querySelector(".defs"), null));
       let height = MARGIN;
       for (const element of elements) {
         const box = element.getBoundingClientRect();

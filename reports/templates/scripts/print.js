@@ -1,13 +1,12 @@
-// Prepares the page for paper: opens what the reader chose to print, and draws the whole timeline at the
-// width of paper.
+// Prepares the page for paper: opens what the reader chose to print, and draws the timeline at the width of paper.
 "use strict";
 
 (() => {
-  const { all, timeline } = haReport;
+  const { all, rows, timeline, views } = haReport;
   const PAPER = 900; // pixels: the lanes on A4 and Letter, at the size that print.css gives them
   const FOLDS = {
-    "paper-postmortem": "#postmortem > details",
-    "paper-all": "details.section, details.lines, #findings details:not(.around)",
+    "paper-answer": ".incident details:is(.lines, .alternative, .verify)",
+    "paper-all": "details:is(.section, .lines, .alternative, .verify), .findings details:not(.around)",
   };
   const chosen = () => document.querySelector("[name=paper]:checked");
 
@@ -19,9 +18,18 @@
     return () => opened.forEach((details) => (details.open = false));
   };
 
+  const isAll = () => chosen().id === "paper-all";
+
+  const showAllRows = () => {
+    const [view, wasExpanded] = [document.querySelector(".view.chosen"), rows.isExpanded()];
+    views.show();
+    rows.expand(true);
+    return () => (rows.expand(wasExpanded), views.show(view));
+  };
+
   const drawTimeline = () => {
     const { plot, view, whole } = timeline;
-    timeline.view = [0, whole];
+    timeline.view = isAll() ? [0, whole] : view;
     Object.assign(plot.style, { width: `${PAPER}px`, zoom: 1 });
     timeline.draw();
     Object.assign(plot.style, { width: "", zoom: "" });
@@ -29,7 +37,7 @@
   };
 
   addEventListener("beforeprint", () => {
-    const restore = [openFolds(), ...(timeline ? [drawTimeline()] : [])];
+    const restore = [openFolds(), rows && isAll() && showAllRows(), timeline && drawTimeline()].filter(Boolean);
     addEventListener("afterprint", () => restore.forEach((task) => task()), { once: true });
   });
 

@@ -31,15 +31,13 @@
 
   const showIncident = (number) => {
     const isOwn = (step) => step.dataset.incidents.split(" ").includes(number);
-    narrow(steps.some(([step]) => isOwn(step)) ? isOwn : null);
+    const isOneOfSeveral = document.getElementById("rail") !== null;
+    narrow(isOneOfSeveral && steps.some(([step]) => isOwn(step)) ? isOwn : null);
   };
 
-  document.addEventListener("ha-report:incident", ({ detail }) => showIncident(detail));
-  document.addEventListener("ha-report:span", ({ detail: { from, to, isIncident } }) => {
-    if (!isIncident) {
-      narrow(from === null ? null : (_, time) => from <= time && time <= to);
-    }
+  document.addEventListener("ha-report:incident", ({ detail }) => showIncident(detail.dataset.number));
+  document.addEventListener("ha-report:span", ({ detail: { from, to, isMoment } }) => {
+    narrow(from === null || isMoment ? null : (_, time) => from <= time && time <= to);
   });
   widener.firstElementChild.addEventListener("click", () => narrow());
-  showIncident(story.dataset.main);
 })();

@@ -10,16 +10,13 @@
   const hashOf = (begin, end) => `#t=${iso(begin - AROUND_MS)}/${iso(end + AROUND_MS)}`;
 
   // The time of the headline that is shown; NaN if it has none.
-  haReport.timeOfFailure = () => {
-    const shown = all(".first-screen").find((it) => !it.closest("[hidden]"));
-    return Date.parse(shown.dataset.time);
-  };
+  haReport.timeOfFailure = () => Date.parse(document.querySelector(".incident.chosen").dataset.time);
   haReport.hashOf = hashOf;
   haReport.hasTimeline = document.getElementById("timeline") !== null;
   if (!haReport.hasTimeline) {
     return;
   }
-  for (const time of all("main time[datetime]").filter((it) => !it.closest("a, summary, .postmortem, .links"))) {
+  for (const time of all("main time[datetime]").filter((it) => !it.closest("a, summary, dialog, #overview table, .postmortem, .links"))) {
     const row = time.closest("[data-from]");
     const [begin, end] = row
       ? [Date.parse(row.dataset.from), Date.parse(row.dataset.to)]

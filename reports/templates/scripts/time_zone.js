@@ -35,7 +35,7 @@
 
   const dateIn = (zone, ms) => new Date(ms + zone.offset).toISOString().slice(0, 10);
   const parsed = (date, clock) => Date.parse(`${date}T${clock}Z`) - cluster.offset;
-  const period = control.closest(".window").firstChild; // "2026-11-23 02:01:26 – 02:01:39 UTC"
+  const period = document.getElementById("period").firstChild; // "2026-11-23 02:01:26 – 02:01:39 UTC"
   const [first, last] = [...period.data.matchAll(CLOCK)];
   const firstDay = first?.[1].trim() ?? "1970-01-01"; // that of times without a date, if there is only one
   const ends = first
@@ -79,7 +79,7 @@
       !place.closest("code, svg, .proof, .events, select") &&
       (/\d\d:\d\d:\d\d [A-Z]/.test(text) ||
         (text.startsWith(` ${cluster.name}`) && node.previousSibling?.matches?.("time, .time-link")) ||
-        place.matches(".axis .name, footer p"))
+        place.matches(".axis .name, #made-by"))
     );
   };
   const textsAboutZone = () => {
@@ -96,8 +96,7 @@
   let others = null; // found when first needed, as a page has thousands of texts
   const read = () => ({
     texts: [{ node: period, text: period.data }, ...textsAboutZone()],
-    titles: all(".lanes title, .chart title").map((element) => ({ element, text: element.textContent })),
-    labels: all(".second[aria-label]").map((element) => ({ element, text: element.ariaLabel })),
+    titles: all(".lanes title").map((element) => ({ element, text: element.textContent })),
   });
 
   const show = (zone) => {
@@ -108,7 +107,6 @@
     times.forEach((time) => (time.element.textContent = shownTime(time, zone)));
     others.texts.forEach(({ node, text }) => (node.data = renamed(text)));
     others.titles.forEach(({ element, text }) => (element.textContent = converted(text, zone)));
-    others.labels.forEach(({ element, text }) => (element.ariaLabel = renamed(text)));
     const [day, ...more] = daysIn(zone);
     events?.setAttribute("data-day", more.length > 0 ? "several" : day); // its rows have the date only where it differs
     const detail = { convert: (text) => converted(text, zone) };
@@ -121,7 +119,6 @@
   control.append(...distinct.map((zone) => new Option(labelOf(zone), zone.key)));
   if (distinct.length > 1 && first) {
     control.parentElement.hidden = false;
-    period.data = period.data.replace(cluster.name, ""); // the control shows it
   }
   control.addEventListener("change", () => {
     address.set("zone", control.value === cluster.key ? null : control.value);

@@ -6,8 +6,7 @@
   if (!timeline) {
     return;
   }
-  const { all, asked, axis, choose, close, cursor, deselect, draw, drawSelected, element, focus, hover, one } =
-    timeline;
+  const { all, axis, choose, close, cursor, deselect, draw, drawSelected, hover, one } = timeline;
   const { narrow, pan, panel, plot, plotBox, select, show, timeAt, walk, whole, zoom } = timeline;
   const target = (event) => event.target.closest?.(".mark, .bar") ?? null;
 
@@ -153,12 +152,12 @@
     { passive: false },
   );
 
-  for (const button of all("[data-do]")) {
+  for (const button of haReport.all("[data-do]")) {
     const tasks = {
       in: () => zoom(0.5),
       out: () => zoom(2),
       all: showAll,
-      focus: () => (narrow(focus), show(...focus)),
+      focus: () => (narrow(timeline.focus), show(...timeline.focus)),
       moment: () => timeline.toggleMoment(),
       select: () => mode(!selecting),
     };
@@ -170,12 +169,6 @@
 
   plot.classList.add("live");
   plot.tabIndex = 0;
-  one(".tools").hidden = false;
   cursor.hidden = false;
-  if (!asked()) {
-    narrow(focus ?? null);
-    show(...(focus ?? [0, whole]), false);
-  }
-  addEventListener("hashchange", () => asked() && element.scrollIntoView({ block: "nearest" }));
   new ResizeObserver(() => draw()).observe(axis);
 })();

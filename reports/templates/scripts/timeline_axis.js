@@ -56,7 +56,6 @@
     return step >= 60 * SECOND ? text.slice(11, 16) : step >= SECOND ? text.slice(11, 19) : text.slice(11);
   };
   const day = (t) => haReport.local(begin + t).slice(0, 10);
-  const severalDays = day(0) !== day(whole);
   const exact = (t) => clock(t, timeline.view[1] - timeline.view[0] < 60 * SECOND ? 1 : SECOND).replace(/\.000$/, "");
   const between = ([from, to]) => {
     const until = day(from) === day(to) ? exact(to) : `${day(to)} ${exact(to)}`;
@@ -74,18 +73,19 @@
 
   const drawAxis = (width) => {
     const [from, to] = timeline.view;
-    const most = Math.max(2, Math.floor(width / 105));
+    const hasDates = day(from) !== day(whole);
+    const most = Math.max(2, Math.floor(width / (hasDates || to - from < 10 * SECOND ? 105 : 90)));
     const step = STEPS.find((it) => (to - from) / it < most) ?? STEPS.at(-1);
     const found = [];
     let before = "";
     const epoch = begin + Number(document.body.dataset.offset); // ticks are round in the page's zone
     for (let t = Math.ceil((epoch + from) / step) * step - epoch; t <= to && found.length < most; t += step) {
-      const dated = severalDays && day(t) !== before;
+      const dated = hasDates && day(t) !== before;
       before = day(t);
       const label = step >= DAY ? before : (dated ? `${before.slice(5)} ` : "") + clock(t, step);
       found.push([percent(share(t)), label, (share(t) / 100) * width > width - 36 ? "tick last" : "tick"]);
     }
-    axis.replaceChildren(...found.map(([x, label, name]) => svg("text", { class: name, x, y: 14 }, label)));
+    axis.replaceChildren(...found.map(([x, label, name]) => svg("text", { class: name, x, y: 13 }, label)));
     rules.replaceChildren(...found.map(([x]) => svg("line", { x1: x, x2: x, y1: 0, y2: "100%" })));
   };
 

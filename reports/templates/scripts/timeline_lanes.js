@@ -14,11 +14,12 @@
   const EXTENT = 9; // pixels from the edge of a mark to its centre
   const GRAVITY = ["failed", "not-fenced", "lost", "fenced", "quorum-lost", "change", "cleaned", "quorum"];
 
+  const isCompact = () => timeline.element.classList.contains("compact");
+
   const barOf = (group) => ({
     group,
     boxes: all("rect", group),
     label: group.querySelector("text"),
-    tip: group.querySelector(".end"),
     text: group.dataset.text ?? "",
     short: group.dataset.short ?? "",
     node: group.dataset.node,
@@ -74,21 +75,22 @@
   const drawText = (bar, from, to, taken) => {
     const free = bar.low ? [] : freeStretches(from, to, taken);
     const fits = (text) => text && free.find(([start, end]) => end - start > textWidth(text));
-    const shown = [bar.text, bar.short].find(fits);
+    // Beside an incident, its state says since when and for how long.
+    const isStated = isCompact() && bar.group.classList.contains("down");
+    const shown = (isStated ? [bar.short] : [bar.text, bar.short]).find(fits);
     if (shown === undefined) {
       bar.label?.remove();
       bar.label = null;
       return;
     }
-    const [start, end] = fits(shown);
+    const [start] = fits(shown);
     if (!bar.label) {
       const [y, height] = ["y", "height"].map((name) => Number(bar.boxes[0].getAttribute(name)));
       bar.label = bar.group.appendChild(svg("text", { y: y + Math.floor(height / 2) + 4 }));
     }
-    const long = shown === bar.text && !bar.group.classList.contains("down");
     bar.label.textContent = shown;
-    bar.label.setAttribute("class", long ? "" : "short");
-    bar.label.setAttribute("x", long ? start + 6 : (start + end) / 2);
+    bar.label.setAttribute("x", start + 6);
+    bar.label.removeAttribute("class");
     bar.label.removeAttribute("dx");
   };
 
@@ -106,7 +108,6 @@
       return; // a state in a single snapshot has no length
     }
     bar.boxes.forEach((box) => box.setAttribute("width", percent(Math.max(to - from, 0.12))));
-    bar.tip?.setAttribute("x", percent(to));
     drawText(bar, (Math.max(from, 0) / 100) * width, (Math.min(to, 100) / 100) * width, taken);
   };
 
@@ -195,8 +196,9 @@
 
   timeline.drawLanes = (width) => {
     causes.forEach(drawCause);
-    for (const track of tracks.filter(({ opener }) => opener?.checked !== false)) {
-      const taken = drawMarks(track, width);
+    const isShown = ({ track, opener }) => (isCompact() ? track.parentElement.matches(".own") : opener?.checked !== false);
+    for (const track of tracks.filter(isShown)) {
+      const taken = isCompact() ? [] : drawMarks(track, width);
       track.bars.forEach((bar) => drawBar(bar, width, taken));
     }
     drawStrips(width);

@@ -12,7 +12,7 @@
   const rail = one(".rail");
   const head = one(".playhead");
   const note = one(".moment");
-  const button = one("[data-do=moment]");
+  const button = document.querySelector("[data-do=moment]");
 
   timeline.moment = null;
   const changes = [
@@ -30,12 +30,12 @@
     head.style.left = percent(x);
   };
 
-  const steps = all("#story li:not(.folded)").map((step) => ({
+  const steps = all("#story li:not(.folded), .links li").map((step) => ({
     step,
     at: Date.parse(step.querySelector("time")?.dateTime) - begin,
   }));
   const showStory = (t) => {
-    const latest = t === null ? undefined : steps.findLast(({ at }) => at <= t);
+    const latest = t === null ? undefined : steps.findLast(({ step, at }) => at <= t && step.closest("#story"));
     for (const it of steps) {
       it.step.classList.toggle("later", t !== null && it.at > t);
       it.step.classList.toggle("latest", it === latest);
@@ -70,7 +70,7 @@
     const isNew = timeline.moment === null;
     show(Math.min(Math.max(t, 0), whole));
     if (isNew) {
-      document.getElementById("machine").scrollIntoView({ block: "nearest" }); // or the cards could cover the timeline
+      timeline.element.scrollIntoView({ block: "nearest" }); // or the cards could cover the timeline
     }
     const [from, to] = timeline.view;
     if (timeline.moment < from || timeline.moment > to) {
@@ -85,6 +85,7 @@
   };
   document.addEventListener("ha-report:span", ({ detail }) => {
     if (!detail.isMoment && timeline.moment !== null) {
+      clearTimeout(waiting);
       show(null);
     }
   });

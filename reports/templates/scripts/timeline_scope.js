@@ -30,7 +30,7 @@
 
   const others = one(".other-times");
   const narrow = (range) => {
-    const calm = range ? lanes.filter((lane) => !hasChange(lane, range)) : [];
+    const calm = range && haReport.rows.isExpanded() ? lanes.filter((lane) => !hasChange(lane, range)) : [];
     const hidden = calm.length >= LEAST_HIDDEN && calm.length < lanes.length ? calm : [];
     lanes.forEach((it) => (it.lane.hidden = hidden.includes(it)));
     others.hidden = hidden.length === 0;

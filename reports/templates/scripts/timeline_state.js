@@ -1,15 +1,15 @@
-// What the lanes show of the cluster at one moment, written into the cards of the nodes.
+// What the lanes show of the cluster at one moment, as a card for each node.
 "use strict";
 
 (() => {
-  const { all, made, timeline } = haReport;
+  const { made, timeline } = haReport;
   if (!timeline) {
     return;
   }
   const { tracks, whole, words } = timeline;
   const UP = ["online", "starting"];
   const IN_DOUBT = ["lost", "unclean"]; // what such a node still runs is not known
-  const NOWHERE = ["down", "unsure", "disabled", "removed"];
+  const NOWHERE = ["down", "unsure", "planned", "disabled", "removed"];
 
   const nameOf = (lane) => lane.querySelector(":scope > .name .text").textContent;
   const stateOf = ({ group }) => group.classList[1];
@@ -33,6 +33,9 @@
     for (const { name, bars } of resources) {
       for (const bar of at(bars, t)) {
         const state = stateOf(bar);
+        if (bar.node && !running.has(bar.node)) {
+          running.set(bar.node, []); // a node whose own state is not known has no lane
+        }
         running.get(bar.node)?.push({ name, state });
         if (NOWHERE.includes(state)) {
           nowhere.push(name);
@@ -43,43 +46,31 @@
   };
 
   const chip = ({ name, state }) => {
-    const note = { promoted: "Promoted", unpromoted: "Unpromoted", possibly: "?" }[state];
+    const note = { promoted: "Promoted", unpromoted: "Unpromoted", possibly: "?", maybe: "?" }[state];
     return made("li", state === "possibly" ? "chip bad" : "chip", name, ...(note ? [" ", made("i", "", note)] : []));
   };
 
-  const cards = all(".cluster > .node").map((card) => ({
-    card,
-    name: card.querySelector("b").textContent,
-    content: [...card.childNodes],
-  }));
-  const others = all("#cards .card > p");
-  const section = document.getElementById("cards");
-  const heading = section.querySelector("h2");
-  const title = heading.textContent;
+  const cards = document.getElementById("moment-cards");
 
-  const fill = ({ card, name }, { states, running }) => {
+  const cardOf = (name, { states, running }) => {
     const bar = states.get(name);
-    const tone = !bar ? "soft" : UP.includes(stateOf(bar)) ? "good" : "bad";
+    const tone = !bar ? "soft" : UP.includes(stateOf(bar)) ? "good" : "warn";
     const chips = running.get(name) ?? [];
-    const idle = bar && IN_DOUBT.includes(stateOf(bar)) ? "doubt" : "idle";
-    card.replaceChildren(
+    const idle = !bar || IN_DOUBT.includes(stateOf(bar)) ? "doubt" : "idle";
+    return made(
+      "div",
+      "node",
       made("p", "", made("b", "", name), " ", made("span", `state ${tone}`, bar ? bar.text : words("unknown", {}))),
       chips.length > 0 ? made("ul", "chips", ...chips.map(chip)) : made("p", "soft", words(idle, {})),
     );
   };
 
-  // Shows the cards as they were at a moment; null: as in the snapshot.
+  // Shows the nodes as they were at a moment; null hides them.
   const showCards = (t, time) => {
     const state = t === null ? null : stateAt(t);
-    for (const card of cards) {
-      state ? fill(card, state) : card.card.replaceChildren(...card.content);
-    }
-    others.forEach((element) => (element.hidden = state !== null));
-    heading.textContent = state ? words("cluster", { time }) : title;
-    // The cards stay in view while the playhead is moved, in a frame that scrolls.
-    section.classList.toggle("pinned", state !== null);
-    section.querySelector("details").open ||= state !== null;
-    section.querySelector(".card").tabIndex = state ? 0 : -1;
+    cards.hidden = state === null;
+    cards.setAttribute("aria-label", words("cluster", { time }));
+    cards.replaceChildren(...(state ? [...state.running.keys()].map((name) => cardOf(name, state)) : []));
   };
 
   const summary = ({ states, nowhere }, time) => {

@@ -12,7 +12,7 @@
   const cursor = one(".cursor:not(.rail)");
   const overlays = all(".cursor");
   const isAll = () => timeline.view[0] === 0 && timeline.view[1] === whole;
-  const isFocus = () => timeline.view[0] === timeline.focus?.[0] && timeline.view[1] === timeline.focus[1];
+  const isFocus = () => timeline.view.every((t, end) => Math.abs(t - timeline.focus?.[end]) < 1);
 
   const drawSelected = () => {
     const { selected } = timeline;
@@ -37,7 +37,12 @@
   let settled = 0;
   const draw = () => {
     const { width } = plotBox();
+    element.dataset.view = timeline.view.map(Math.round).join(" ");
+    if (width === 0) {
+      return; // it is drawn when it comes into view
+    }
     timeline.drawAxis(width);
+    timeline.drawPins(width);
     timeline.drawLanes(width);
     overlays.forEach((overlay) => (overlay.style.height = "0")); // their old height would count in scrollHeight
     const height = `${plot.scrollHeight}px`;
@@ -46,9 +51,8 @@
     drawReading();
     timeline.drawMoment();
     one("[data-do=all]").setAttribute("aria-pressed", isAll());
-    one("[data-do=focus]")?.setAttribute("aria-pressed", isFocus());
-    one("#timeline-title .soft").textContent = words("shown", between(timeline.view));
-    element.dataset.view = timeline.view.map(Math.round).join(" ");
+    one("[data-do=focus]").setAttribute("aria-pressed", isFocus());
+    one("#timeline-period").textContent = words("shown", between(timeline.view));
     clearTimeout(settled);
     settled = setTimeout(timeline.settle, 100); // it measures every mark, so it waits until the view is still
   };
@@ -82,7 +86,7 @@
     clearTimeout(written);
     written = setTimeout(() => {
       if (timeline.moment === null) {
-        haReport.address.set("t", isAll() ? null : timeline.view.map(iso).join("/"));
+        haReport.address.set("t", isFocus() ? null : timeline.view.map(iso).join("/"));
         announceLook(...timeline.view);
       }
     }, 250);

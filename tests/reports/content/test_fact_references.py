@@ -42,7 +42,7 @@ def test_the_label_of_an_outage_has_the_bounds_of_its_fact():
     report = report_of(start(0, "node02"), node(30, "lost", "node02", "node01"), start(33, "node01"))
     (outage,) = (fact for fact, _ in report.facts if fact.id == "down-1")
     assert outage.length.width_us > SECOND
-    timeline = render(report).partition('<section id="timeline"')[2]
+    timeline = render(report).partition('<div id="timeline"')[2].partition("</details>")[0]
     assert set(re.findall('data-text="(down.*?)"', timeline)) == {f"down {for_how_long(outage.length)}"}
 
 

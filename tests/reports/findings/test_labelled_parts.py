@@ -83,8 +83,9 @@ def text_of(element):
 
 
 def test_the_page_labels_each_part_and_leaves_the_quotation_to_the_proof(tree):
-    parts = tree.find(".//section[@id='verdict']//dl")
-    assert [text_of(label) for label in parts.iter("dt")] == [LABELS[0], *LABELS[2:]]
+    labels = tree.findall(".//div[@id='verdict']//dt")
+    assert sorted(map(text_of, labels)) == sorted(LABELS[2:])
+    assert text_of(tree.find(".//p[@class='reason']")) == FINDING.parts[0].sentence
 
 
 def test_of_two_quotations_the_explanation_on_the_page_keeps_the_one_that_the_proof_does_not_show():
@@ -92,14 +93,12 @@ def test_of_two_quotations_the_explanation_on_the_page_keeps_the_one_that_the_pr
     second = Part(Aspect.SAID, "The message: no socket created.", (line,), "postgres", "no socket created")
     finding = FINDING._replace(evidence=(*FINDING.evidence, line), parts=(*FINDING.parts[:2], second))
     tree = tree_of(page.render(build_report(nic_none(), [finding], version=VERSION)))
-    assert [*map(text_of, tree.findall(".//section[@id='verdict']//dl//blockquote"))] == ["no socket created"]
+    assert [*map(text_of, tree.findall(".//div[@id='verdict']//dl//blockquote"))] == ["no socket created"]
 
 
 def test_the_proof_on_the_page_is_the_deciding_line(tree):
-    first, rest = tree.findall(".//section[@id='verdict']//ul[@class='proof']")
-    assert (len(first), len(rest)) == (1, len(FINDING.evidence) - 1)
-    assert [text_of(mark) for mark in first[0].iter("mark")] == [text_of(mark) for mark in first.iter("mark")]
-    assert text_of(first[0].find(".//mark")) == "<b> is no host"
+    assert text_of(tree.find(".//div[@class='deciding']/code")) == FINDING.parts[1].words
+    assert len(tree.find(".//div[@class='explanation']//ul[@class='proof']")) == len(FINDING.evidence)
 
 
 def test_the_markdown_has_the_same_parts_and_begins_its_proof_with_the_same_line(report):

@@ -106,7 +106,7 @@ def test_one_switch_chooses_between_crm_and_pcs():
     assert page.count('class="command for-crm"') == page.count('class="command for-pcs"') > 0
     alone = render(build_report(nic_none(), [NO_ROUTE._replace(steps=(Step.run("Set it:", CRM),))], version=VERSION))
     assert 'name="shell"' not in alone
-    assert "for-crm" not in alone[alone.index("<main") :]
+    assert "for-crm" not in alone[alone.index("<main") : alone.index("</main")]
 
 
 @pytest.mark.parametrize(

@@ -24,3 +24,32 @@ def write_bundle(folder, files):
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(text)
     return folder / "bundle"
+
+
+def result(second, resource, operation, outcome):
+    """Return the line with the result of an operation on node01."""
+    return line(
+        second, f" notice: Result of {operation} operation for {resource} on node01: {outcome}", "pacemaker-controld"
+    )
+
+
+STATUS_OF_TWO_DOWN = """Stack: corosync
+Current DC: node01 (version 2.1.5) - partition with quorum
+Last updated: Mon Nov 23 23:01:00 2026
+1 node configured
+Online: [ node01 ]
+Full List of Resources:
+  * web (ocf:heartbeat:apache): Stopped
+  * mail (ocf:heartbeat:postfix): Stopped
+  * cache (ocf:heartbeat:redis): Started node01
+"""
+
+
+def two_down(folder, restarts=0):
+    """Write a bundle in which web and mail stay down from 23:00, for different reasons.  Earlier, cache is restarted."""
+    log = [result(-3600, name, "start", "ok") for name in ("web", "mail", "cache")]
+    failures = [(1200 * count, "cache", "ok") for count in range(restarts)]
+    for second, name, outcome in (*failures, (39_600, "web", "not configured"), (39_610, "mail", "not installed")):
+        log += result(second, name, "monitor", "not running"), result(second + 1, name, "stop", "ok")
+        log.append(result(second + 5, name, "start", outcome))
+    return write_bundle(folder, {"node01/syslog": "".join(log), "node01/crm_mon.txt": STATUS_OF_TWO_DOWN})

@@ -33,8 +33,8 @@ class Page:
         blocks = data_of(self.html)
         self.everything = self.html + json.dumps(blocks)
         self.texts, self.files = [], {}
-        if blocks[3:]:
-            lines, _headers, files = blocks[3:]
+        if blocks[2:]:
+            lines, _headers, files = blocks[2:]
             self.texts, self.files = lines["text"], {file["name"]: file["lines"] for file in files}
 
 

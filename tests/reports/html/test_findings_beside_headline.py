@@ -35,7 +35,7 @@ def test_a_failure_from_before_the_logs_never_leads():
     )
     made = build_report(made, [STILL_LISTED], version=VERSION)
     assert made.headline.is_healthy
-    first, rest = render(made).split('<div id="machine">')
+    first, rest = render(made).split('<div class="view" id=', 1)
     assert ["still listed" in part for part in (first, rest)] == [False, True]
 
 

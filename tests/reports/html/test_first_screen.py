@@ -8,9 +8,9 @@ from ha_report import demo
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import LinkRole, Tie
-from ha_report.results.finding import Aspect, Part
-from reports.html.first_screen import banner_of, first_screen
 from reports.html.page import render
+from reports.html.panels import panels_of
+from reports.html.top_bar import top_bar
 from reports.incident_list.account_rows import event_rows
 from reports.summary.answer_data import RelatedTrouble, StateLine
 from reports.summary.summary_data import Proof
@@ -24,31 +24,45 @@ HEALTHY = "field/live/control-healthy-switchover"
 
 
 def verdict_of(report):
-    return tree_of(render(report)).find(".//section[@id='verdict']")
+    return tree_of(render(report)).find(".//article")
 
 
 def with_answer(report, **parts):
-    return replace(report, answer=report.answer._replace(**parts), tabs=())
+    answer = report.answer._replace(**parts)
+    block = answer.blocks[0]._replace(related_troubles=answer.related_troubles)
+    return replace(report, answer=answer._replace(blocks=(block,)), tabs=())
+
+
+def first_panel(report):
+    return panels_of(report, None)[0]
 
 
 def texts_in(element, name):
     return [" ".join(text_lines(each)) for each in of_class(element, name)]
 
 
+@each_case([HEALTHY])
+def test_the_top_bar_has_the_tone_of_its_worst_line(case):
+    answer, doubt = case.report.answer, StateLine("doubtful", "May be down", "web")
+    assert top_bar(answer).tone == "good"
+    assert top_bar(answer._replace(state_lines=(*answer.state_lines, doubt))).tone == "doubtful"
+
+
 @each_case([OBSTRUCTED])
-def test_one_banner_has_every_state_line_and_the_warnings_on_data(case):
-    report = with_answer(case.report, data_warnings=("Only node02 has the current data.",))
-    [banner] = texts_in(verdict_of(report), "answer")
-    lines = [line.full_text for line in (*report.state_lines, *report.answer.risk_lines)]
-    assert [banner.count(text) for text in (*lines, *report.answer.data_warnings)] == [1] * (len(lines) + 1)
+def test_what_is_wrong_is_told_once_above_the_headline_and_the_cluster_has_all_else(case):
+    tree = tree_of(render(with_answer(case.report)))
+    above = " ".join(texts_in(tree, "alerts") + texts_in(tree, "lead"))
+    assert [above.count(line.full_text) for line in case.report.state_lines if line.kind == "bad"] == [1, 1]
+    rest = " ".join(texts_in(tree, "counts") + texts_in(tree, "state-lines"))
+    assert {rest.count(line.full_text) for line in case.report.state_lines + case.report.answer.risk_lines} == {1}
 
 
 @each_case([HEALTHY])
-def test_the_banner_has_the_tone_of_its_worst_line(case):
-    answer, doubt = case.report.answer, StateLine("doubtful", "May be down", "web")
-    assert banner_of(answer).tone == "good"
-    assert banner_of(answer._replace(state_lines=(*answer.state_lines, doubt))).tone == "doubtful"
-    assert banner_of(answer._replace(state_lines=(doubt,), data_warnings=("Data was lost.",))).tone == "bad"
+def test_a_warning_on_data_leads_and_nothing_is_ticked_off(case):
+    html = render(with_answer(case.report, data_warnings=("Data was lost.",)))
+    assert [pill.get("class") for pill in of_class(tree_of(html), "pill")] == ["pill is-bad", "pill is-plain"]
+    assert texts_in(tree_of(html), "alerts") == ["Data was lost."]
+    assert '<li class="good"' not in html
 
 
 @each_case([OBSTRUCTED])
@@ -66,26 +80,6 @@ def test_a_trouble_that_explains_an_event_is_told_in_its_place(case):
 
 
 @each_case([OBSTRUCTED])
-def test_the_reason_of_a_trouble_is_not_also_found_on_its_node(case):
-    [related], why = case.report.answer.related_troubles, Phrase("the login failed")
-    told = related.finding._replace(title=Phrase("db failed: {why}", why=why))
-    same = told._replace(title=Phrase("db runs, but {why}", why=why), claim=told.claim._replace(outages=()))
-    elsewhere = same._replace(node="node09")
-    report = with_answer(
-        case.report, related_troubles=(RelatedTrouble("Then", told),), other_troubles=(same, elsewhere)
-    )
-    assert first_screen(report).other_troubles == [elsewhere]
-
-
-@each_case([HEALTHY])
-def test_a_loss_of_data_leads_the_banner_and_nothing_is_ticked_off(case):
-    report = with_answer(case.report, data_warnings=("Data was lost.",))
-    assert banner_of(report.answer).main[0].text == "Data was lost."
-    assert "good" not in {line.kind for line in banner_of(report.answer).main}
-    assert '<li class="good"' not in render(report)
-
-
-@each_case([OBSTRUCTED])
 def test_a_fencing_gets_no_tick(case):
     story = tree_of(render(case.report)).find(".//section[@id='story']")
     assert any("was fenced" in text for text in texts_in(story, "notice"))
@@ -95,7 +89,7 @@ def test_a_fencing_gets_no_tick(case):
 def test_an_event_that_only_its_time_connects_is_not_drawn_as_a_repair(case):
     repair = case.report.answer.events[0]._replace(role=LinkRole.REPAIR)
     events = repair._replace(tie=Tie.TIME), repair._replace(tie=Tie.OBJECT)
-    assert [line.tone for line in first_screen(with_answer(case.report, events=events)).events] == ["bare", "repair"]
+    assert [line.role for line in first_panel(with_answer(case.report, events=events)).events] == ["bare", "repair"]
 
 
 @each_case([OBSTRUCTED])
@@ -115,7 +109,7 @@ def test_three_further_troubles_are_named_and_the_rest_are_counted(case):
         other_troubles=tuple(troubles[1:]),
     )
     [listed] = of_class(verdict_of(report), "related-troubles")
-    *named, rest = text_lines(listed, left_out={"tag"})
+    *named, rest = text_lines(listed, left_out={"tag", "soft"})
     assert named == ["Then: trouble 0", "Also found: trouble 1", "Also found: trouble 2"]
     assert rest == "2 more findings"
 
@@ -123,16 +117,17 @@ def test_three_further_troubles_are_named_and_the_rest_are_counted(case):
 @each_case([HEALTHY])
 def test_a_healthy_page_names_the_planned_work_and_does_not_say_that_there_is_nothing_to_do(case):
     verdict = verdict_of(case.report)
-    assert any("standby" in text for text in texts_in(verdict, "bare"))
+    assert any("standby" in text for text in texts_in(verdict, "separate"))
     assert "Nothing to do" not in "".join(verdict.itertext())
-    assert of_class(verdict, "proof") == []
+    assert of_class(verdict, "deciding") == []
 
 
 @each_case(["field/live/flapping-failure-timeout", "field/live/var-full", "field/live/nginx-bad-config"])
 def test_no_part_of_the_explanation_is_both_shown_and_folded(case):
-    screen = first_screen(case.report)
-    parts = [part for group in (*screen.explanation, *screen.folded_explanation) for part in group.parts]
-    assert parts
+    screen = first_panel(case.report)
+    parts = [part for group in (*screen.explanation.first, *screen.explanation.rest) for part in group.parts]
+    parts = [screen.reason, *(part.sentence for part in parts)]
+    assert any(parts)
     assert [parts.count(part) for part in parts] == [1] * len(parts)
 
 
@@ -142,15 +137,15 @@ def test_a_command_that_is_an_event_is_not_repeated_beside_the_steps():
         report = Diagnosed(path, data).report
 
     def mentions(screen):
-        return ["vreni ran" in each.text for each in (*screen.events, *screen.explanation)].count(True)
+        return ["vreni ran" in each.text for each in (*screen.events, *screen.explanation.first)].count(True)
 
-    assert mentions(first_screen(report)) == mentions(first_screen(with_answer(report, events=()))) == 1
+    assert mentions(first_panel(report)) == mentions(first_panel(with_answer(report, events=()))) == 1
 
 
 @each_case(["field/desk/hana-sfail-no-takeover"])
 def test_what_keeps_a_service_down_comes_with_its_reason(case):
-    assert "eth2 on node01 has no carrier" in texts_in(verdict_of(case.report), "explanation")[0]
-    assert "How it began" in texts_in(verdict_of(case.report), "links")[0]
+    assert "eth2 on node01 has no carrier" in texts_in(verdict_of(case.report), "incident")[0]
+    assert "fault" in texts_in(verdict_of(case.report), "role")
 
 
 @pytest.fixture(scope="module")
@@ -162,34 +157,9 @@ def outage():
 def test_a_long_message_in_an_event_is_shortened_to_one_line_and_keeps_its_error(outage):
     title = Phrase("web failed: {why}", why=f"cannot open {'one more file, ' * 20}: Permission denied")
     event = outage.answer.events[0]._replace(title=title, claim=None)
-    [line] = first_screen(with_answer(outage, events=(event,))).events
+    [line] = first_panel(with_answer(outage, events=(event,))).events
     assert len(line.text) <= 160
     assert line.text.endswith("Permission denied")
-
-
-def test_a_cause_that_restates_the_headline_is_folded(outage):
-    headline, why = outage.headline, Phrase("the certificate web.crt does not match the key web.key")
-    parts = Part(Aspect.CAUSE, f"On red, {why}."), Part(Aspect.CAUSE, "The key is older.")
-    headline = headline._replace(
-        sentence=Phrase("web failed: {why}", why=why), finding=headline.finding._replace(parts=parts)
-    )
-    assert first_screen(with_answer(outage, headline=headline)).explanation[0].parts == parts[1:]
-
-
-def explanation_with(report, parts, **answer):
-    headline = report.headline._replace(finding=report.headline.finding._replace(parts=parts, observed=None))
-    return first_screen(with_answer(report, headline=headline, **answer)).explanation
-
-
-def test_an_agent_and_a_program_of_the_same_name_share_a_label(outage):
-    parts = tuple(Part(Aspect.SAID, name, speaker=name, words=f"{name} gave up") for name in ("Squid", "squid"))
-    assert explanation_with(outage, parts)[0].parts == parts
-
-
-def test_a_trouble_with_its_own_line_is_not_named_again_in_the_cause(outage):
-    related = RelatedTrouble("Then", outage.headline.finding._replace(title="red is outside"))
-    parts = Part(Aspect.CAUSE, "Related finding: red is outside."), Part(Aspect.CAUSE, "The key is older.")
-    assert explanation_with(outage, parts, related_troubles=(related,))[0].parts == parts[1:]
 
 
 def test_a_logged_element_without_content_is_not_the_deciding_line():

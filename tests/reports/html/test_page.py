@@ -31,6 +31,7 @@ from tests.reports.sample_data import (
 )
 
 pytestmark = pytest.mark.bulk
+PLAIN_VIEWS = ("overview", "cluster", "inputs")
 
 
 def page(data, *findings):
@@ -86,7 +87,7 @@ def test_hostile_text_is_text():
 
 def test_the_sentence_is_the_headline_and_the_title():
     made = page(nic_none(), NO_ROUTE)
-    assert made.texts["h1"] == NO_ROUTE.title
+    assert made.texts["h1"].startswith(NO_ROUTE.title)
     assert made.texts["title"].startswith(f"{NO_ROUTE.title} · halab")
 
 
@@ -164,8 +165,9 @@ def test_no_table_header_is_without_its_scope(made):
 
 def test_headings_go_down_one_step_at_a_time(made):
     levels = [int(tag[1]) for tag, _ in made.elements if re.fullmatch(r"h[1-6]", tag)]
+    titled = [attrs for attrs in made.of("article") if "class" in attrs]  # incidents and postmortems
     assert levels[0] == 1
-    assert levels.count(1) == 1
+    assert levels.count(1) == len([attrs for attrs in made.of("div") if attrs.get("id") in PLAIN_VIEWS]) + len(titled)
     assert all(after - before <= 1 for before, after in itertools.pairwise(levels))
 
 

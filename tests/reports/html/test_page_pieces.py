@@ -14,7 +14,7 @@ from reports.content.report_data import ConfigurationRow
 from reports.html.embedded_data import data_block, event_columns
 from reports.html.environment import printable
 from reports.html.markup import highlight_words, message_html, phrase, prose, time_element
-from reports.html.page import findings_by_setting, node_colour, render
+from reports.html.page import findings_by_setting, render
 from reports.text.formatting import common_folder
 from reports.text.language import language_of
 from tests.reports.html.page_text import tree_of
@@ -71,10 +71,6 @@ def test_short_data_stays_readable():
 def test_scripts_learn_which_rows_are_graver_in_another_log():
     events = [event(1.5, "Quorum lost"), event(1.6, "Quorum lost", level="error", line=9), event(5, "Quorum acquired")]
     assert event_columns(report_of(cluster_data(events)))["graver"] == {0: 2}
-
-
-def test_a_node_without_a_card_has_no_colour():
-    assert [node_colour({"node01": "n0"}, node) for node in ("node01", "node09", None)] == ["n0", "", ""]
 
 
 def test_the_settings_that_a_finding_quotes_lead_to_it():

@@ -75,11 +75,11 @@ def test_all_reports_on_a_healthy_cluster_have_the_same_headline():
     assert report.headline.sentence == ALL_IS_WELL
     assert ticket.render(report).split("\n\n")[1] == f"# {ALL_IS_WELL}"  # after the state
     assert "\n".join(full_view.lines(report, colour=False)).split("\n\n")[1] == ALL_IS_WELL
-    assert f'<h1 id="sentence">{ALL_IS_WELL}</h1>' in render(report)
+    assert f'<h1 id="sentence-0">{ALL_IS_WELL}</h1>' in render(report)
 
 
 def test_the_page_of_a_healthy_cluster_has_no_steps_and_does_not_claim_that_none_are_needed():
-    first_screen = render(healthy()).partition('<section id="verdict"')[2].partition("</section>")[0]
+    first_screen = render(healthy()).partition("<header>")[2].partition("</article>")[0]
     assert "Nothing is down" in first_screen
     assert "nothing to do" not in first_screen.lower()
     assert 'class="command' not in first_screen
@@ -132,7 +132,7 @@ def test_a_length_of_time_has_a_fitting_unit(seconds, text):
 
 def test_the_state_precedes_the_headline_and_the_headline_the_steps():
     html = render(build_report(nic_none(), [NO_ROUTE], version=VERSION))
-    places = [html.index(text) for text in ('class="answer is-', "<h1", 'id="remedy-head"')]
+    places = [html.index(text) for text in ('class="pill is-', "<h1", 'class="card remedy"')]
     assert places == sorted(places)
 
 

@@ -202,7 +202,7 @@ def test_the_commands_are_the_same_in_every_language():
 
 def test_what_only_english_has_is_marked_as_english():
     page = html.render(build_report(nic_none(), [NO_ROUTE], version=VERSION), "ja")
-    assert f'<h1 id="sentence"><span lang="en">{NO_ROUTE.title}</span></h1>' in page
+    assert f'<h1 id="sentence-0"><span lang="en">{NO_ROUTE.title}</span></h1>' in page
     assert 'lang="en"' not in html.render(build_report(nic_none(), [NO_ROUTE], version=VERSION)).split("<body")[1]
 
 

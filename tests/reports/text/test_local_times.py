@@ -55,7 +55,7 @@ def test_the_page_holds_the_instant_of_a_local_time(report):
 
 def test_a_time_in_a_sentence_is_an_element_with_its_instant(report):
     title = 'r_ip failed at <time datetime="2026-11-23T02:01:00+00:00">11:01:00</time>'
-    assert f'<h1 id="sentence">{title}</h1>' in render(report)
+    assert f'<h1 id="sentence-0">{title}</h1>' in render(report)
     assert "11:01:00</time>" in render(report, "ja")
 
 

@@ -8,6 +8,7 @@ from ha_report.wording.statements import Statement
 from reports.content.report_data import Lane, Timeline
 from reports.incident_list.model import IncidentEntry, ServiceDowntime
 from reports.timeline.incident_chart import MAX_LANES, incident_chart
+from reports.timeline.stated_outages import with_stated_outages
 from tests.reports.timeline.timelines import bar, second
 
 
@@ -26,11 +27,12 @@ def chart_of(nodes=(), resources=(WEB,), events=(FAULT,), outage=OUTAGE, as_of_u
     timeline = Timeline(second(0), second(9000), None, {}, nodes, resources, (), (), ())
     end_us, downtimes = outage.end and outage.end.time_us, (ServiceDowntime("web", Bounds()),)
     entry = IncidentEntry(1, outage.begin, end_us, outage.lasts, downtimes, "", "web failed", None, (outage.id,))
+    timeline = with_stated_outages(timeline, [outage])
     return incident_chart(timeline, entry, events, {outage.id: outage, OLD_ABSENCE.id: OLD_ABSENCE}, as_of_us)
 
 
 def names(chart):
-    return [row.lane.name for row in chart.rows]
+    return [lane.name for lane in chart.lanes]
 
 
 def test_a_node_that_only_became_the_dc_and_the_resource_of_another_incident_have_no_lane():
@@ -45,14 +47,7 @@ def test_a_node_that_may_have_returned_long_before_is_not_drawn_as_fenced():
 
 def test_of_too_many_lanes_the_service_stays_and_the_rest_are_counted():
     chart = chart_of([LOST._replace(name=f"node{number}") for number in range(MAX_LANES + 2)])
-    assert (len(chart.rows), names(chart)[-1], chart.lanes_left_out) == (MAX_LANES, "web", 3)
-
-
-def test_a_pin_is_at_the_time_of_its_event_in_the_lane_of_its_resource():
-    chart = chart_of((LOST,))
-    [pin], row = chart.pins, chart.rows[1]
-    assert f"{pin.x:.3f}%" == chart.layout.box(row.lane.bars[1]).x
-    assert row.top < pin.y < row.top + row.height
+    assert (len(chart.lanes), names(chart)[-1], chart.lanes_left_out) == (MAX_LANES, "web", 3)
 
 
 def test_a_distant_trigger_is_at_the_edge_and_a_near_one_in_the_period():
@@ -65,15 +60,16 @@ def test_hours_of_a_lasting_outage_do_not_squeeze_its_beginning():
     ban = FAULT._replace(role=LinkRole.OBSTACLE, time=Bounds(), holds=True)
     chart = chart_of(events=(FAULT, ban, ban), outage=OUTAGE._replace(end=None))
     assert second(1000) < chart.layout.timeline.end < second(1100)
-    assert [x for _, x in chart.spread_pins(5)][1:] == [95, 100]
+    assert [pin.head_x for pin in chart.pins][1:] == [92, 100]
 
 
 def test_a_clone_shows_when_it_was_certainly_not_promoted():
     clone = Lane("web", "clone", (bar(0, 9000, "clone"),))
     vague = Bounds(moment(995).time_us, moment(1000).time_us)
-    [row] = chart_of(resources=(clone,), outage=OUTAGE._replace(kind=FactKind.NOT_PROMOTED, begin=vague)).rows
-    assert [(each.begin, each.state) for each in row.lane.bars] == [
+    [lane] = chart_of(resources=(clone,), outage=OUTAGE._replace(kind=FactKind.NOT_PROMOTED, begin=vague)).lanes
+    assert [(each.begin, each.state) for each in lane.bars] == [
         (second(0), "clone"),
+        (second(995), "maybe"),
         (second(1000), "not-promoted"),
         (second(1100), "clone"),
     ]
@@ -87,3 +83,23 @@ def test_what_still_holds_is_pinned_at_the_time_of_the_reported_state():
     ban = FAULT._replace(role=LinkRole.OBSTACLE, time=Bounds(), holds=True)
     chart = chart_of(events=(FAULT, ban), outage=OUTAGE._replace(end=None), as_of_us=moment(1020).time_us)
     assert chart.pins[-1].x == round(chart.layout.x_percent(second(1020)), 3)
+
+
+def test_a_pin_is_at_the_time_of_its_event():
+    chart = chart_of()
+    [pin], [lane] = chart.pins, chart.lanes
+    assert f"{pin.x:.3f}%" == chart.layout.box(lane.bars[1]).x
+
+
+def test_a_group_that_is_partly_down_shows_its_members():
+    web, vip = WEB._replace(bars=(bar(0, 1000), bar(1000, 9000, "down"))), Lane("vip", "resource", (bar(0, 9000),))
+    partly, wholly = (Lane("g", "group", web.bars, members=(each, web)) for each in (vip, vip._replace(bars=web.bars)))
+    assert names(chart_of(resources=(partly,))) == ["vip", "web"]
+    assert names(chart_of(resources=(wholly,))) == ["g"]
+
+
+def test_only_an_outage_of_planned_work_is_drawn_as_a_planned_stop():
+    bars = tuple(bar(begin, begin + 5, "down")._replace(facts=(name,)) for begin, name in ((0, "move"), (9, "crash")))
+    timeline = Timeline(second(0), second(20), None, {}, (), (WEB._replace(bars=bars),), (), (), ())
+    [lane] = with_stated_outages(timeline, (), {"move"}).resources
+    assert [each.state for each in lane.bars] == ["planned", "down"]

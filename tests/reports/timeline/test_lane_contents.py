@@ -185,8 +185,8 @@ def test_a_track_is_used_again_from_the_moment_in_which_it_is_free():
 
 def test_a_doubtful_time_before_a_stay_shares_no_track_with_it():
     events = (stop(20, "node02"), start(30, "node01"))
-    bars = lanes_of(*events, failed_operations=[failure(10)])["r_ip"].bars
-    assert [(bar.state, bar.tracks) for bar in bars] == [("possibly", 1), ("down", 1), ("started", 1)]
+    bars = lanes_of(*events, failed_operations=[failure(10)._replace(operation="stop")])["r_ip"].bars
+    assert [(bar.state, bar.tracks) for bar in bars] == [("possibly", 1), ("started", 1)]
 
 
 def test_a_group_that_only_the_status_names_is_apart_while_its_members_run_on_two_nodes():

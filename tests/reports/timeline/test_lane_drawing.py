@@ -74,7 +74,7 @@ def test_a_bar_has_the_text_that_fits():
 def test_a_mark_for_many_failures_has_their_number_in_its_sentence():
     lane = web(marks=[failed(10), failed(40)._replace(occurrences=12, evidence=(Evidence("ha-log", 1, "failed"),))])
     layout = layout_of(lane)
-    writer = SvgWriter(layout, str, str, second(0).date(), "")
+    writer = SvgWriter(layout, str, second(0).date(), "")
     _, many = writer.marks(layout.shown_marks(lane), 13, lambda mark: f"failed {mark.occurrences}x")
     assert "<title>02:01:40 failed 12x</title>" in many
 

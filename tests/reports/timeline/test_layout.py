@@ -51,8 +51,8 @@ def test_the_most_severe_of_overlapping_marks_represents_them():
 
 def test_lanes_with_long_names_have_the_room_for_them():
     short = [Lane("node01", "node", (Bar(BEGIN, second(40), "online"),))]
-    assert 'class="card lanes"' in page_with_lanes(*short)
-    assert 'class="card lanes long-names"' in page_with_lanes(*short, short[0]._replace(name="database-01.example.com"))
+    assert 'class="lanes"' in page_with_lanes(*short)
+    assert 'class="lanes long-names"' in page_with_lanes(*short, short[0]._replace(name="database-01.example.com"))
 
 
 def shown_marks(marks):
@@ -92,8 +92,8 @@ def test_words_from_logs_are_made_visible_in_the_timeline():
     text = "r\u202e\x1b[2J<b>"
     events = [start(0, "node01", resource=text), event(30, "x", kind="controller-state")]
     html = render(build_report(cluster_data(events), [], version=VERSION))
-    begin = html.index('<section id="timeline"')
-    section = html[begin : html.index("</section>", begin)]
+    begin = html.index('<div id="timeline"')
+    section = html[begin : html.index("</details>", begin)]
     assert "r\\u202e\\x1b[2J&lt;b&gt;" in section
     assert not {"\u202e", "\x1b"} & set(section)
 
@@ -126,14 +126,15 @@ def test_a_lane_that_shows_two_bars_at_once_is_higher_and_each_has_half_of_it():
 STATES = ("online", "starting", "standby", "maintenance", "shutdown", "offline", "lost", "unclean", "fenced", "cut-off",
           "silent", "started", "promoted", "unpromoted", "part", "apart", "clone", "multi-primary",
           "promoted-twice", "down", "twice",
-          "parted", "busy", "possibly", "unsure", "disabled", "removed")  # fmt: skip
+          "parted", "busy", "possibly", "unsure", "disabled", "removed", "maybe", "up", "planned", "unseen")  # fmt: skip
 
 
 def page_with_lanes(*lanes):
     """Return the section of the timeline with these lanes."""
     made = build_report(nic_none(), [], version=VERSION)
     html = render(replace(made, timeline=made.timeline._replace(nodes=lanes, resources=(), cluster=())))
-    return html[html.index('<section id="timeline"') :]
+    signs = html[html.index("<defs>") : html.index("</defs>")]
+    return signs + html[html.index('<div id="timeline"') : html.index('<div id="further-rows"')]
 
 
 @pytest.mark.parametrize("dc", [False, True])

@@ -72,10 +72,10 @@ def test_after_a_failed_stop_a_resource_possibly_runs_on_its_node():
     assert bars(timeline_of(made)) == [("started", "node01", 0), ("possibly", "node01", 10)]
 
 
-def test_an_outage_that_a_failed_start_interrupts_is_dated_as_in_the_headline():
+def test_a_failed_start_does_not_interrupt_an_outage_that_the_state_dates():
     events = [start(0, "node01"), stop(10, "node01"), result(20, "node02", "start", 1, 20), stop(25, "node02"), END]
     made = cluster_data(events, failed_operations=[FAILED_START._replace(time=second(20))], **shown())
-    assert bars(timeline_of(made))[1:] == [("down", None, 10), ("possibly", "node02", 20), ("down", None, 25)]
+    assert bars(timeline_of(made))[1:] == [("down", None, 10)]
     assert set(re.findall(r"down since ([\d:]+)", render(build_report(made, [], version=VERSION)))) == {"02:01:10"}
 
 

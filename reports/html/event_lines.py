@@ -1,0 +1,42 @@
+"""The numbered events below the timeline, each with its role."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Source
+from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
+from reports.content.report_data import Report
+from reports.findings.labelled_parts import short_title
+from reports.incident_list.account_rows import event_rows
+from reports.summary.answer_data import Block, RelatedTrouble
+
+_LONGEST_EVENT = 160  # characters
+
+
+class EventLine(NamedTuple):
+    """An event of the answer."""
+
+    time: str
+    text: str
+    role: str  # account.html.j2 has its words, and account.css its colour
+    source: Source | None
+    related: RelatedTrouble | None  # whose title is the text
+
+
+def event_lines(view: Report, block: Block) -> Iterator[EventLine]:
+    """Yield the events.  The first that a further trouble explains has its title, so that it is told once."""
+    untold = {related.finding.claim.links.number: related for related in block.related_troubles}
+    for link, row in zip(view.answer.events, event_rows(view), strict=True):
+        related = None if link.claim is None else untold.pop(link.claim, None)
+        text = short_title(related.finding.title if related else row.text, _LONGEST_EVENT)
+        yield EventLine(row.time, text, _role_of(link, block), next(iter(link.statement.sources), None), related)
+
+
+def _role_of(link: AccountLink, block: Block) -> str:
+    if block.incident is None:
+        return "separate"  # such as a piece of planned work
+    if link.tie is Tie.TIME:
+        return "bare"
+    if link.role is LinkRole.OBSTACLE and block.services:
+        return "blocks" if link.holds else "setback"
+    return link.role.value

@@ -1,0 +1,137 @@
+"""Lays out each block of the answer, and each other incident, as a panel: the page shows one at a time."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import NamedTuple
+
+from ha_report.facts.model import Fact
+from ha_report.results.finding import Aspect
+from reports.content.report_data import Report, Timeline
+from reports.findings.block_parts import Explanation, Quote, explanation_of
+from reports.html.event_lines import EventLine, event_lines
+from reports.incident_list.entry_texts import compact_length_text
+from reports.incident_list.model import IncidentEntry
+from reports.summary.answer_data import Block, RelatedTrouble
+from reports.timeline.incident_chart import IncidentChart, incident_chart
+from reports.timeline.stated_outages import with_stated_outages
+
+
+class Panel(NamedTuple):
+    """One cause, with its state, its proof, its part of the timeline and its steps."""
+
+    key: str  # in the URL: the number of its incident, "7-2" for a second cause in it, "0" without one
+    view: Report  # has the answer on its incident
+    block: Block
+    entry: IncidentEntry | None
+    is_down: bool
+    owns_finding: bool  # links to its finding lead here
+    reason: str | None  # the sentence below the headline
+    explanation: Explanation  # without that sentence
+    events: list[EventLine]
+    chart: IncidentChart | None
+
+    @property
+    def untold_troubles(self) -> list[RelatedTrouble]:
+        """The related troubles that no event tells."""
+        told = {id(event.related) for event in self.events}
+        return [related for related in self.block.related_troubles if id(related) not in told]
+
+    @property
+    def has_room_below_events(self) -> bool:
+        """Whether the steps are clearly higher than the timeline and the events beside them, by a rough count of lines."""
+        lanes = len(self.chart.lanes) + 2 if self.chart else 0
+        steps = sum(2 + 3 * len(step.commands) for step in self.block.steps)
+        return lanes + 2 * (len(self.events) + len(self.view.answer.notes)) < steps
+
+    @property
+    def so_far(self) -> str:
+        """For how long its services have been down.  An incident has that of its main service, which may be another."""
+        entry = self.entry
+        if entry is None or not entry.so_far:
+            return ""
+        is_own = any(each.service in self.block.services for each in entry.downtimes[:1])
+        return compact_length_text(entry.so_far) if is_own and any(entry.so_far) else ""
+
+
+def drawn_timeline(report: Report) -> Timeline | None:
+    """Return the timeline with the outages that the incidents and the state have."""
+    stated = {name for entry in report.incidents for name in entry.facts} | report.wrong_now
+    facts = (fact for fact, _ in report.facts if fact.id in stated)
+    planned = {name for entry in report.overview.planned for name in entry.facts} - stated
+    return with_stated_outages(report.timeline, facts, planned) if report.timeline else None
+
+
+def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
+    """Return the panels, that of the headline first."""
+    facts = {fact.id: fact for fact, _ in report.facts}
+    entries = {entry.number: entry for entry in report.incidents if entry.number}
+    panels, counts, anchored = [], Counter[int](), set[int]()
+    for view, block in _blocks(report):
+        number, finding = block.incident or 0, block.headline.finding
+        counts[number] += 1
+        reason, explanation = _split_off_reason(explanation_of(block, view))
+        explanation = _with_clues_to_fault(explanation, block, view)._replace(quote=_quote(explanation, block, view))
+        panel = Panel(
+            key=f"{number}-{counts[number]}" if counts[number] > 1 else str(number),
+            view=view,
+            block=block,
+            entry=entries.get(number),
+            is_down=bool(block.services) and len(panels) < len(report.answer.blocks),
+            owns_finding=finding is not None and id(finding) not in anchored,
+            reason=reason,
+            explanation=explanation,
+            events=list(event_lines(view, block)),
+            chart=None,
+        )
+        anchored.add(id(finding))
+        panels.append(panel._replace(chart=_chart(panel, timeline, facts)) if timeline else panel)
+    return panels
+
+
+def _blocks(report: Report) -> Iterator[tuple[Report, Block]]:
+    """Yield the blocks of the answer, and then those of the other incidents, the latest first."""
+    views = {tab.entry.number: report.on_tab(tab) for tab in report.tabs}
+    first, *others = report.answer.blocks
+    yield report, first
+    without_events = replace(report, answer=report.answer._replace(events=(), notes=()))
+    for block in others:
+        is_of_headline = block.incident is not None and block.incident == first.incident
+        yield report if is_of_headline else views.get(block.incident, without_events), block
+    told = {block.incident for block in report.answer.blocks}
+    for number in reversed(views):
+        if number not in told:
+            yield from ((views[number], block) for block in views[number].answer.blocks)
+
+
+def _split_off_reason(explanation: Explanation) -> tuple[str | None, Explanation]:
+    if not explanation.first or explanation.first[0].aspect not in (Aspect.CAUSE, Aspect.MEANING):
+        return None, explanation
+    cause, *clues = explanation.first
+    further = [cause._replace(parts=cause.parts[1:])] if cause.parts[1:] else []
+    return cause.parts[0].sentence, explanation._replace(first=[*further, *clues])
+
+
+def _with_clues_to_fault(explanation: Explanation, block: Block, view: Report) -> Explanation:
+    """Add to a loss of data, which is no finding, the clues to the fault behind it."""
+    if block.headline.finding or view.answer.first_fault is None:
+        return explanation
+    fault = explanation_of(block._replace(headline=view.answer.first_fault), view)
+    return explanation._replace(first=explanation.first + fault.first, rest=explanation.rest + fault.rest)
+
+
+def _quote(explanation: Explanation, block: Block, view: Report) -> Quote | None:
+    """Return the proof below a headline.  A short line of the CIB is quoted whole, and a long one is only cited."""
+    quote, proof = explanation.quote, view.proof(block.headline.evidence)
+    if quote is None or quote.speaker:
+        return quote
+    if proof.deciding or quote.line not in proof.first:
+        return quote
+    return quote._replace(words="".join(line.text.strip() for line in proof.below_headline))
+
+
+def _chart(panel: Panel, timeline: Timeline, facts: Mapping[str, Fact]) -> IncidentChart | None:
+    view, state = panel.view, panel.block.state
+    as_of_us = view.state.confirmed_us or view.state.time_us
+    stated = state.facts if state and panel.block.services else ()
+    return incident_chart(timeline, panel.entry, view.answer.events, facts, as_of_us, stated=stated)

@@ -1,0 +1,54 @@
+"""Sorts the state lines: the state in a word and the counts for the top bar, and the alerts that no panel has."""
+
+from typing import NamedTuple
+
+from reports.summary.answer_data import Answer, StateLine
+
+_TONES = ("bad", "doubtful", "good")  # the worst first
+
+
+class TopBar(NamedTuple):
+    """The state of the cluster."""
+
+    tone: str
+    services_down: int  # 0 also if the blocks lack some
+    label: str | None  # of the worst line
+    counts: list[StateLine]  # and the time
+    alerts: list[StateLine]
+
+
+def top_bar(answer: Answer) -> TopBar:
+    """Return the state as the page has it above the incidents."""
+    told = [block.state for block in answer.blocks if block.state]
+    past = [block.state for block in answer.blocks if not block.services]
+    lines = [line for line in answer.state_lines if line not in past]
+    worst = next((line for tone in _TONES for line in lines if line.kind == tone and line.label), None)
+    names = {name for line in told for name in line.names}
+    alerts = [line for line in lines if _is_alert(line) and not (line.names and names.issuperset(line.names))]
+    if not (told or answer.data_warnings):  # such as planned interruptions, and what an all-clear rests on
+        alerts += (line for line in lines if line.basis or (line.kind == "plain" and line.label))
+    are_all_told = {line.label for line in told}.isdisjoint(line.label for line in alerts)
+    return TopBar(
+        tone=_tone(answer, worst),
+        services_down=sum(len(block.services) for block in answer.blocks) if are_all_told else 0,
+        label=worst.label if worst else None,
+        counts=[line for line in lines if _is_count(line)],
+        alerts=alerts,
+    )
+
+
+def _tone(answer: Answer, worst: StateLine | None) -> str:
+    tone, finding = worst.kind if worst else "plain", answer.headline.finding
+    is_unwell = finding is not None and finding.claim.at_end.is_live_warning
+    if tone == "good" and answer.data_warnings:
+        return "plain"
+    return "doubtful" if tone == "good" and is_unwell else tone
+
+
+def _is_count(line: StateLine) -> bool:
+    is_bare_figure = line.kind == "plain" and not line.label
+    return line.kind == "source" or (is_bare_figure and bool(line.facts))
+
+
+def _is_alert(line: StateLine) -> bool:
+    return line.kind in ("bad", "doubtful", "caveat") and bool(line.text)

@@ -1,0 +1,49 @@
+"""The rail and the overview: all that is down has a panel, and every incident is accounted for."""
+
+from dataclasses import replace
+
+import pytest
+
+from ha_report.views.incident_tabs import MAX_TABS
+from reports.html.page import render
+from reports.html.panels import drawn_timeline, panels_of
+from reports.html.rail import rail_of
+from tests.reports.html.logged import two_down
+from tests.reports.html.page_text import of_class, text_lines, tree_of
+from tests.support.all_cases import Diagnosed
+from tests.support.cluster_data import data_of
+
+RESTARTS = MAX_TABS + 2
+
+
+@pytest.fixture(scope="module")
+def report(tmp_path_factory):
+    bundle = two_down(tmp_path_factory.mktemp("rail"), RESTARTS)
+    with data_of(bundle) as data:
+        return Diagnosed(bundle, data).report
+
+
+def rail_in(report):
+    return rail_of(report, panels_of(report, drawn_timeline(report)))
+
+
+def test_each_service_that_is_down_has_its_own_lane_and_steps(report):
+    down = rail_in(report).down
+    assert sorted(row.services for row in down) == ["mail", "web"]
+    for row in down:
+        assert (row.services, "down") in [(lane.name, lane.bars[-1].state) for lane in row.panel.chart.lanes]
+        assert row.services in row.panel.block.steps[0].restores
+
+
+def test_incidents_without_a_row_are_counted_and_the_overview_has_all(report):
+    rail, tree = rail_in(report), tree_of(render(report))
+    assert (rail.other_count, len(rail.others), rail.left_out) == (RESTARTS, MAX_TABS - 1, 3)
+    assert len(tree.findall(".//table[@id='incidents-table']/tbody/tr")) == RESTARTS + 1
+    assert text_lines(of_class(tree, "pill")[0]) == ["2 services down"]
+
+
+def test_harmless_repeats_share_a_row(report):
+    harmless = {"downtimes": (), "full_title": "a check failed"}
+    incidents = tuple(entry if entry.lasts else entry._replace(**harmless) for entry in report.incidents)
+    [row] = rail_in(replace(report, incidents=incidents)).others
+    assert row.repeats == RESTARTS - 1
