@@ -9,7 +9,8 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, start_cluster
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.history.last_state import cluster_nodes
-from ha_report.history.nodes.node_views import unjoined_nodes
+from ha_report.history.nodes.node_views import separate_memberships, unjoined_nodes
+from ha_report.history.nodes.partitions import partitions
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.knowledge.actions import Place
 from ha_report.results.step import Step, Steps
@@ -19,6 +20,8 @@ def steps_to_regain_quorum(data: ClusterData, missing: list[str], votes: StackFa
     """Yield the steps for a partition that has no majority."""
     if missing:
         yield from _steps_to_bring_up(data, missing)
+    elif separate_memberships(data) or any(partition.end_us is None for partition in partitions(data)):
+        yield Step(Phrase("Repair the network between the nodes. They regain quorum once they see each other."))
     else:
         yield Step(Phrase("Power the missing nodes on, or repair the network to them."))
     if votes and votes.device_votes is None and (votes.expected_votes or 0) > len(cluster_nodes(data)):
