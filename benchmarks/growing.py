@@ -1,4 +1,4 @@
-"""Makes bundles that grow in one direction: failures, incidents, inputs of the scheduler, nodes, a log, or unrelated files.
+"""Makes bundles that grow in one direction: failures, incidents, scheduler inputs, nodes, resources, a log, or other files.
 
 python benchmarks/growing.py failures 10000 /tmp/bundle
 """
@@ -36,6 +36,10 @@ STACK_TRACE = (
     "\tjava.sql.SQLException: Cannot get a connection, pool error Timeout waiting for idle object\n"
     + "".join(f"\t\tat com.example.orders.Layer{depth}.invoke(Layer{depth}.java:{17 * depth})\n" for depth in range(40))
 )
+WITHOUT_FENCING = (  # or else the scheduler would start nothing, as there is no fence device
+    '<crm_config><cluster_property_set id="options">'
+    '<nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>'
+)
 SOS_FOLDERS = ("proc/{}/net", "sys/devices/system/cpu/cpu{}", "etc/profile.d/{}", "sos_commands/hardware/{}")
 
 
@@ -48,6 +52,7 @@ class Cluster:
         self.logs = {f"node{number:02}": [] for number in range(1, nodes + 1)}
         self.dc, names = "node01", [*self.logs]
         self.places = {f"r_{number}": names[number % nodes] for number in range(resources)}
+        self.unstartable = []
         for node in names:
             (folder / node / "pengine").mkdir(parents=True)
             for member in names:
@@ -87,6 +92,22 @@ class Cluster:
             self.log(node, CONTROLLER, requested, ms + 2)
             self.log(node, CONTROLLER, result.format(operation, "ok"), ms + 950)
         self.log(node, CONTROLLER, result.format("monitor", "ok"), 2100)
+
+    def fail_everywhere(self, number):
+        """Let so many resources stop, and then fail to start on each node."""
+        self.now += MINUTE
+        self.unstartable = [*self.places][:number]
+        result = " notice: Result of {} operation for {} on {}: {}"
+        for resource in self.unstartable:
+            home = self.places[resource]
+            self.log(home, CONTROLLER, result.format("monitor", resource, home, "not running"))
+            self.log(home, CONTROLLER, result.format("stop", resource, home, "ok"), 50)
+        self.now += timedelta(seconds=2)
+        for node in self.logs:
+            for resource in self.unstartable:
+                self.log(node, f"{self.agent}({resource})[5000]", f"ERROR: /srv/{resource}: No such file or directory")
+                self.log(node, CONTROLLER, result.format("start", resource, node, "error"), 4)
+                self.log(node, CONTROLLER, result.format("stop", resource, node, "ok"), 50)
 
     def schedule(self, times):
         """Let the scheduler save an input each quarter of an hour."""
@@ -156,33 +177,55 @@ class Cluster:
     def cib(self):
         """Return the CIB as it is now."""
         nodes = [*enumerate(self.logs, 1)]
+        options = WITHOUT_FENCING if self.unstartable else "<crm_config/>"
         return "\n".join(
             [
                 f'<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="5" num_updates="{self.transition}"',
-                f' have-quorum="1" dc-uuid="1" execution-date="{self.now.timestamp():.0f}"><configuration><crm_config/><nodes>',
+                f' have-quorum="1" dc-uuid="1" execution-date="{self.now.timestamp():.0f}"><configuration>{options}<nodes>',
                 *(f'<node id="{number}" uname="{node}"/>' for number, node in nodes),
                 "</nodes><resources>",
                 *(f'<primitive id="{name}" class="ocf" provider="heartbeat" type="{self.agent}"><operations>'
                   f'<op id="{name}-monitor" name="monitor" interval="10s"/></operations></primitive>' for name in self.places),
                 "</resources><constraints/></configuration><status>",
                 *(f'<node_state id="{number}" uname="{node}" in_ccm="true" crmd="online" join="member" expected="member">'
-                  f'<lrm id="{number}"><lrm_resources>{self._history(node)}</lrm_resources></lrm></node_state>' for number, node in nodes),
+                  f'{self._fail_counts(number)}<lrm id="{number}"><lrm_resources>{self._history(node)}</lrm_resources></lrm></node_state>' for number, node in nodes),
                 "</status></cib>\n",
             ]
         )  # fmt: skip
 
+    def _fail_counts(self, node_id):
+        counts = "".join(
+            f'<nvpair id="count-{node_id}-{name}" name="fail-count-{name}#start_0" value="INFINITY"/>'
+            for name in self.unstartable
+        )
+        attributes = f'<instance_attributes id="status-{node_id}">{counts}</instance_attributes>'
+        return f'<transient_attributes id="{node_id}">{attributes}</transient_attributes>' if counts else ""
+
     def _history(self, node):
-        results = ((name, *(("start", 0) if place == node else ("monitor", 7))) for name, place in self.places.items())
         return "".join(
-            f'\n<lrm_resource id="{name}" class="ocf" provider="heartbeat" type="{self.agent}"><lrm_rsc_op id="{name}_last_0"'
-            f' operation_key="{name}_{operation}_0" operation="{operation}" transition-key="2:1:{rc}:4863814a" on_node="{node}"'
-            f' call-id="9" rc-code="{rc}" op-status="0" interval="0" last-rc-change="{self.now.timestamp():.0f}"/></lrm_resource>'
-            for name, operation, rc in results
+            f'\n<lrm_resource id="{name}" class="ocf" provider="heartbeat" type="{self.agent}">'
+            f"{self._results(name, node)}</lrm_resource>"
+            for name in self.places
         )
 
-    def write(self):
+    def _results(self, name, node):
+        if name in self.unstartable:
+            return self._result(name, node, "start", 1, is_failure=True) + self._result(name, node, "stop", 0)
+        if self.places[name] == node:
+            return self._result(name, node, "start", 0)
+        return self._result(name, node, "monitor", 7)
+
+    def _result(self, name, node, operation, rc, *, is_failure=False):
+        entry, expected_rc, call = ("last_failure", 0, 8) if is_failure else ("last", rc, 9)
+        return (
+            f'<lrm_rsc_op id="{name}_{entry}_0" operation_key="{name}_{operation}_0" operation="{operation}"'
+            f' transition-key="2:1:{expected_rc}:4863814a" on_node="{node}" call-id="{call}" rc-code="{rc}"'
+            f' op-status="0" interval="0" last-rc-change="{self.now.timestamp():.0f}"/>'
+        )
+
+    def write(self, later=timedelta(seconds=5)):
         """Write the log and the CIB of each node."""
-        self.now += timedelta(seconds=5)
+        self.now += later
         cib = self.cib()
         for node, lines in self.logs.items():
             (self.folder / node / "messages").write_text("".join(lines))
@@ -196,6 +239,11 @@ def make(kind, number, folder):
         cluster.fail(INCIDENTS_IN[kind], MONTH / INCIDENTS_IN[kind])
         cluster.write()
         cluster.add_routine(number)
+        return
+    if kind == "resources":
+        cluster = Cluster(folder, nodes=32, resources=number)
+        cluster.fail_everywhere(10)
+        cluster.write(later=timedelta(0))  # the CIB gives all results its own time
         return
     if kind == "nodes":
         cluster = Cluster(folder, nodes=number, resources=3 * number)
@@ -222,7 +270,8 @@ def main():
     """Make one bundle."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument(
-        "kind", choices=("failures", "incidents", "inputs", "nodes", "debug", "service", "sos", *INCIDENTS_IN)
+        "kind",
+        choices=("failures", "incidents", "inputs", "nodes", "resources", "debug", "service", "sos", *INCIDENTS_IN),
     )
     parser.add_argument("number", type=int, help="of a log, its bytes")
     parser.add_argument("folder", type=Path)

@@ -126,6 +126,13 @@ def growth(table: Table) -> None:
     beside_a_tenth(table, "nodes", 32, "nodes")
 
 
+def plans(table: Table) -> None:
+    """A large cluster in which ten services cannot start anywhere, so that each needs a rehearsed way."""
+    resources = max(table.scaled(400), 10)
+    costs = table.measure(table.shown(table.bundle("resources", resources) / "node01"), 3)
+    table.row(f"ten failed services among {resources} resources on 32 nodes, `show`", "2 × 9e9783c3", costs)
+
+
 def beside_a_tenth(table: Table, kind: str, number: int, words: str) -> None:
     """Print the row for a bundle of growing.py, compared with one a tenth of its size."""
     many = max(table.scaled(number), 10)
@@ -235,6 +242,7 @@ USUAL = (
     short_outputs,
     debug,
     growth,
+    plans,
     machine_logs,
     month,
     hana,

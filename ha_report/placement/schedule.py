@@ -7,6 +7,7 @@ lib/pengine/status.c (cluster_status); of the order of resources: lib/pacemaker/
 from datetime import datetime, timezone
 
 from ha_report.cluster.config.cib_tree import Element
+from ha_report.cluster.model.core import base_name
 from ha_report.placement.assignment.assign import Assigner, is_banned_by_fail_count
 from ha_report.placement.assignment.blocked import find_blocks
 from ha_report.placement.assignment.capacity import placement_strategy
@@ -16,6 +17,7 @@ from ha_report.placement.cib.colocations import add_implied_colocations, read_co
 from ha_report.placement.cib.constraints import add_location, read_location, read_tags, read_ticket
 from ha_report.placement.cib.container_bundles import read_bundle
 from ha_report.placement.cib.elements import ImplicitElement, IndexedCib, add_settings, children, implied_settings
+from ha_report.placement.cib.fail_counts import FAILURE_ATTRIBUTE
 from ha_report.placement.cib.history import read_status
 from ha_report.placement.cib.nodes import add_node, link_remote_connection, read_nodes
 from ha_report.placement.cib.options import health_scores, is_on, option, quorum_policy
@@ -155,12 +157,23 @@ def _apply_constraints(cluster: ClusterModel) -> None:
         _apply_location(location.resource, location)
     for resource in cluster.resources:
         _apply_stickiness(cluster, resource)
+    failed = _with_fail_counts(cluster)
     for node in cluster.nodes:
-        has_failures = any(name.startswith("fail-count") for name in node.attributes)
         for resource in cluster.resources:
-            if has_failures:
+            if resource in failed:
                 _apply_threshold(cluster, resource, node)
             _apply_exclusive_discovery(resource, node)
+
+
+def _with_fail_counts(cluster: ClusterModel) -> set[Resource]:
+    """Return the outermost resources that may have a fail count.  A launcher inherits those of what runs in it."""
+    matches = (FAILURE_ATTRIBUTE.match(name) for node in cluster.nodes for name in node.attributes)
+    names = {base_name(match[2]) for match in matches if match}
+    return {
+        top
+        for top in cluster.resources
+        if any(part.launched or base_name(part.history_id or part.id) in names for part in top.walk())
+    }
 
 
 def _add_health_locations(cluster: ClusterModel) -> None:

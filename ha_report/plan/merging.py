@@ -4,7 +4,7 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.diagnosis import advice
 from ha_report.knowledge.actions import Action, Verb
@@ -107,7 +107,7 @@ def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Co
     """Clear a resource on all nodes at once if all are meant: between two commands, it could start on the wrong one."""
     state = starting_state(data)
     asked: list[_Failure] = [*dict.fromkeys((each.action.resource, each.action.node) for each in commands)]
-    recorded: set[_Failure] = set(recorded_failures(state.cluster)) if state else set()
+    recorded = _recorded_failures(data)
     nodes_by_resource = grouped(recorded, lambda failure: failure[0])
     fewest: list[_Failure] = []
     for resource, failures in grouped(_by_group(state, asked), lambda failure: failure[0]).items():
@@ -119,6 +119,12 @@ def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Co
     if len(fewest) > _MAX_CLEAN_UPS and state and recorded.issubset(asked) and advice.has_pacemaker(data, 2):
         fewest = [(None, None)]
     return [advice.cleanup(data, resource, node) for resource, node in fewest]
+
+
+@per_cluster
+def _recorded_failures(data: ClusterData) -> set[_Failure]:
+    state = starting_state(data)
+    return set(recorded_failures(state.cluster)) if state else set()
 
 
 def _by_group(state: SettledCluster | None, failures: list[_Failure]) -> Iterator[_Failure]:

@@ -84,7 +84,8 @@ class WayFinder:
         removals = [removal for reason in reasons for removal in self._removals.of(state, reason)]
         for removal in sorted(removals, key=self._reluctance):
             if all(removal.procedure != other.procedure for other in chosen):
-                after = state.after(action for step in removal.procedure.steps for action in step.actions)
+                steps = each_once(self._data, removal.procedure.steps)
+                after = state.after(action for step in steps for action in step.actions)
                 if after is not None and after is not state:
                     yield removal, after
 

@@ -11,19 +11,21 @@ from typing import NamedTuple
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.model.core import base_name
 from ha_report.knowledge.actions import Action
+from ha_report.placement.cib.active_nodes import add_active
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.cib_at_time import scheduled
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Order, Resource, ResourceKind, Role
 from ha_report.placement.reasons.reason import SchedulerResult, configured_id
-from ha_report.placement.rehearsal.edits import edited
+from ha_report.placement.rehearsal.edits import affects_placement, edited
 from ha_report.placement.settings import resource_named
-from ha_report.placement.what_if import map_node_state, with_results
+from ha_report.placement.what_if import map_node_state, with_results, without_idle_probes
 
 _MAX_TRANSITIONS = 6  # a guest node, a promotion and its dependents each take another
 _MAX_SINGLE_ACTIONS = 4  # of a step; the rest are rehearsed together
-_MAX_KEPT_SCORES = 20_000  # of all remembered states: each has one for every resource on every node
+_MAX_KEPT_SCORES = 200_000  # of all remembered states: each has one for every resource on every node
+_LARGE_CLUSTER = 1000  # resources times nodes: from here, the scheduler takes most of the time of a report
 
 Places = dict[str, dict[str, bool]]  # for each primitive its nodes, and whether it is promoted there
 
@@ -58,21 +60,28 @@ class SettledCluster(NamedTuple):
 
     def after(self, actions: Iterable[Action]) -> SettledCluster | None:
         """Return the state after actions: this one if they change nothing, and None if that cannot be told."""
-        root, effective = self.cluster.document.root, []
+        placing = tuple(filter(affects_placement, actions))
+        key = self.cluster.document, placing
+        state = self.rehearsed.pop(key, None) or self._rehearsal_of(placing)
+        if state is None or state is self:
+            return state
+        if len(self.rehearsed) * _size_of(self.cluster) > _MAX_KEPT_SCORES:
+            del self.rehearsed[next(iter(self.rehearsed))]  # the least recently used
+        self.rehearsed[key] = state
+        return state
+
+    def _rehearsal_of(self, actions: Iterable[Action]) -> SettledCluster | None:
+        root = self.cluster.document.root
         for action in actions:
             if (changed := edited(root, self.cluster, action)) is None:
                 return None
-            if changed is not root:
-                effective.append(action)
             root = changed
-        if not effective:
+        if root is self.cluster.document.root:
             return self
-        key = self.cluster.document, *effective
-        state = self.rehearsed.pop(key, None) or settled(scheduled(root, self.cluster.now), self.operations)
-        if len(self.rehearsed) * len(self.cluster.by_id) * len(self.cluster.nodes) > _MAX_KEPT_SCORES:
-            del self.rehearsed[next(iter(self.rehearsed))]  # the least recently used
-        self.rehearsed[key] = state._replace(rehearsed=self.rehearsed)
-        return self.rehearsed[key]
+        result, done = _rescheduled(self.cluster, root), self.operations
+        if _size_of(self.cluster) >= _LARGE_CLUSTER:
+            done += _start_in_place(result)
+        return settled(result, done)._replace(rehearsed=self.rehearsed)
 
     def after_each(self, actions: Sequence[Action]) -> SettledCluster | None:
         """Return the state after the commands of a step.  The cluster does not wait for the last of them."""
@@ -91,8 +100,39 @@ def settled(result: SchedulerResult, done: tuple[Operation, ...] = ()) -> Settle
         if not tasks:
             return SettledCluster(result, places_in(result.cluster), done, is_certain=True, rehearsed={})
         done += tuple(Operation(task, base_name(resource.id), node.name) for task, resource, node in tasks)
-        result = scheduled(_with_tasks_done(result.cluster, tasks), result.cluster.now)
+        result = _rescheduled(result.cluster, _with_tasks_done(result.cluster, tasks))
     return SettledCluster(result, places_in(result.cluster), done, is_certain=False, rehearsed={})
+
+
+def _size_of(cluster: ClusterModel) -> int:
+    return len(cluster.by_id) * len(cluster.nodes)
+
+
+def _start_in_place(result: SchedulerResult) -> tuple[Operation, ...]:
+    """Record a transition of plain starts in the result itself, and return them: no further one would follow."""
+    cluster, tasks = result.cluster, [*_tasks(result)]
+    are_plain = all(task == "start" and _is_plain(resource) for task, resource, _ in tasks)
+    if not are_plain or _waits_for_node(cluster):
+        return ()
+    cluster.document = cluster.document.with_root(_with_tasks_done(cluster, tasks))
+    for _, resource, node in tasks:
+        resource.role = Role.STARTED
+        add_active(cluster, resource, node)
+    return tuple(Operation(task, resource.id, node.name) for task, resource, node in tasks)
+
+
+def _is_plain(resource: Resource) -> bool:
+    """Say whether a primitive is outside clones and bundles, provides no node, and has no failure to recover from."""
+    provides_node = resource.is_connection or bool(resource.launched)
+    is_single = resource.outermost.kind < ResourceKind.CLONE
+    return is_single and not (provides_node or resource.failed)
+
+
+def _rescheduled(cluster: ClusterModel, root: Element) -> SchedulerResult:
+    """Run the scheduler on a changed copy of a cluster's CIB."""
+    if _size_of(cluster) >= _LARGE_CLUSTER:
+        root = without_idle_probes(root, cluster)
+    return scheduled(root, cluster.now)
 
 
 def places_in(cluster: ClusterModel) -> Places:
