@@ -1,6 +1,6 @@
 """Compares the times of the same commands in this checkout and in earlier commits.
 
-python benchmarks/table.py 9e9783c3
+python benchmarks/table.py 93c11803
 python benchmarks/table.py HEAD --quick
 python benchmarks/table.py HEAD --only small,debug
 python benchmarks/table.py --only packages        what each package of the extra `fast` saves
@@ -57,7 +57,7 @@ def parallel(table: Table) -> None:
 def small(table: Table) -> None:
     """The sample incident."""
     table.row("a small bundle", NO_SLOWER, table.measure(table.report(DEMO), 5))
-    table.row("the same, `show`", "1.1", table.measure(table.shown(DEMO), 5))
+    table.row("the same, `show`", NO_SLOWER, table.measure(table.shown(DEMO), 5))
 
 
 def night(table: Table) -> None:
@@ -71,7 +71,7 @@ def night(table: Table) -> None:
 def busy(table: Table) -> None:
     """A busy cluster's bundle with 23 failures, which is not in the repository."""
     if BUSY.exists():
-        table.row("a busy cluster with 23 failures, `show`", "0.4 × 9e9783c3", table.measure(table.shown(BUSY), 3))
+        table.row("a busy cluster with 23 failures, `show`", NO_SLOWER, table.measure(table.shown(BUSY), 3))
     else:
         print(f"The row `busy` is skipped: {BUSY} is missing (see HA_REPORT_TEST_DATA).", file=sys.stderr)
 

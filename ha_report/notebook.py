@@ -30,6 +30,7 @@ from ha_report.history.periods import history_of
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.knowledge.site import site_files, using_files
 from ha_report.masking.mask import Mask
+from ha_report.plan.finding_remedies import with_remedies
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Finding
 from ha_report.views.incident_list.entries import incident_entries
@@ -212,7 +213,7 @@ def load(
             [demo.resolve(str(source)) for source in sources], zone, lambda _line: None, window, cluster=cluster
         ) as (data, problems),
     ):
-        findings = findings_of(data)
+        findings = with_remedies(data, findings_of(data))
         conclusions = in_original_lines(tuple(findings), data.line_maps)
         mask = Mask(data)
         entries = mask(in_original_lines(incident_entries(data, findings), data.line_maps))

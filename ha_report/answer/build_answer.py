@@ -64,8 +64,8 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         alike=tuple(alike_troubles(answer)),
     )
     own, account, has_lost_writes = _findings_with_steps(answer, subject), None, False
-    if replicated_resources(data):
-        warnings = data_at_risk.warnings_for(data, subject.incident)
+    warnings = data_at_risk.warnings_for(data, subject.incident) if replicated_resources(data) else []
+    if warnings:
         texts = (data_at_risk.text_beside(answer.headline.finding, warning) for warning in warnings)
         answer = answer._replace(data_warnings=(*answer.data_warnings, *texts))
         has_lost_writes = data_at_risk.warns_of_lost_writes(warnings)
@@ -78,7 +78,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     elif answer.headline.severity != "error":
         answer = answer._replace(events=events.planned_events(data))
     only = subject.down_resources if choice.is_chosen else None
-    answer = answer._replace(plan=plan_of(data, account, own, answer.other_troubles, findings, only))
+    answer = answer._replace(plan=plan_of(data, account, own, answer.other_troubles, findings, only, warnings))
     answer = _with_most_urgent_first(data, choice, answer)
     return with_blocks(data, choice, answer, state)
 

@@ -12,7 +12,6 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.setbacks import Setback, setbacks_of
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding
-from ha_report.results.step import Purpose, Step, Steps
 from ha_report.wording.times import time_formatter
 from reports.summary.answer_data import Answer, DataLoss, Headline, RelatedTrouble
 
@@ -36,7 +35,6 @@ def led_by_lost_writes(data: ClusterData, incident: Incident | None, answer: Ans
         data_loss=DataLoss(warning.text, Phrase("Possible data loss in {resource}", resource=setback.resource)),
         related_troubles=(*beginning, *later),
         other_troubles=tuple(each for each in answer.other_troubles if each is not headline.finding),
-        plan=(*_steps_without_a_copy(warning), *answer.plan),
     )
 
 
@@ -57,15 +55,3 @@ def _headline(data: ClusterData, setback: Setback, warning: DataWarning, finding
     else:
         sentence = Phrase("Changes may be lost: {event}", event=event)
     return Headline(sentence, "error", None, None, None, quotes(data, setback.sources))
-
-
-def _steps_without_a_copy(warning: DataWarning) -> Steps:
-    """Return what is left to do if no node is known to have the writes; otherwise the plan saves its copy."""
-    if warning.nodes:
-        return ()
-    sentence = Phrase(
-        "Keep the existing backups of {resource}. Have the owner of the data check which changes are missing, and"
-        " enter them again.",
-        resource=warning.resource,
-    )
-    return (Step(sentence).with_purpose(Purpose.PROTECT),)

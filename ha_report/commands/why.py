@@ -49,6 +49,7 @@ from ha_report.placement.moves import Move
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import PlacementAnswer
+from ha_report.plan.finding_remedies import with_remedies
 from ha_report.reading.read_sources import read_cluster_data
 from reports.terminal.style import Terminal
 
@@ -219,7 +220,8 @@ class _Question(NamedTuple):
             return f"{self.formatter.sentence(self.mask(resource))}\n{moves}"
         if self.state is not None and (is_named or self._is_configured(resource)):
             return self.formatter.answers(self.state, self._answers(self.state, resource), self.node)
-        findings = [finding for finding in findings_of(self.data) if resource in affected_resources(self.data, finding)]
+        planned = with_remedies(self.data, findings_of(self.data))
+        findings = [finding for finding in planned if resource in affected_resources(self.data, finding)]
         if findings:
             return self.formatter.findings(resource, self.mask(findings))
         unknown = Phrase("ha-report could not tell from these files why {resource} is where it is.", resource=resource)

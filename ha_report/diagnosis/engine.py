@@ -13,14 +13,13 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window, per_cluster
 from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
-from ha_report.diagnosis.claims.finished_steps import with_cures
 from ha_report.diagnosis.claims.finishing import finish_findings, with_repeats
 from ha_report.diagnosis.claims.graph import Edge
 from ha_report.diagnosis.claims.list_order import Rank, rank_of_claim
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
 from ha_report.diagnosis.findings.postponed_failures import postpone
-from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
+from ha_report.diagnosis.impact.past_troubles import adjust_if_over
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.diagnosis.rule_loading import all_rules
 from ha_report.incidents.account.causal_links import with_causes
@@ -64,7 +63,6 @@ def diagnosis_of(
     claims.run_rules()
     claims.drop_redundant()
     claims.take_earlier_causes(postponed)
-    claims.share_cures()
     claims.explain_the_rest()
     claims.limit_to_window(whole)
     claims.merge_repeats()
@@ -128,12 +126,6 @@ class _ClaimGraph:
             if not postponed.issuperset(finding.claim.facts):
                 self._kept[number] = self._all[number] = with_earlier_cause(self._data, finding, _claims_on_troubles)
 
-    def share_cures(self) -> None:
-        """Give each claim that waits for a failure the cure of the claim that explains it."""
-        for number, finding in self._kept.items():
-            if finding.claim.repair.awaited_failures:
-                self._kept[number] = with_cures(self._data, finding, self._kept.values())
-
     def explain_the_rest(self) -> None:
         """Run the rules that look at what no claim explains."""
         for rule in self._rules.values():
@@ -167,7 +159,7 @@ class _ClaimGraph:
         ranks = dict(sorted(unsorted, key=itemgetter(1)))
         findings = finish_findings(data, claims, edges, list(ranks), self._rules)
         findings = with_repeats(data, dict(zip(ranks, findings, strict=True)), claims, edges)
-        return Diagnosis([with_restoring_steps(data, finding) for finding in findings], claims, edges, ranks)
+        return Diagnosis(findings, claims, edges, ranks)
 
     def _add(self, drafts: Iterable[Finding]) -> None:
         for draft in list(drafts):

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from enum import IntEnum
+from functools import cached_property
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -15,23 +16,25 @@ from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.reason_chain.remedies import constraint_removal, is_after_failure, remedies
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.knowledge.actions import Action, Verb
-from ha_report.placement.model import Node
+from ha_report.knowledge.actions import Verb
 from ha_report.placement.reasons.reason import Reason, without_dependencies
+from ha_report.placement.reasons.without_cib import PLAIN_SETTINGS
 from ha_report.placement.rehearsal.edits import affects_placement, recorded_failures
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
+from ha_report.plan.lasting_causes import with_shared_causes
 from ha_report.plan.procedures import (
     Procedure,
     cause_key,
     clean_ups_of,
+    distinct,
     divided,
     joined,
+    key_of,
     procedure_for,
     started_nodes,
     without_searches,
 )
 from ha_report.plan.steps_from_account import with_undoing
-from ha_report.results.command import Command
 from ha_report.results.finding import Finding, Topic
 from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in
 
@@ -43,7 +46,8 @@ class Doubt(IntEnum):
     COMMANDS = 1  # a known fault, and commands against it
     BY_HAND = 2
     UNKNOWN_CAUSE = 3
-    AGAINST_DESIGN = 4  # it overrides what somebody has configured
+    DISABLED_NODE = 4  # it starts a guest or remote node that somebody has switched off
+    AGAINST_DESIGN = 5  # it overrides what somebody has configured
 
 
 class Removal(NamedTuple):
@@ -54,17 +58,19 @@ class Removal(NamedTuple):
     findings: tuple[Finding, ...] = ()  # whose repairs it includes
 
 
-def obstacles_on(state: SettledCluster, resources: Iterable[str], node: Node) -> list[Reason]:
+def obstacles_on(state: SettledCluster, resources: Iterable[str], node: str) -> list[Reason]:
     """Return what keeps resources from serving on a node; last what keeps their dependencies off other nodes."""
     from ha_report.placement.reasons.explain import Explainer, units_of  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
-    explainer = Explainer(state.result)
+    explainer, host = Explainer(state.result), state.cluster.node(node)
+    if host is None:
+        return []
     reasons: list[Reason] = []
     for name in resources:
         if not state.serves(name) and (units := units_of(state.cluster.resources, name)):
-            reasons += explainer.answer(name, units, node).reasons
+            reasons += explainer.answer(name, units, host).reasons
     roots = dict.fromkeys(root for reason in reasons for root in without_dependencies(reason))
-    return sorted(roots, key=lambda root: root.node not in (None, node.name))
+    return sorted(roots, key=lambda root: root.node not in (None, node))
 
 
 class Removals:
@@ -76,11 +82,13 @@ class Removals:
         self._by_cause = grouped((each for each in findings if each.claim.outages), cause_key)
         steps = (*undoing, *(step for finding in findings for step in finding.steps))
         self._advised = {action for step in steps for action in step.actions}
-        workarounds = (step for each in findings for step in each.steps if step.kind is StepKind.WORKAROUND)
-        self._warnings = {_intent(command): command.warnings for command in commands_in(workarounds)}
-        failures = [(fact_with_id(data, fact), each) for each in findings for fact in each.claim.failures]
+
+    @cached_property
+    def _by_failure(self) -> dict[tuple[str | None, str | None], Finding]:
+        """The finding on the latest failure of each resource on each node."""
+        failures = [(fact_with_id(self._data, fact), each) for each in self._findings for fact in each.claim.failures]
         failures.sort(key=lambda pair: (pair[1].severity == "error", pair[0].time_us or 0))
-        self._by_failure = {(fact.resource, fact.node): finding for fact, finding in failures}  # the latest
+        return {(fact.resource, fact.node): finding for fact, finding in failures}
 
     def of(self, state: SettledCluster, reason: Reason) -> Iterator[Removal]:
         """Yield what may remove an obstacle, to be tried in turn."""
@@ -92,9 +100,33 @@ class Removals:
             is_new = any(step.actions == removal.actions for step in self._undoing)
             if is_new or not (is_by_design(reason) or self.needs_hands(reason)):
                 yield Removal(Procedure(resuming=(removal,)), Doubt.COMMANDS if is_new else Doubt.AGAINST_DESIGN)
-        elif not self.needs_hands(reason) and (steps := self._remedies(reason)):
-            doubt = _DOUBT_BY_KIND.get(reason.kind, Doubt.NONE)
-            yield Removal(Procedure(resuming=steps), doubt)
+        elif setting := self._of_setting(reason):
+            yield setting._replace(doubt=Doubt.DISABLED_NODE) if _disables_node(state, reason) else setting
+
+    def of_records(self, reasons: Iterable[Reason]) -> list[Removal] | None:
+        """Return the removals of a node's obstacles where no rehearsal can check them; None if one would be a guess.
+
+        Failures are cleared by the repair of their cause.
+        """
+        removals = []
+        for reason in (each for each in reasons if not is_after_failure(each)):
+            removal = self._of_setting(reason) if reason.kind in PLAIN_SETTINGS else None
+            if removal is None:
+                return None
+            removals.append(removal)
+        return removals
+
+    def of_causes(self, causes: Sequence[Finding]) -> Removal:
+        """Return the repair of what the diagnosis has found."""
+        faults = [each for each in causes if each.claim.topic is not Topic.HELD_BACK]
+        repair = procedure_for(with_shared_causes(self._data, causes), self._findings)
+        preparing = with_undoing(self._undoing if faults else (), causes, repair.preparing)
+        doubt = _doubt_of(preparing) if all(each.basis.names_cause for each in causes) else Doubt.UNKNOWN_CAUSE
+        return Removal(Procedure(preparing, repair.resuming), doubt, tuple(causes))
+
+    def _of_setting(self, reason: Reason) -> Removal | None:
+        steps = () if self.needs_hands(reason) else self._remedies(reason)
+        return Removal(Procedure(resuming=steps), _DOUBT_BY_KIND.get(reason.kind, Doubt.NONE)) if steps else None
 
     def is_advised(self, step: Step) -> bool:
         """Say whether the diagnosis points to what a step changes."""
@@ -114,7 +146,7 @@ class Removals:
             if node in finding.claim.repair.faulty_nodes and not self._is_outdated(finding, node)
         ]
         for finding in known:
-            if all(finding is not other for other in repaired):
+            if all(key_of(finding) != key_of(other) for other in repaired):
                 procedure = Procedure(procedure_for([finding], self._findings).preparing)
                 doubt = _doubt_of(procedure.preparing) if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE
                 yield Removal(procedure, doubt, (finding,))
@@ -140,13 +172,7 @@ class Removals:
 
     def _remedies(self, reason: Reason) -> Steps:
         steps = remedies(self._data, with_origins(self._data, reason))
-        return tuple(step.with_commands(self._warned) for step in steps if step.purpose is not Purpose.PROTECT)
-
-    def _warned(self, command: Command) -> Command:
-        """Add what the diagnosis warns of when a failed resource is taken to another node."""
-        for warning in reversed(self._warnings.get(_intent(command), ())):
-            command = command.with_warning(warning)
-        return command
+        return tuple(step for step in steps if step.purpose is not Purpose.PROTECT)
 
     def _of_failures(self, state: SettledCluster, reason: Reason) -> Removal:
         """Repair the cause of failures, and clear them, together with all others that have the same cause."""
@@ -155,12 +181,13 @@ class Removals:
         own = [each for each in recorded if resource in (None, each[0]) and reason.node in (None, each[1])]
         explaining = [self._by_failure[each] for each in own if each in self._by_failure]
         alike = (other for each in explaining for other in self._by_cause.get(cause_key(each), ()))
-        findings = {id(each): each for each in (*explaining, *alike)}
-        findings |= {id(each): each for each in self._awaiting_clean_up(own)}
-        cleared = [each for each in recorded if each in own or id(self._by_failure.get(each)) in findings]
+        findings = distinct([*explaining, *alike, *self._awaiting_clean_up(own)])
+        keys = set(map(key_of, findings))
+        explained = {failure for failure, finding in self._by_failure.items() if key_of(finding) in keys}
+        cleared = [each for each in recorded if each in own or each in explained]
         clean_up = advice.clean_up_step(*(advice.cleanup(self._data, *each) for each in cleared))
 
-        repair = procedure_for(findings.values(), self._findings)
+        repair = procedure_for(findings, self._findings)
         fixes = with_undoing(self._undoing_for(explaining), explaining, repair.preparing)
         preparing = tuple(step for step in fixes if not step.is_clean_up)
         restarts_node = any(action.verb is Verb.STOP_NODE for step in preparing for action in step.actions)
@@ -169,7 +196,7 @@ class Removals:
         )
         is_explained = bool(explaining) and all(each.basis.names_cause for each in explaining)
         doubt = _doubt_of(preparing) if is_explained else Doubt.UNKNOWN_CAUSE
-        return Removal(Procedure(preparing, (clean_up, *resuming)), doubt, tuple(findings.values()))
+        return Removal(Procedure(preparing, (clean_up, *resuming)), doubt, tuple(findings))
 
     def _awaiting_clean_up(self, failures: Sequence[tuple[str, str]]) -> Iterator[Finding]:
         """Yield the lasting troubles, such as an unregistered replica, whose repair must precede a clean-up."""
@@ -192,10 +219,9 @@ class Removals:
         return Removal(procedure, Doubt.BY_HAND if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE, (finding,))
 
 
-def _intent(command: Command) -> Action:
-    """Lifting one ban serves the same end as lifting all."""
-    action = command.action
-    return action._replace(node=None) if action.verb is Verb.CLEAR_BANS else action
+def _disables_node(state: SettledCluster, reason: Reason) -> bool:
+    resource = state.cluster.resource(reason.resource) if reason.kind == "disabled" else None
+    return resource is not None and any(part.is_connection or part.launched for part in resource.walk())
 
 
 def _doubt_of(steps: Steps) -> Doubt:

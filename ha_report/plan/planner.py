@@ -1,42 +1,39 @@
 """Makes the plan of an answer: protect the data, restore each service, repair the rest, prevent a repeat, verify."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.common.phrases import listed
-from ha_report.common.translation import Phrase
+from ha_report.copies.data_warnings import DataWarning
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.incidents.account.model import IncidentAccount
-from ha_report.incidents.claim_subjects import affected_resources
-from ha_report.incidents.client_services import ClientService, service_of
-from ha_report.knowledge.actions import Place, Verb
+from ha_report.knowledge.actions import Verb
 from ha_report.placement.rehearsal.edits import affects_placement
-from ha_report.placement.rehearsal.settled_cluster import SettledCluster
-from ha_report.plan.guesses import without_guesses
+from ha_report.plan.lasting_causes import with_shared_causes
 from ha_report.plan.lock_files import with_primaries_unlocked, without_locked_starts
+from ha_report.plan.lost_changes import steps_after_losses
 from ha_report.plan.merging import each_once, is_repeat
-from ha_report.plan.obstacles import Removals, obstacles_on
-from ha_report.plan.outcomes import interrupted_resources, with_outcomes
+from ha_report.plan.obstacles import Removals
+from ha_report.plan.outcomes import with_outcomes
 from ha_report.plan.procedures import (
-    clean_ups_of,
+    distinct,
     divided,
+    follow_up_of,
     joined,
+    key_of,
     procedure_for,
     repairs_of,
     resumes,
     started_nodes,
 )
 from ha_report.plan.redundancy import with_redundancy
-from ha_report.plan.starting_state import down_services, starting_state
+from ha_report.plan.restoration import Restoration
+from ha_report.plan.starting_state import down_services
 from ha_report.plan.steps_from_account import fence_race_steps, steps_after_moves, undoing_steps, with_undoing
-from ha_report.plan.ways import WayFinder
 from ha_report.plan.without_dead_nodes import with_way_without_dead_nodes
 from ha_report.results.finding import Basis, Finding, Topic
 from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in
 
-_MAX_SEARCHES = 10  # for ways; further services get the steps of their findings
 _MAX_FINDINGS_TO_REPAIR = 6  # an incident can have hundreds
 
 
@@ -47,19 +44,22 @@ def plan_of(
     others: Sequence[Finding],
     findings: Sequence[Finding],
     only: Collection[str] | None = None,
+    warnings: Sequence[DataWarning] = (),
 ) -> Steps:
     """Return the plan for an incident.
 
     `own` are its findings, the leading one first.  The answer's `others` only get their services and nodes back, and
     any of all `findings` may know the cause of an obstacle.  With `only`, no service is restored that has none of these
-    primitives.
+    primitives.  `warnings` are those on the incident's data.
     """
     planner = _Planner(data, own, others, findings, undoing_steps(data, account, own) if account else (), only)
-    steps = [*planner.rehearsed_ways(), *planner.other_ways(), *planner.rejoining(), *planner.repairs()]
+    steps = [*planner.restoring(), *planner.rejoining(), *planner.repairs()]
     steps = with_way_without_dead_nodes(data, steps, [*own, *others], findings)
     if account:
         steps += _for(Purpose.REPAIR, steps_after_moves(data, account, findings, steps))
     steps += _for(Purpose.PREVENT, (*planner.preventions(), *(fence_race_steps(data, account) if account else ())))
+    if account and not any(step.purpose is Purpose.RESTORE for step in steps):  # that is more urgent
+        steps = [*steps_after_losses(warnings), *steps]
     plan = with_primaries_unlocked(data, each_once(data, (*protecting_steps(data), *steps)))
     plan = advice.for_this_cluster(data, with_redundancy(data, plan, findings))
     changes = (command.action for command in commands_in(plan) if not command.action.only_reads)
@@ -80,152 +80,64 @@ class _Planner:
         undoing: Steps,
         only: Collection[str] | None,
     ) -> None:
-        self._data, self._own, self._undoing = data, own, undoing
+        self._data, self._own, self._others, self._undoing = data, own, others, undoing
         self._shown = [*own, *others]
-        self._findings = [*{id(each): each for each in (*findings, *self._shown)}.values()]
         leading = {name for finding in own[:1] for name in finding.claim.outages}
         services = down_services(data) if self._shown else []
         if only is not None:
             services = [service for service in services if not set(service.resources).isdisjoint(only)]
         self._down = sorted(services, key=lambda service: leading.isdisjoint(service.resources))
-        self._state = starting_state(data) if self._down else None
-        self._restored: set[str] = set()  # resources
-        self._fenced: set[str | None] = set()  # nodes
-        self._started: set[str | None] = set()  # nodes
-        self._repaired: set[int] = set()  # ids of the findings whose procedures are in the plan
+        self._ways = Restoration(data, Removals(data, distinct([*findings, *self._shown]), undoing), self._shown)
+        self._repaired: dict[Hashable, Finding] = {}  # those whose procedures are in the plan
 
-    def rehearsed_ways(self) -> Iterator[Step]:
-        """Yield a way for each service that the rehearsal can bring back."""
-        state = self._state
-        if state is None or not state.is_certain:
-            return
-        removals = Removals(self._data, self._findings, self._undoing)
-        waiting = [service for service in self._down if not _is_up(state, service)]
-        for _ in range(_MAX_SEARCHES):
-            if not waiting:
-                break
-            service, *waiting = waiting
-            if way := WayFinder(self._data, removals, state, service).best():
-                back = [service, *(other for other in waiting if _is_up(way.end, other))]
-                yield from _restoring(back, way.steps)
-                self._restored.update(name for each in back for name in each.resources)
-                self._repaired.update(map(id, way.findings))
-                self._started |= started_nodes(way.steps)
-                waiting = [each for each in (*waiting, *self._displaced(state, way.end)) if not _is_up(way.end, each)]
-                self._state = state = way.end
-
-    def _displaced(self, before: SettledCluster, after: SettledCluster) -> Iterable[ClientService]:
-        stopped = (name for name in interrupted_resources(self._data, before, after) if not after.serves(name))
-        services = dict.fromkeys(filter(None, (service_of(self._data, name) for name in stopped)))
-        return (each._replace(resources=tuple(filter(before.serves, each.resources))) for each in services)
-
-    def other_ways(self) -> Steps:
-        """Return the steps of the findings for the services that are still down: a workaround, or else the repairs."""
-        services = [each for each in self._down if not self._restored.issuperset(each.resources)]
-        down = {name for service in services for name in service.resources}
-        needed = [finding for finding in self._shown if self._keeps_down(finding, down)]
-        needed += self._with_same_clean_ups(needed)
-        workarounds: list[Step] = []
-        bypassed: set[str] = set()
-        for finding in needed:
-            if steps := [step for step in finding.steps if step.kind is StepKind.WORKAROUND]:
-                workarounds += steps
-                bypassed.update(finding.claim.outages, filter(None, [finding.resource]))
-        repaired = [each for each in needed if each.resource not in bypassed]
-        self._repaired.update(map(id, repaired))
-        undoing = self._undoing if any(each.claim.topic is not Topic.HELD_BACK for each in repaired) else ()
-        procedure = procedure_for(without_guesses(self._data, repaired), self._shown)
-        steps = [*workarounds, *with_undoing(undoing, repaired, procedure.steps)]
-        actions = (command.action for command in commands_in(steps))
-        self._fenced = {action.node for action in actions if action.settles_fencing}
-        affected = {name for each in needed for name in (*each.claim.outages, *affected_resources(self._data, each))}
-        services = [service for service in services if not affected.isdisjoint(service.resources)]
-        steps += self._what_is_left(services, steps)
-        self._started |= started_nodes(steps)
-        return _restoring(services, steps)
-
-    def _keeps_down(self, finding: Finding, down: set[str]) -> bool:
-        if finding.claim.over_us is not None or id(finding) in self._repaired:
-            return False
-        if finding.claim.topic is Topic.HELD_BACK and finding.severity != "error" and not finding.claim.outages:
-            return False
-        if finding.restores_service:
-            return not self._restored or not down.isdisjoint(affected_resources(self._data, finding))
-        return finding.basis.names_cause and not down.isdisjoint(finding.claim.outages)
-
-    def _with_same_clean_ups(self, findings: Sequence[Finding]) -> list[Finding]:
-        """Return the other lasting troubles that end with a clean-up of these findings: their repairs must precede it."""
-        taken = {*self._repaired, *map(id, findings)}
-        clean_ups = {action for finding in findings for action in clean_ups_of(finding)}
-        others = (each for each in self._shown if id(each) not in taken and each.claim.over_us is None)
-        return [each for each in others if not clean_ups.isdisjoint(clean_ups_of(each))]
-
-    def _what_is_left(self, services: Sequence[ClientService], steps: Sequence[Step]) -> Iterator[Step]:
-        """Yield what would still keep a service down after steps that all act on the cluster's own state."""
-        actions = [action for step in steps for action in step.actions]
-        is_rehearsable = actions and all(step.actions for step in steps) and all(map(affects_placement, actions))
-        after = self._state.after(actions) if self._state and is_rehearsable else None
-        if after is None or not after.is_certain:
-            return
-        nodes = [node for node in after.cluster.nodes if node.is_available]
-        for service in services[:_MAX_SEARCHES]:
-            reasons = [reason for node in nodes for reason in obstacles_on(after, service.resources, node)]
-            if reasons and not any(reason.kind == "no-promotion-score" or reason.because for reason in reasons):
-                words = {"service": service.name, "reason": reasons[0].text}
-                yield Step.caution(Phrase("These steps alone do not bring {service} back. {reason}.", **words))
+    def restoring(self) -> list[Step]:
+        """Return a way for each service that is down."""
+        self._ways.restore(self._down)
+        self._repaired |= self._ways.repaired
+        return self._ways.steps
 
     def rejoining(self) -> Steps:
         """Return the steps that bring back the nodes that no service is waiting for."""
-        findings = [each for each in self._shown if _is_about_absent_node(each) and id(each) not in self._repaired]
-        self._repaired.update(map(id, findings))
+        findings = [each for each in self._shown if _is_about_absent_node(each) and key_of(each) not in self._repaired]
+        self._repaired |= {key_of(each): each for each in findings}
         steps = procedure_for(findings, self._shown).steps
-        for node in sorted(filter(None, self._fenced)):
+        for node in sorted(_fenced_nodes(self._ways.steps)):
             steps += tuple(advice.lost_node_steps(self._data, node, None, fenced=True))
         return _for(Purpose.REJOIN, steps)
 
     def repairs(self) -> Steps:
         """Return the steps against what is still broken: first what is not over, and what has a known cause."""
-        broken = [*self._own, *filter(self._is_bypassed, self._shown[len(self._own) :])]
+        broken = [*self._own, *filter(self._is_bypassed, self._others)]
         if self._down:  # a fault that has passed, and left no failure, can wait
             broken = [each for each in broken if each.claim.over_us is None or each.claim.failures] or broken
         findings = sorted(
-            without_guesses(self._data, [self._unrepaired_part(each) for each in broken[:_MAX_FINDINGS_TO_REPAIR]]),
+            with_shared_causes(self._data, broken[:_MAX_FINDINGS_TO_REPAIR]),
             key=lambda finding: (finding.claim.over_us is not None, finding.basis is Basis.NONE),
         )
-        steps = joined(divided(repairs_of(each)) for each in findings).steps
-        is_repaired = any(each.claim.failures and id(each) in self._repaired for each in self._own)
+        parts = (follow_up_of(each) if self._is_out_of_the_way(each) else repairs_of(each) for each in findings)
+        steps = joined(map(divided, parts)).steps
+        is_repaired = any(each.claim.failures and key_of(each) in self._repaired for each in self._own)
         return _for(Purpose.REPAIR, steps if is_repaired else with_undoing(self._undoing, self._own[:1], steps))
 
     def _is_bypassed(self, finding: Finding) -> bool:
         """Say whether a service is back on another node than the one with this known fault."""
-        is_left = finding.claim.over_us is None and id(finding) not in self._repaired
-        return (
-            is_left
-            and finding.basis.names_cause
-            and bool(finding.claim.failures)
-            and finding.resource in self._restored
-        )
+        is_left = finding.claim.over_us is None and key_of(finding) not in self._repaired
+        is_known_fault = finding.basis.names_cause and bool(finding.claim.failures)
+        return is_left and is_known_fault and finding.resource in self._ways.restored
 
-    def _unrepaired_part(self, finding: Finding) -> Finding:
-        """Return a finding without the steps that restoring the services has taken, or has made needless."""
-        steps = finding.steps
-        if id(finding) in self._repaired:
-            taken = procedure_for([finding], ()).preparing
-            steps = tuple(step for step in steps if step not in taken and not step.is_clean_up)
-        elif self._is_settled_by_another(finding):
-            steps = ()
-        elif finding.claim.topic is Topic.LOST_NODE and finding.node in self._fenced | self._started:
-            steps = tuple(step for step in steps if step.kind is StepKind.SEARCH)
-        elif finding.claim.topic is Topic.HELD_BACK and not self._restored.isdisjoint(finding.claim.outages):
-            steps = tuple(step for step in steps if _is_repair_of_machine(step))
-        return finding._replace(steps=steps)
-
-    def _is_settled_by_another(self, finding: Finding) -> bool:
-        """Say whether the plan has repaired a finding's failures under another finding, which knows their cause."""
-        if finding.basis.names_cause or not finding.claim.failures:
+    def _is_out_of_the_way(self, finding: Finding) -> bool:
+        """Say whether the earlier steps deal with what a finding is about: its node, its outage or its failures."""
+        claim, ways = finding.claim, self._ways
+        if key_of(finding) in self._repaired:
+            return True
+        if claim.topic is Topic.LOST_NODE:
+            return finding.node in {*_fenced_nodes(ways.steps), *started_nodes(ways.steps)}
+        if claim.topic is Topic.HELD_BACK:
+            return not ways.restored.isdisjoint(claim.outages)
+        if finding.basis.names_cause or not claim.failures:
             return False
-        repaired = (each for each in self._findings if id(each) in self._repaired and each.basis.names_cause)
-        return any(set(finding.claim.failures) <= set(each.claim.failures) for each in repaired)
+        known = (each for each in self._repaired.values() if each.basis.names_cause)
+        return any(set(claim.failures) <= set(each.claim.failures) for each in known)
 
     def preventions(self) -> Iterator[Step]:
         """Yield the advice against a repeat."""
@@ -233,8 +145,9 @@ class _Planner:
         return (step for step in steps if step.purpose is Purpose.PREVENT)
 
 
-def _is_up(state: SettledCluster, service: ClientService) -> bool:
-    return all(map(state.serves, service.resources))
+def _fenced_nodes(steps: Iterable[Step]) -> set[str]:
+    actions = (command.action for command in commands_in(steps))
+    return {action.node for action in actions if action.settles_fencing and action.node}
 
 
 def _is_about_absent_node(finding: Finding) -> bool:
@@ -242,20 +155,8 @@ def _is_about_absent_node(finding: Finding) -> bool:
     return finding.restores_only_nodes or (is_lost and finding.node in started_nodes(finding.steps))
 
 
-def _is_repair_of_machine(step: Step) -> bool:
-    """Once a service is back, a standby or ban on another node is somebody's choice, but a fault there is still one."""
-    is_on_machine = any(command.place is not Place.ANY_NODE for command in step.commands)
-    return is_on_machine and step.kind is StepKind.TASK and not any(map(affects_placement, step.actions))
-
-
 def _for(purpose: Purpose, steps: Iterable[Step]) -> Steps:
     return tuple(step.with_purpose(purpose) for step in steps)
-
-
-def _restoring(services: Sequence[ClientService], steps: Iterable[Step]) -> Steps:
-    subject = listed(service.name for service in services) or None
-    resources = tuple(name for service in services for name in service.resources)
-    return tuple(replace(step, purpose=Purpose.RESTORE, subject=subject, restores=resources) for step in steps)
 
 
 def _check(findings: Sequence[Finding], plan: Steps) -> Steps:

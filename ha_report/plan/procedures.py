@@ -7,7 +7,8 @@ from typing import NamedTuple
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.knowledge.actions import Action, Verb
+from ha_report.knowledge.actions import Action, Place, Verb
+from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.results.finding import Finding, Topic
 from ha_report.results.step import Purpose, Step, StepKind, Steps
 
@@ -24,6 +25,16 @@ class Procedure(NamedTuple):
     def steps(self) -> Steps:
         """Both parts, in order."""
         return *self.preparing, *self.resuming
+
+
+def key_of(finding: Finding) -> Hashable:
+    """Return what all copies of a finding have in common: the number of its claim."""
+    return finding.claim.links.number
+
+
+def distinct(findings: Iterable[Finding]) -> list[Finding]:
+    """Return each finding once, as its last copy."""
+    return [*{key_of(each): each for each in findings}.values()]
 
 
 def joined(procedures: Iterable[Procedure]) -> Procedure:
@@ -88,17 +99,35 @@ def repairs_of(finding: Finding) -> Steps:
 def procedure_of(finding: Finding) -> Procedure:
     """Return the steps of a finding up to the last that brings something back; all if none does."""
     steps = repairs_of(finding)
+    if finding.claim.at_end.is_pending:  # it only has to get what it waits for
+        steps = tuple(step for step in finding.steps if step.kind is StepKind.WORKAROUND) or steps
     needed = [*dropwhile(lambda step: step.purpose is Purpose.REPAIR, reversed(steps))]
     if needed and finding.claim.topic is Topic.LOST_NODE:  # the search for why it was lost can wait
         needed = [step for step in needed if step.kind is not StepKind.SEARCH]
     return divided([*reversed(needed)] or steps)
 
 
+def follow_up_of(finding: Finding) -> Steps:
+    """Return the steps of a finding that are still worth doing once it is no longer in the way."""
+    if finding.claim.topic is Topic.HELD_BACK:
+        return tuple(filter(_is_repair_of_machine, repairs_of(finding)))
+    urgent = procedure_of(finding).preparing
+    if finding.claim.topic is Topic.LOST_NODE:  # it remains to find out why
+        urgent = without_searches(finding).steps
+    return tuple(step for step in repairs_of(finding) if step not in urgent and not step.is_clean_up)
+
+
+def _is_repair_of_machine(step: Step) -> bool:
+    """Once a service is back, a standby or ban on another node is somebody's choice, but a fault there is still one."""
+    is_on_machine = any(command.place is not Place.ANY_NODE for command in step.commands)
+    return is_on_machine and step.kind is StepKind.TASK and not any(map(affects_placement, step.actions))
+
+
 def cause_key(finding: Finding) -> Hashable:
     """Return what the findings on failures with one cause have in common."""
     claim = finding.claim
     if not claim.failures:
-        return id(finding)
+        return key_of(finding)
     return finding.rule, finding.symptom, claim.reasoning.faulty_object, *claim.chosen_clauses
 
 
@@ -128,7 +157,7 @@ def with_causes(finding: Finding, findings: Sequence[Finding]) -> list[Finding]:
     starts = started_nodes(finding.steps)
 
     def is_in_the_way(other: Finding) -> bool:
-        if other is finding or other.claim.over_us is not None or not other.basis.names_cause:
+        if key_of(other) == key_of(finding) or other.claim.over_us is not None or not other.basis.names_cause:
             return False
         if other.claim.topic not in (Topic.FAULT, Topic.MESSAGE, Topic.NETWORK):
             return False
@@ -141,12 +170,11 @@ def with_causes(finding: Finding, findings: Sequence[Finding]) -> list[Finding]:
 
 def procedure_for(chosen: Iterable[Finding], findings: Sequence[Finding]) -> Procedure:
     """Return one procedure for findings and their causes.  A cause that is known needs no search."""
-    needed: dict[int, Finding] = {}
+    needed: list[Finding] = []
     for finding in chosen:
         *causes, _ = with_causes(finding, findings)
-        needed |= {id(cause): cause for cause in causes}
-        needed[id(finding)] = without_searches(finding) if causes and not finding.basis.names_cause else finding
-    return joined(shared_procedures(needed.values()))
+        needed += *causes, without_searches(finding) if causes and not finding.basis.names_cause else finding
+    return joined(shared_procedures(distinct(needed)))
 
 
 def without_searches(finding: Finding) -> Finding:

@@ -25,6 +25,12 @@ def starting_state(data: ClusterData) -> SettledCluster | None:
     return state if all(is_node_up(data, node.name) in (None, node.online) for node in members) else None
 
 
+def certain_state(data: ClusterData) -> SettledCluster | None:
+    """Return the starting state if it can be told what the cluster will do, unlike while it waits for a fencing."""
+    state = starting_state(data)
+    return state if state and state.is_certain else None
+
+
 def is_in_motion(data: ClusterData) -> bool:
     """Say whether an operation is running, or a service is about to start: the result decides what follows."""
     state, evaluation = starting_state(data), latest_evaluation(data)

@@ -1,89 +1,203 @@
 """Finds a way to restore a service: a node, with a step for each of its obstacles."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property, reduce
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import properties_of
+from ha_report.cluster.config.whole_groups import collapse_groups
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import only_current_copy
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters
-from ha_report.incidents.client_services import ClientService
+from ha_report.diagnosis.reason_chain.remedies import is_after_failure
+from ha_report.incidents.client_services import services_of
 from ha_report.incidents.present_state import present_state
-from ha_report.placement.model import Node
+from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.reasons.reason import Reason, roots_of_reason
-from ha_report.placement.rehearsal.settled_cluster import SettledCluster
+from ha_report.placement.reasons.without_cib import obstacles_without_cib
+from ha_report.placement.rehearsal.edits import affects_placement
+from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
+from ha_report.plan.lasting_causes import damaged_data_warnings, spares_node
 from ha_report.plan.merging import each_once
 from ha_report.plan.obstacles import Doubt, Removal, Removals, obstacles_on
 from ha_report.plan.outcomes import interrupted_resources, operations_between
 from ha_report.plan.procedures import joined
-from ha_report.results.finding import Finding
-from ha_report.results.step import Steps, commands_in
+from ha_report.results.command import Command
+from ha_report.results.finding import Finding, Topic
+from ha_report.results.step import Step, Steps, commands_in
 
 _MAX_OBSTACLES = 16  # on one way
 _MAX_NODES = 6  # whose ways are rehearsed: those with the fewest obstacles
 
 
 class Way(NamedTuple):
-    """Steps after which, in the rehearsal, a service runs."""
+    """The steps against what keeps a service off one node."""
 
     steps: Steps
-    end: SettledCluster
-    doubt: Doubt
-    findings: tuple[Finding, ...]  # whose repairs it includes
+    end: SettledCluster | None  # None if it cannot be rehearsed
+    removals: tuple[Removal, ...]
+    left: tuple[Reason, ...] = ()  # the obstacles that a rehearsal still shows at its end
+
+    @property
+    def doubt(self) -> Doubt:
+        """That of its least certain part."""
+        return max(removal.doubt for removal in self.removals)
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        """Those whose repairs it includes."""
+        return tuple(finding for removal in self.removals for finding in removal.findings)
 
 
 class WayFinder:
-    """Searches for the ways of one service from one state."""
+    """Searches for the ways of one service."""
 
-    def __init__(self, data: ClusterData, removals: Removals, start: SettledCluster, service: ClientService) -> None:
-        self._data, self._removals, self._start, self._resources = data, removals, start, service.resources
+    def __init__(
+        self,
+        data: ClusterData,
+        removals: Removals,
+        start: SettledCluster | None,
+        resources: Sequence[str],
+        causes: Sequence[Finding],
+    ) -> None:
+        """Without a `start` nothing is rehearsed.  `causes` are the findings that keep the resources down."""
+        self._data, self._removals, self._start = data, removals, start
+        self._resources, self._causes = resources, causes
+        if start:
+            nodes = [node.name for node in start.cluster.nodes if not node.is_in_bundle]
+            self._obstacles = {node: obstacles_on(start, resources, node) for node in nodes}
+        else:
+            self._obstacles = obstacles_without_cib(data, resources)
+        self._nearest = sorted(self._obstacles, key=lambda node: len(self._obstacles[node]))[:_MAX_NODES]
 
-    def best(self) -> Way | None:
-        """Return the way that is safe for the data, then surest, then gentlest, then shortest."""
-        nodes = [node for node in self._start.cluster.nodes if not node.is_in_bundle]
-        obstacles = {node: obstacles_on(self._start, self._resources, node) for node in nodes}
-        nearest = sorted(nodes, key=lambda node: len(obstacles[node]))[:_MAX_NODES]
-        ways = [way for way in map(self._way_to, nearest) if way and self._uses_current_data(way)]
-        way = min(ways, key=self._rank, default=None)
+    def best_proven(self) -> Way | None:
+        """Return the best of the ways after which, in the rehearsal, the service runs."""
+        if self._start is None:
+            return None
+        way = self._best(self._proven_way(self._start, node) for node in self._nearest)
         if way and way.doubt is Doubt.AGAINST_DESIGN:  # a repair by hand is better, though it cannot be rehearsed
-            reasons = (reason for node in nearest for reason in obstacles[node] if reason.kind != "capacity")
+            reasons = (each for node in self._nearest for each in self._obstacles[node] if each.kind != "capacity")
             return None if any(map(self._removals.needs_hands, reasons)) else way
         return way
 
+    def best_unproven(self) -> Way | None:
+        """Return the best of the ways that remove what is known, with a caution if that is not enough."""
+        if not self._causes:
+            return None
+        repair = self._removals.of_causes(self._causes)
+        nodes = [node for node in self._nearest if all(self._is_current(name, node) for name in self._resources)]
+        if self._start:
+            ways = (self._partial_way(repair, node) for node in nodes)
+        else:
+            ways = (self._unrehearsed_way(node) for node in nodes)
+        way = self._best(ways) or self._way_of([repair])
+        return way._replace(steps=(*way.steps, *self._what_is_left(way)))
+
+    def _best(self, ways: Iterable[Way | None]) -> Way | None:
+        """Return the way that is safe for the data, then surest, then gentlest, then shortest."""
+        way = min(filter(self._uses_current_data, filter(None, ways)), key=self._rank, default=None)
+        return way and self._with_data_warnings(way)
+
     def _rank(self, way: Way) -> tuple[int, ...]:
         destroys = any(command.effect == "destroys" for command in commands_in(way.steps))
-        interrupted = interrupted_resources(self._data, self._start, way.end)
-        displaces = not all(map(way.end.serves, interrupted))
-        overrides = way.doubt is Doubt.AGAINST_DESIGN
+        overrides = max(way.doubt, Doubt.UNKNOWN_CAUSE)
         is_guess = way.doubt >= Doubt.UNKNOWN_CAUSE and not any(map(self._removals.is_advised, way.steps))
+        displaces, upheaval = self._side_effects(way)
         doubt = max(way.doubt, Doubt.COMMANDS)  # a known fix is sure enough to spare a running resource
-        return destroys, overrides, is_guess, displaces, doubt, len(interrupted), way.doubt, len(way.steps)
+        return destroys, len(way.left), overrides, is_guess, displaces, doubt, upheaval, way.doubt, len(way.steps)
 
-    def _way_to(self, node: Node) -> Way | None:
-        chosen: list[Removal] = []
+    def _side_effects(self, way: Way) -> tuple[bool, int]:
+        """Return whether a way leaves another resource down, and how many it interrupts.
+
+        Without a rehearsal, the worst is assumed: lifting a ban moves what runs of the service, and opening a node
+        moves all that runs.
+        """
+        if self._start and way.end:
+            interrupted = interrupted_resources(self._data, self._start, way.end)
+            return not all(map(way.end.serves, interrupted)), len(interrupted)
+        verbs = {action.verb for action in _actions_of(each for each in way.removals if each.doubt is Doubt.NONE)}
+        services = services_of(self._data) if verbs else []
+        if verbs == {Verb.CLEAR_BANS}:
+            services = [each for each in services if not set(each.resources).isdisjoint(self._resources)]
+        present = present_state(self._data)
+        return False, sum(bool(present.location(name).running) for each in services for name in each.resources)
+
+    def _way_of(self, removals: Sequence[Removal]) -> Way:
+        """Put removals in order, and rehearse them: the cluster acts after each command."""
+        steps = each_once(self._data, joined(removal.procedure for removal in removals).steps)
         state = self._start
-        for _ in range(_MAX_OBSTACLES):
-            if (progress := next(self._next_removals(state, node, chosen), None)) is None:
-                break
-            chosen.append(progress[0])
-            state = progress[1]
-        way = self._rehearsed(chosen, node)
+        for step in steps:
+            state = state and state.after_each(step.actions)
+        return Way(steps, state if state and state.is_certain else None, tuple(removals))
+
+    def _proven_way(self, start: SettledCluster, node: str) -> Way | None:
+        chosen = self._removals_from(start, node)
+        way = self._if_successful(chosen, node)
         if way is None:
             return None
         for removal in sorted(chosen, key=lambda each: -each.doubt):  # a later one may have made it needless
             fewer = [each for each in chosen if each is not removal]
-            if all(map(way.end.serves, self._resources)) and (shorter := self._rehearsed(fewer, node, may_wait=False)):
+            shorter = self._if_successful(fewer, node) if self._restores(way) else None
+            if shorter and self._restores(shorter):
                 chosen, way = fewer, shorter
-        return self._rehearsed([*faults, *chosen], node) if (faults := [*self._hidden_faults(way)]) else way
+        faults = self._hidden_faults(way, self._starts(way))
+        return self._if_successful([*faults, *chosen], node) if faults else way
+
+    def _partial_way(self, repair: Removal, node: str) -> Way:
+        """Repair the causes, and then remove what is only the cluster's own state."""
+        way = self._way_of([repair])
+        if way.end is None:
+            return way
+        way = self._way_of([repair, *self._removals_from(way.end, node, Doubt.NONE)])
+        return way._replace(left=tuple(obstacles_on(way.end, self._resources, node))) if way.end else way
+
+    def _unrehearsed_way(self, node: str) -> Way | None:
+        """Remove each obstacle that is on record for a node, and repair the causes that hold there."""
+        openings = self._openings[node]
+        if openings is None:
+            return None
+        # If nothing that we know has kept the cluster from a node, then it is no way around a fault either.
+        causes = [each for each in self._causes if not (openings and self._is_avoided(each, node))]
+        repairs = [self._removals.of_causes(causes)] if causes else []
+        way = self._way_of([*repairs, *(each for each in openings if not _is_part_of(each, repairs))])
+        starts = [(name, node) for name in self._resources] if openings else []
+        return self._way_of([*self._hidden_faults(way, starts), *way.removals])
+
+    @cached_property
+    def _openings(self) -> dict[str, list[Removal] | None]:
+        return {node: self._removals.of_records(reasons) for node, reasons in self._obstacles.items()}
+
+    def _is_avoided(self, cause: Finding, node: str) -> bool:
+        """Say whether a cause is a fault of other nodes, or only sums up the obstacles that each node has by itself."""
+        if cause.claim.topic is not Topic.HELD_BACK:
+            has_failures = any(map(is_after_failure, self._obstacles[node]))
+            return not has_failures and spares_node(self._data, cause, node)
+        if not properties_of(self._data):  # without the configuration, any one node may be closed to the service
+            return False
+        known = _actions_of(removal for openings in self._openings.values() for removal in openings or ())
+        return all(step.actions and known.issuperset(step.actions) for step in cause.steps)
+
+    def _removals_from(self, state: SettledCluster, node: str, limit: Doubt = Doubt.AGAINST_DESIGN) -> list[Removal]:
+        """Remove one obstacle after another, as each may uncover the next."""
+        chosen: list[Removal] = []
+        for _ in range(_MAX_OBSTACLES):
+            if (progress := next(self._next_removals(state, node, chosen, limit), None)) is None:
+                break
+            chosen.append(progress[0])
+            state = progress[1]
+        return chosen
 
     def _next_removals(
-        self, state: SettledCluster, node: Node, chosen: Sequence[Removal]
+        self, state: SettledCluster, node: str, chosen: Sequence[Removal], limit: Doubt
     ) -> Iterator[tuple[Removal, SettledCluster]]:
         """Yield the removals that change something, each with the state after it."""
-        reasons = self._obstacles(state, node)
+        reasons = obstacles_on(state, self._resources, node)
         removals = [removal for reason in reasons for removal in self._removals.of(state, reason)]
         for removal in sorted(removals, key=self._reluctance):
-            if all(removal.procedure != other.procedure for other in chosen):
+            if removal.doubt <= limit and all(removal.procedure != other.procedure for other in chosen):
                 steps = each_once(self._data, removal.procedure.steps)
                 after = state.after(action for step in steps for action in step.actions)
                 if after is not None and after is not state:
@@ -93,27 +207,19 @@ class WayFinder:
         overrides = removal.doubt is Doubt.AGAINST_DESIGN
         return overrides, overrides and not any(map(self._removals.is_advised, removal.procedure.steps))
 
-    def _obstacles(self, state: SettledCluster, node: Node) -> list[Reason]:
-        return obstacles_on(state, self._resources, state.cluster.node(node.name) or node)
+    def _if_successful(self, removals: Sequence[Removal], node: str) -> Way | None:
+        way = self._way_of(removals)
+        succeeds = self._restores(way) or self._waits_only_for_agents(way, node)
+        return way if removals and succeeds else None
 
-    def _rehearsed(self, removals: Sequence[Removal], node: Node, *, may_wait: bool = True) -> Way | None:
-        """Return the way that removals make, if it works when the cluster acts after each command."""
-        steps = each_once(self._data, joined(removal.procedure for removal in removals).steps)
-        state: SettledCluster | None = self._start
-        for step in steps:
-            state = state and state.after_each(step.actions)
-        if not removals or state is None or not state.is_certain:
-            return None
-        if not (all(map(state.serves, self._resources)) or (may_wait and self._waits_only_for_agents(state, node))):
-            return None
-        findings = tuple(finding for removal in removals for finding in removal.findings)
-        return Way(steps, state, max(removal.doubt for removal in removals), findings)
+    def _restores(self, way: Way) -> bool:
+        return way.end is not None and all(map(way.end.serves, self._resources))
 
-    def _waits_only_for_agents(self, state: SettledCluster, node: Node) -> bool:
+    def _waits_only_for_agents(self, way: Way, node: str) -> bool:
         """Say whether all that is missing is a promotion score or an attribute from an agent that has just started."""
-        started = {name for name, place in self._starts(state) if place == node.name}
-        roots = (root for reason in self._obstacles(state, node) for root in roots_of_reason(reason))
-        local = [root for root in roots if root.node in (None, node.name)]
+        started = {name for name, place in self._starts(way) if place == node}
+        reasons = obstacles_on(way.end, self._resources, node) if way.end and started else []
+        local = [root for reason in reasons for root in roots_of_reason(reason) if root.node in (None, node)]
         return bool(local) and all(self._setter_of(root) in started for root in local)
 
     def _setter_of(self, reason: Reason) -> str | None:
@@ -122,21 +228,55 @@ class WayFinder:
         setter = attribute_setters(self._data).get(reason.name) if reason.kind == "node-attribute" else None
         return setter.id if setter else None
 
-    def _starts(self, state: SettledCluster) -> Iterable[tuple[str, str]]:
-        operations = operations_between(self._start, state)
-        return dict.fromkeys((each.resource, each.node) for each in operations if each.task == "start")
+    def _operations(self, way: Way) -> Sequence[Operation]:
+        return operations_between(self._start, way.end) if self._start and way.end else ()
 
-    def _hidden_faults(self, way: Way) -> Iterator[Removal]:
-        for resource, node in self._starts(way.end):
-            yield from self._removals.of_faults(resource, node, way.findings)
+    def _starts(self, way: Way) -> Iterable[tuple[str, str]]:
+        return dict.fromkeys((each.resource, each.node) for each in self._operations(way) if each.task == "start")
+
+    def _hidden_faults(self, way: Way, starts: Iterable[tuple[str, str]]) -> list[Removal]:
+        return [each for resource, node in starts for each in self._removals.of_faults(resource, node, way.findings)]
 
     def _uses_current_data(self, way: Way) -> bool:
         """Say whether a way promotes only the copy that has the latest changes."""
-        for task, resource, node in operations_between(self._start, way.end):
-            if task == "promote" and resource in replicated_resources(self._data) and not self._start.serves(resource):
-                current = only_current_copy(self._data, resource) or present_state(self._data).last_promoted_node(
-                    resource
-                )
-                if current not in (None, node):
-                    return False
-        return True
+        promotions = (each for each in self._operations(way) if each.task == "promote")
+        takeovers = (each for each in promotions if self._start and not self._start.serves(each.resource))
+        return all(self._is_current(each.resource, each.node) for each in takeovers)
+
+    def _is_current(self, resource: str, node: str) -> bool:
+        if resource not in replicated_resources(self._data):
+            return True
+        current = only_current_copy(self._data, resource) or present_state(self._data).last_promoted_node(resource)
+        return current in (None, node)
+
+    def _with_data_warnings(self, way: Way) -> Way:
+        """Warn in the steps that take a failed resource to another node."""
+        repaired = {finding.resource for finding in way.findings}
+        openings = {step for each in way.removals if each.doubt is Doubt.NONE for step in each.procedure.steps}
+        warnings = damaged_data_warnings(self._data, [each for each in self._causes if each.resource not in repaired])
+
+        def warned(command: Command) -> Command:
+            return reduce(Command.with_warning, warnings, command)
+
+        return way._replace(steps=tuple(step.with_commands(warned) if step in openings else step for step in way.steps))
+
+    def _what_is_left(self, way: Way) -> Iterator[Step]:
+        """Yield a caution, unless work by hand or an agent may remove what the rehearsal still shows."""
+        is_rehearsed = all(step.actions and all(map(affects_placement, step.actions)) for step in way.steps)
+        is_up_to_agents = any(reason.kind == "no-promotion-score" or reason.because for reason in way.left)
+        if is_up_to_agents or not is_rehearsed:
+            return
+        if way.end and way.left:
+            down = collapse_groups(self._data, (name for name in self._resources if not way.end.serves(name)))
+            words = {"service": listed(down), "reason": way.left[0].text}
+            yield Step.caution(Phrase("These steps alone do not bring {service} back. {reason}.", **words))
+
+
+def _actions_of(removals: Iterable[Removal]) -> set[Action]:
+    return {action for removal in removals for step in removal.procedure.steps for action in step.actions}
+
+
+def _is_part_of(removal: Removal, others: Sequence[Removal]) -> bool:
+    """Say whether other removals do the same, on that node or on all."""
+    done = _actions_of(others)
+    return all(action in done or action._replace(node=None) in done for action in _actions_of([removal]))

@@ -42,3 +42,10 @@ def test_the_job_that_began_with_a_pause_is_ended(case):
     text = " ".join(step.sentence for step in case.report.answer.plan)
     assert "end db-backup.service on node03" in text
     assert "wsrep_desync=OFF" in text
+
+
+@each_case(["field/whole/partition-two-and-two"])
+def test_nodes_that_run_beyond_a_split_are_not_to_be_powered_on(case):
+    text = " ".join(step.sentence for step in case.report.answer.plan)
+    assert "Repair the network" in text
+    assert "Power" not in text

@@ -1,4 +1,4 @@
-"""Without a CIB there is no rehearsal, and the planner orders the steps of the findings."""
+"""Without a CIB there is no rehearsal, and the repairs of the causes are put in order."""
 
 from dataclasses import replace
 
@@ -6,17 +6,26 @@ import pytest
 
 from ha_report.diagnosis.advice import clean_up_step, cleanup
 from ha_report.diagnosis.checks.fence_winner import delay_advice
+from ha_report.facts.of_failures import failed_facts
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.planner import plan_of
 from ha_report.results.command import Command
 from ha_report.results.finding import Basis, Claim, ClaimLinks, Finding, Reasoning, Topic
-from ha_report.results.step import Purpose, Step, StepKind, lines_of
+from ha_report.results.step import Purpose, Step, lines_of
 from tests.support.timed_logs import logs
+
+STATUS = [
+    "Online: [ a b ]",
+    "Full list of resources:",
+    " db (ocf::heartbeat:Dummy): Started a",
+    "Failed Actions:",
+    *(f"* db_start_0 on {node} 'unknown error' (1): call=5, status=complete" for node in "ab"),
+]
 
 
 @pytest.fixture
 def data(tmp_path):
-    with logs(tmp_path, {"crm.txt": ["node 1: a", "node 2: b", "primitive db ocf:heartbeat:Dummy"]}) as data:
+    with logs(tmp_path, {"crm_mon.txt": STATUS}) as data:
         yield data
 
 
@@ -26,13 +35,17 @@ def change(word, node="a", verb=Verb.CHANGE_MACHINE):
 
 def failure(data, node, *steps, basis=Basis.CONFIRMED, purpose=Purpose.RESTORE):
     clean_up = clean_up_step(cleanup(data, "db", node)).with_purpose(purpose)
-    claim = Claim(outages=("db",), failures=(node,), reasoning=Reasoning(basis=basis))
+    failed = tuple(fact.id for fact in failed_facts(data).values() if fact.node == node)
+    claim = Claim(outages=("db",), failures=failed, reasoning=Reasoning(basis=basis))
     return Finding(resource="db", node=node, steps=(*steps, clean_up), claim=claim)
 
 
 def commands(data, *findings, others=()):
     """Return the purpose and the last word of each command."""
-    plan = plan_of(data, None, findings, others, ())
+    numbered = [
+        each.with_links(each.claim.links._replace(number=number)) for number, each in enumerate((*findings, *others))
+    ]
+    plan = plan_of(data, None, numbered[: len(findings)], numbered[len(findings) :], ())
     assert not any(step.outcome for step in plan)
     return [f"{step.purpose.value} {command.text.split()[-1]}" for step in plan for command in step.commands]
 
@@ -48,15 +61,9 @@ def test_a_shared_step_appears_once_per_node(data, node, count):
     assert commands(data, *findings).count("restore disk") == count
 
 
-def test_a_workaround_alone_restores_the_service_and_the_repair_follows(data):
-    broken = failure(data, "a", change("disk"))
-    broken = broken._replace(steps=(*broken.steps, replace(change("spare"), kind=StepKind.WORKAROUND)))
-    assert commands(data, broken) == ["restore spare", "repair disk", "repair a"]
-
-
 def test_a_full_disk_that_another_finding_reports_is_emptied_before_the_clean_up(data):
-    full = Finding(node="a", steps=(change("disk"),), claim=Claim(links=ClaimLinks(number=7)))
-    effect = failure(data, "a", basis=Basis.NONE).with_links(ClaimLinks(caused_by=7))
+    full = Finding(node="a", steps=(change("disk"),))
+    effect = failure(data, "a", basis=Basis.NONE).with_links(ClaimLinks(caused_by=1))
     assert commands(data, effect, full) == ["restore disk", "restore a"]
 
 

@@ -173,3 +173,18 @@ def test_the_members_of_a_group_are_cleared_at_once_so_that_it_does_not_move_in_
     fir = node(transient={"fail-count-app#start_0": "INFINITY"}, ran=history("disk") + history("app", rc=1))
     [clean_up] = plan([group], elm=elm, fir=fir)[-1]["commands"]
     assert clean_up["command"] == "crm_resource --cleanup --resource files"
+
+
+def test_a_disabled_guest_node_is_not_enabled_to_get_around_a_failure(plan):
+    guest = primitive("vm", inner=pairs("vm", "meta_attributes", {"remote-node": "guest", "target-role": "Stopped"}))
+    failed = node(transient={"fail-count-web#start_0": "INFINITY"}, ran=history("web", rc=1))
+    assert changes(plan(["web", guest], elm=failed, fir=failed))[-1] == "clear failures web"
+
+
+def test_a_partial_way_removes_the_other_obstacles_of_its_node(plan):
+    web = primitive("web", inner=pairs("web", "utilization", {"cpu": 4}))
+    options = {"placement-strategy": "utilization"}
+    failed = node(STANDBY, {"fail-count-web#start_0": "INFINITY"}, history("web", rc=1))
+    steps = plan([web], location("not-here", "web", "fir"), options=options, elm=failed)
+    assert {"clear failures web elm", "set node attribute elm standby"} <= set(changes(steps))
+    assert "remove constraint not-here" not in changes(steps)

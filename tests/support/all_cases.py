@@ -17,6 +17,7 @@ from benchmarks.field.cases import INCLUDED, cases_in
 from ha_report.common.times import named_zone
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
+from ha_report.plan.finding_remedies import with_remedies
 from ha_report.reading.build import build
 from tests.support import small_cases
 from tests.support.cluster_data import DATA, copied, data_of
@@ -95,7 +96,7 @@ class Diagnosed:
 
     @cached_property
     def findings(self):
-        return findings_of(self.data) if self.data else []
+        return with_remedies(self.data, findings_of(self.data)) if self.data else []
 
     @cached_property
     def report(self):

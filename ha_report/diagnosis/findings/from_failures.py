@@ -26,7 +26,7 @@ from ha_report.diagnosis.findings.postponed_failures import are_postponed
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.same_cause import group_by_cause
 from ha_report.diagnosis.findings.title import open_question_of, title_of_failures, title_of_trouble
-from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
+from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts
 from ha_report.diagnosis.impact.untested_repairs import untested_repair_step
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.from_states import as_state
@@ -287,10 +287,9 @@ def _draft(
 
 
 def _with_consequences(data: ClusterData, failures: list[Failure], finding: Finding, also_on: Sequence[str]) -> Finding:
-    """Add the consequences of the failures and a workaround. `also_on` lists other nodes with the same fault."""
+    """Add the consequences of the failures.  `also_on` lists other nodes with the same fault."""
     first, last_time = failures[0], failures[-1].operations[-1].time
     is_obsolete = last_time is not None and is_superseded(data, first.resource, microseconds(last_time))
-    steps = () if is_obsolete else workaround_steps(data, first, also_on)
     limits = () if is_obsolete else failover_limit_parts(data, first)
     unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
     remedy, last = _steps_still_needed(data, failures, finding.steps), failures[-1]
@@ -300,7 +299,7 @@ def _with_consequences(data: ClusterData, failures: list[Failure], finding: Find
     return finding._replace(
         outcome=_outcome(data, failures),
         evidence=merge_evidence(finding.evidence),
-        steps=(*remedy, *steps),
+        steps=remedy,
         parts=(*finding.parts, *unknown, *limits),
         claim=finding.claim._replace(over_us=end_of_failures(data, failures), repair=repair),
     )

@@ -1,4 +1,4 @@
-"""Adapts a remedy to the current state: drops disruptive steps if the trouble is over, or marks those that restore service."""
+"""Adapts a remedy to the current state: drops disruptive steps if the trouble is over."""
 
 from dataclasses import replace
 from itertools import takewhile
@@ -11,16 +11,12 @@ from ha_report.diagnosis.impact.corrected_parameters import is_needless_change, 
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Operation
-from ha_report.history.last_state import is_node_up
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.claim_subjects import affected_nodes, affected_resources
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import ServiceOutage
-from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import Verb
 from ha_report.results.command import Command
-from ha_report.results.finding import Finding, Topic
-from ha_report.results.step import Purpose, Step, Steps
+from ha_report.results.finding import Finding
+from ha_report.results.step import Step, Steps
 
 
 def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
@@ -83,24 +79,3 @@ def _harmless_steps(data: ClusterData, finding: Finding) -> Steps:
 
 def _is_drastic(command: Command) -> bool:
     return command.effect in ("destroys", "powers off") or command.action.stops
-
-
-def with_restoring_steps(data: ClusterData, finding: Finding) -> Finding:
-    """Mark the steps of a remedy that restore service, if an affected resource or node is still down."""
-    if finding.claim.over_us is not None or finding.claim.is_about_future or not finding.steps:
-        return finding
-    is_impaired = not affected_resources(data, finding).isdisjoint(present_state(data).impaired)
-    has_node_down = any(is_node_up(data, node) is False for node in affected_nodes(data, finding))
-    is_held_back = finding.claim.topic is Topic.HELD_BACK  # nothing is broken, so there is nothing to fix
-
-    def purpose_of(step: Step) -> Purpose:
-        actions = [command.action for command in step.all_commands]
-        if step.purpose in (Purpose.PROTECT, Purpose.PREVENT):
-            return step.purpose
-        if is_impaired and (is_held_back or any(action.resumes or action.settles_fencing for action in actions)):
-            return Purpose.RESTORE
-        if has_node_down and any(action.verb is Verb.START_NODE for action in actions):
-            return Purpose.REJOIN
-        return step.purpose
-
-    return finding._replace(steps=tuple(step.with_purpose(purpose_of(step)) for step in finding.steps))

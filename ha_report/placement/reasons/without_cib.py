@@ -1,6 +1,6 @@
 """Derives the scheduler's reasons from a pasted status and configuration, when there is no complete CIB."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.cib_tree import Element
@@ -20,6 +20,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.history.hidden_resources import hidden_resources
+from ha_report.history.last_state import is_node_up
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.cib.elements import ImplicitElement
 from ha_report.placement.cib.rules import RuleInput, is_met
@@ -27,6 +28,7 @@ from ha_report.placement.cib.values import INFINITY, score_of
 from ha_report.placement.reasons.conditions import condition_reasons
 from ha_report.placement.reasons.reason import Reason, ban_reason, health_reason
 
+PLAIN_SETTINGS = ("node-standby", "node-maintenance", "left-by-move")  # kinds of reasons that are meant to be undone
 _EXPRESSION = lazy_compile(
     r"\b(?P<test>not_defined|defined)\s+(?P<name>[#\w.-]+)|(?P<attribute>[#\w.-]+)\s+(?P<operation>lte|gte|lt|gt|eq|ne)\s+"
     r"(?:(?P<type>integer|number|string|version)[: ]\s*)?'?(?P<value>[\w.-]+)"
@@ -55,6 +57,24 @@ def reasons_without_cib(data: ClusterData, name: str) -> list[Reason]:
     away = [node for node in data.nodes if node.name not in up]
     states = [Reason("node-away", node_state_sentence(node), node=node.name) for node in away]
     return [*reasons, *states] if reasons and len(reasons) == len(up) else []
+
+
+def obstacles_without_cib(data: ClusterData, names: Sequence[str]) -> dict[str, list[Reason]]:
+    """Return for each node that is up all that is on record against running resources there."""
+    obstacles = {}
+    for node in data.nodes if names else ():
+        if is_node_up(data, node.name) and "ping" not in node.roles:
+            reasons = (reason for name in names for reason in _reasons_on_node(data, name, node.name))
+            obstacles[node.name] = [*_node_state_reasons(node), *dict.fromkeys(reasons)]
+    return obstacles
+
+
+def _node_state_reasons(node: NodeState) -> Iterator[Reason]:
+    if node.is_in_standby:
+        kind = "node-standby-after-failure" if "on-fail" in node.lowercase_state else "node-standby"
+        yield Reason(kind, node_state_sentence(node), node=node.name)
+    if node.is_in_maintenance:
+        yield Reason("node-maintenance", node_state_sentence(node), node=node.name)
 
 
 def _reasons_on_node(data: ClusterData, name: str, node: str) -> Iterator[Reason]:

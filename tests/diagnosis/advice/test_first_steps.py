@@ -110,5 +110,5 @@ def test_the_end_of_a_ban_is_offered_unless_the_start_failed_there_too(tmp_path,
     states = [state(node, ONLINE, failed, **count) for node in failed_on]
     bundle(tmp_path, cib(constraints=ban("node02", name="cli-ban-app-on-node02"), states=states))
     steps = " ".join(step for finding in diagnosed(tmp_path) for step in finding.workaround)
-    assert ("Remove the ban from node02" in steps) is is_offered
+    assert ("stay off node02, lift that ban" in steps) is is_offered
     assert ("--clear" in steps) is is_offered

@@ -1,0 +1,104 @@
+"""Says which findings keep a service down, which explain others, and whether another node would escape them."""
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import OcfRc
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
+from ha_report.copies.replicated import replicated_resources
+from ha_report.evidence.troubles.from_failures import trouble_of_failure
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.specifics import Operation
+from ha_report.history.operations.folded_failures import failures_at
+from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.incidents.claim_subjects import affected_resources, explained_failures
+from ha_report.incidents.present_state import present_state
+from ha_report.plan.procedures import clean_ups_of, distinct, repairs_of, resumes, without_searches
+from ha_report.results.finding import Finding, Topic
+from ha_report.results.step import StepKind
+
+_DATA_AGENTS = lazy_compile(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
+    r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
+    re.IGNORECASE,
+)
+
+
+def resources_held_by(data: ClusterData, finding: Finding) -> set[str]:
+    """Return the resources whose return needs the steps of a finding."""
+    if is_obstacle(finding):
+        return {*finding.claim.outages, *affected_resources(data, finding)}
+    return set(finding.claim.outages) if finding.basis.names_cause else set()
+
+
+def is_obstacle(finding: Finding) -> bool:
+    """Say whether a finding lasts, and its steps bring something back.  A mere notice of a setting is no obstacle."""
+    claim = finding.claim
+    is_notice = claim.topic is Topic.HELD_BACK and finding.severity != "error"
+    if claim.over_us is not None or (is_notice and not claim.outages):
+        return False
+    return finding.restores_service
+
+
+def with_same_clean_ups(causes: Sequence[Finding], findings: Iterable[Finding]) -> list[Finding]:
+    """Add the other lasting troubles that end with a clean-up of these causes: their repairs must precede it."""
+    clean_ups = {action for finding in causes for action in clean_ups_of(finding)}
+    lasting = (each for each in findings if each.claim.over_us is None)
+    return distinct([*causes, *(each for each in lasting if not clean_ups.isdisjoint(clean_ups_of(each)))])
+
+
+def with_shared_causes(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Let a failure of unknown cause rely on the finding that explains its resource, or what now keeps it down."""
+    known = [each for each in findings if each.basis.names_cause]
+    explained = {each.resource for each in known if each.claim.failures}
+    kept_down = {name for each in known if not _is_failed_monitor(data, each) for name in each.claim.outages}
+    for finding in findings:
+        is_overtaken = finding.resource in kept_down and _is_failed_monitor(data, finding)
+        if finding.basis.names_cause or not (is_overtaken or finding.resource in explained):
+            yield finding
+        elif is_overtaken and _needs_only_clean_up(data, finding):
+            steps = (step for step in finding.steps if step.actions or step.kind is StepKind.CAUTION)
+            yield finding._replace(steps=tuple(steps))
+        else:
+            yield without_searches(finding)
+
+
+def _is_failed_monitor(data: ClusterData, finding: Finding) -> bool:
+    return {fact_with_id(data, each).operation for each in finding.claim.failures} == {Operation.MONITOR}
+
+
+def _needs_only_clean_up(data: ClusterData, finding: Finding) -> bool:
+    """A step by hand may protect a copy of data, or prepare a command."""
+    only_resumes = all(resumes(step) for step in repairs_of(finding) if step.actions)
+    return only_resumes and finding.resource not in replicated_resources(data)
+
+
+def spares_node(data: ClusterData, finding: Finding, node: str) -> bool:
+    """Say whether a finding's failures have left a resource stopped, and free to start on this node."""
+    failures = explained_failures(data, finding)
+    if not failures or node in finding.claim.repair.faulty_nodes:
+        return False
+    first = failures[0]
+    if first.operation in ("demote", "promote") or first.rc == OcfRc.NOT_CONFIGURED:  # which counts for all nodes
+        return False
+    return present_state(data).location(first.resource).nowhere and not _has_failed_on(data, first.resource, node)
+
+
+def _has_failed_on(data: ClusterData, resource: str, node: str) -> bool:
+    for failure in failures_at(data, resource, node):
+        would_recur = failure.operation != "monitor" and trouble_of_failure(data, failure).lasts
+        if would_recur or not is_cleaned_up(data, failure):
+            return True
+    return False
+
+
+def damaged_data_warnings(data: ClusterData, bypassed: Collection[Finding]) -> list[str]:
+    """Return a warning for each failed resource that may hold data, since damage follows it to another node."""
+    return [
+        Phrase("Start {resource} on another node only if its data is intact.", resource=failure.resource)
+        for finding in bypassed
+        for failure in explained_failures(data, finding)[:1]
+        if present_state(data).location(failure.resource).nowhere
+        if failure.agent_type is None or _DATA_AGENTS.search(failure.agent_type)
+    ]

@@ -1,0 +1,19 @@
+"""What is left to do about changes that no node has any more.  While one may have them, the plan saves its copy."""
+
+from collections.abc import Iterable, Iterator
+
+from ha_report.common.translation import Phrase
+from ha_report.copies.data_warnings import DataRisk, DataWarning
+from ha_report.results.step import Purpose, Step
+
+
+def steps_after_losses(warnings: Iterable[DataWarning]) -> Iterator[Step]:
+    """Yield a step for each such loss."""
+    for warning in warnings:
+        if warning.kind is DataRisk.LOST_WRITES and not warning.nodes:
+            sentence = Phrase(
+                "Keep the existing backups of {resource}. Have the owner of the data check which changes are missing,"
+                " and enter them again.",
+                resource=warning.resource,
+            )
+            yield Step(sentence, purpose=Purpose.PROTECT)

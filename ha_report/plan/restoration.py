@@ -1,0 +1,115 @@
+"""Chooses a way for each service that is down.  Each way begins where those before it end."""
+
+from collections.abc import Hashable, Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.phrases import listed
+from ha_report.incidents.client_services import ClientService, service_of
+from ha_report.knowledge.actions import Action
+from ha_report.placement.rehearsal.settled_cluster import SettledCluster
+from ha_report.plan.lasting_causes import is_obstacle, resources_held_by, with_same_clean_ups
+from ha_report.plan.obstacles import Removals
+from ha_report.plan.outcomes import interrupted_resources
+from ha_report.plan.procedures import cause_key, key_of
+from ha_report.plan.starting_state import certain_state
+from ha_report.plan.ways import Way, WayFinder
+from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, Step
+
+_MAX_SEARCHES = 10  # for proven ways, and again for others; all further services share one
+
+
+class Restoration:
+    """The steps that bring services back, and what they achieve."""
+
+    def __init__(self, data: ClusterData, removals: Removals, findings: Sequence[Finding]) -> None:
+        """`findings` are those of the answer."""
+        self._data, self._removals, self._findings = data, removals, findings
+        self._held = {key_of(each): resources_held_by(data, each) for each in findings}
+        self._state: SettledCluster | None = None
+        self.steps: list[Step] = []
+        self.restored: set[str] = set()  # resources
+        self.repaired: dict[Hashable, Finding] = {}
+
+    def restore(self, services: Sequence[ClientService]) -> None:
+        """Take the ways that a rehearsal proves, and then the best that there are for the other services."""
+        self._state = certain_state(self._data) if services else None
+        self._take_proven_ways(services)
+        waiting = [each for each in services if not self.restored.issuperset(each.resources)]
+        # Such as a broken fence device: the files do not show which service waits for it, so it comes first.
+        general = [] if self.restored else self._obstacles_apart_from(waiting)
+        for group in self._by_shared_causes(waiting) or [[]]:
+            if way := self._finder(group, general).best_unproven():
+                self._take(way, group)
+            general = []
+
+    def _take_proven_ways(self, services: Sequence[ClientService]) -> None:
+        if (state := self._state) is None:
+            return
+        waiting = [service for service in services if not _is_up(state, service)]
+        for _ in range(_MAX_SEARCHES):
+            if not waiting:
+                break
+            service, *waiting = waiting
+            way = self._finder([service]).best_proven()
+            if way and way.end:
+                self._take(way, [service, *(other for other in waiting if _is_up(way.end, other))])
+                waiting = [each for each in (*waiting, *self._displaced(state, way.end)) if not _is_up(way.end, each)]
+                state = way.end
+
+    def _finder(self, services: Sequence[ClientService], general: Sequence[Finding] = ()) -> WayFinder:
+        wanted = self._cause_keys(services) | set(map(key_of, general))
+        unrepaired = [each for each in self._findings if key_of(each) not in self.repaired]
+        causes = with_same_clean_ups([each for each in unrepaired if key_of(each) in wanted], unrepaired)
+        return WayFinder(self._data, self._removals, self._state, _resources_of(services), causes)
+
+    def _take(self, way: Way, services: Sequence[ClientService]) -> None:
+        subject, resources = listed(service.name for service in services) or None, _resources_of(services)
+        self.steps += (
+            replace(step, purpose=Purpose.RESTORE, subject=subject, restores=resources) for step in way.steps
+        )
+        self.restored.update(resources)
+        self.repaired |= {key_of(each): each for each in way.findings}
+        self._state = way.end
+
+    def _displaced(self, before: SettledCluster, after: SettledCluster) -> Iterator[ClientService]:
+        stopped = (name for name in interrupted_resources(self._data, before, after) if not after.serves(name))
+        services = dict.fromkeys(filter(None, (service_of(self._data, name) for name in stopped)))
+        return (each._replace(resources=tuple(filter(before.serves, each.resources))) for each in services)
+
+    def _cause_keys(self, services: Iterable[ClientService]) -> set[Hashable]:
+        resources = set(_resources_of(services))
+        return {key for key, held in self._held.items() if not held.isdisjoint(resources)} - self.repaired.keys()
+
+    def _obstacles_apart_from(self, services: Iterable[ClientService]) -> list[Finding]:
+        keys = self._cause_keys(services)
+        return [each for each in self._findings if is_obstacle(each) and key_of(each) not in keys]
+
+    def _by_shared_causes(self, services: Iterable[ClientService]) -> list[list[ClientService]]:
+        """Group the services that share a cause or a spare node, and leave out those without a known cause."""
+        causes = {key_of(each): cause_key(each) for each in self._findings}
+        groups: list[tuple[set[Hashable], list[ClientService]]] = []
+        for service in services:
+            if own := {causes[key] for key in self._cause_keys([service])}:
+                own.update(self._openings_for(service) if len(groups) < _MAX_SEARCHES else ())
+                sharing = [group for group in groups if not own.isdisjoint(group[0])]
+                if not sharing and len(groups) < _MAX_SEARCHES:
+                    groups.append((set(), []))
+                shared, members = (sharing or groups)[-1]
+                shared.update(own)
+                members.append(service)
+        return [members for _, members in groups]
+
+    def _openings_for(self, service: ClientService) -> list[Action]:
+        """Return the actions of a way around the causes.  A rehearsal would itself show what else they bring back."""
+        way = None if self._state else self._finder([service]).best_unproven()
+        return [action for step in way.steps for action in step.actions] if way and not way.findings else []
+
+
+def _resources_of(services: Iterable[ClientService]) -> tuple[str, ...]:
+    return tuple(name for service in services for name in service.resources)
+
+
+def _is_up(state: SettledCluster, service: ClientService) -> bool:
+    return all(map(state.serves, service.resources))
