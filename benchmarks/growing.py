@@ -40,6 +40,10 @@ WITHOUT_FENCING = (  # or else the scheduler would start nothing, as there is no
     '<crm_config><cluster_property_set id="options">'
     '<nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>'
 )
+STICKINESS = (
+    '<rsc_defaults><meta_attributes id="defaults">'
+    '<nvpair id="stickiness" name="resource-stickiness" value="100"/></meta_attributes></rsc_defaults>'
+)
 SOS_FOLDERS = ("proc/{}/net", "sys/devices/system/cpu/cpu{}", "etc/profile.d/{}", "sos_commands/hardware/{}")
 
 
@@ -177,7 +181,7 @@ class Cluster:
     def cib(self):
         """Return the CIB as it is now."""
         nodes = [*enumerate(self.logs, 1)]
-        options = WITHOUT_FENCING if self.unstartable else "<crm_config/>"
+        options, defaults = (WITHOUT_FENCING, STICKINESS) if self.unstartable else ("<crm_config/>", "")
         return "\n".join(
             [
                 f'<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="5" num_updates="{self.transition}"',
@@ -186,7 +190,7 @@ class Cluster:
                 "</nodes><resources>",
                 *(f'<primitive id="{name}" class="ocf" provider="heartbeat" type="{self.agent}"><operations>'
                   f'<op id="{name}-monitor" name="monitor" interval="10s"/></operations></primitive>' for name in self.places),
-                "</resources><constraints/></configuration><status>",
+                f"</resources><constraints/>{defaults}</configuration><status>",
                 *(f'<node_state id="{number}" uname="{node}" in_ccm="true" crmd="online" join="member" expected="member">'
                   f'{self._fail_counts(number)}<lrm id="{number}"><lrm_resources>{self._history(node)}</lrm_resources></lrm></node_state>' for number, node in nodes),
                 "</status></cib>\n",
@@ -244,6 +248,8 @@ def make(kind, number, folder):
         cluster = Cluster(folder, nodes=32, resources=number)
         cluster.fail_everywhere(10)
         cluster.write(later=timedelta(0))  # the CIB gives all results its own time
+        for copy in sorted(folder.glob("*/cib.xml"))[1:]:  # reading them would outweigh the plan
+            copy.unlink()
         return
     if kind == "nodes":
         cluster = Cluster(folder, nodes=number, resources=3 * number)

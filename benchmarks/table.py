@@ -129,7 +129,7 @@ def growth(table: Table) -> None:
 def plans(table: Table) -> None:
     """A large cluster in which ten services cannot start anywhere, so that each needs a rehearsed way."""
     resources = max(table.scaled(400), 10)
-    costs = table.measure(table.shown(table.bundle("resources", resources) / "node01"), 3)
+    costs = table.measure(table.shown(table.bundle("resources", resources)), 3)
     table.row(f"ten failed services among {resources} resources on 32 nodes, `show`", "2 × 9e9783c3", costs)
 
 

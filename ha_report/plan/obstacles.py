@@ -101,7 +101,7 @@ class Removals:
             if is_new or not (is_by_design(reason) or self.needs_hands(reason)):
                 yield Removal(Procedure(resuming=(removal,)), Doubt.COMMANDS if is_new else Doubt.AGAINST_DESIGN)
         elif setting := self._of_setting(reason):
-            yield setting._replace(doubt=Doubt.DISABLED_NODE) if _disables_node(state, reason) else setting
+            yield setting
 
     def of_records(self, reasons: Iterable[Reason]) -> list[Removal] | None:
         """Return the removals of a node's obstacles where no rehearsal can check them; None if one would be a guess.
@@ -126,7 +126,10 @@ class Removals:
 
     def _of_setting(self, reason: Reason) -> Removal | None:
         steps = () if self.needs_hands(reason) else self._remedies(reason)
-        return Removal(Procedure(resuming=steps), _DOUBT_BY_KIND.get(reason.kind, Doubt.NONE)) if steps else None
+        enables = any(action.name == "target-role" for step in steps for action in step.actions)
+        enables_node = enables and reason.kind in ("guest-offline", "remote-offline")
+        doubt = Doubt.DISABLED_NODE if enables_node else _DOUBT_BY_KIND.get(reason.kind, Doubt.NONE)
+        return Removal(Procedure(resuming=steps), doubt) if steps else None
 
     def is_advised(self, step: Step) -> bool:
         """Say whether the diagnosis points to what a step changes."""
@@ -217,11 +220,6 @@ class Removals:
         needed = without_searches(finding) if finding.claim.failures else finding  # they do not keep the node out
         procedure = joined([procedure_for([needed], self._findings), divided(self._remedies(reason))])
         return Removal(procedure, Doubt.BY_HAND if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE, (finding,))
-
-
-def _disables_node(state: SettledCluster, reason: Reason) -> bool:
-    resource = state.cluster.resource(reason.resource) if reason.kind == "disabled" else None
-    return resource is not None and any(part.is_connection or part.launched for part in resource.walk())
 
 
 def _doubt_of(steps: Steps) -> Doubt:

@@ -178,7 +178,9 @@ class WayFinder:
         if not properties_of(self._data):  # without the configuration, any one node may be closed to the service
             return False
         known = _actions_of(removal for openings in self._openings.values() for removal in openings or ())
-        return all(step.actions and known.issuperset(step.actions) for step in cause.steps)
+        local = _actions_of(self._openings[node] or ())
+        concerns_node = any(local.intersection(step.actions) for step in cause.steps)
+        return concerns_node and all(step.actions and known.issuperset(step.actions) for step in cause.steps)
 
     def _removals_from(self, state: SettledCluster, node: str, limit: Doubt = Doubt.AGAINST_DESIGN) -> list[Removal]:
         """Remove one obstacle after another, as each may uncover the next."""
