@@ -89,6 +89,7 @@ class WayFinder:
             return None
         repair = self._removals.of_causes(self._causes)
         nodes = [node for node in self._nearest if all(self._is_current(name, node) for name in self._resources)]
+        ways: Iterable[Way | None]
         if self._start:
             ways = (self._partial_way(repair, node) for node in nodes)
         else:
