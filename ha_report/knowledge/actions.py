@@ -58,6 +58,7 @@ class Verb(Enum):
     BAN = "ban"  # resource, node
     CLEAR_BANS = "clear bans"  # resource, node
     REMOVE_CONSTRAINT = "remove constraint"  # name
+    SET_CONSTRAINT_NODE = "set constraint node"  # name: of a location constraint; node
     ADD_ORDER = "add order"  # resource starts after name; value: "start" or "promote"
     ADD_COLOCATION = "add colocation"  # resource runs with name; value: "Promoted" for that role
     MOVE_IN_GROUP = "move in group"  # resource comes before name
@@ -94,6 +95,7 @@ _RELEASING_VERBS = (
     Verb.GRANT_TICKET,
     Verb.REMOVE_CONSTRAINT,
     Verb.RESTART,
+    Verb.SET_CONSTRAINT_NODE,
     Verb.SITE_COMMAND,
 )
 _SETTING_VERBS = (Verb.SET_META, Verb.SET_PARAMETER)  # such as failure-timeout, or AUTOMATED_REGISTER
@@ -123,7 +125,8 @@ class Action(NamedTuple):
     def releases(self) -> bool:
         """Whether it can end with the cluster starting an instance that it has held back."""
         sets_option = self.verb in _SETTING_VERBS or self.name in _RELEASING_PROPERTIES
-        return self.resumes or self.verb in _RELEASING_VERBS or (sets_option and not self.stops)
+        meets_rule = self.verb is Verb.SET_NODE_ATTRIBUTE and self.name not in ("standby", "maintenance")
+        return self.resumes or meets_rule or self.verb in _RELEASING_VERBS or (sets_option and not self.stops)
 
     @property
     def stops(self) -> bool:

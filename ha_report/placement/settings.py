@@ -14,8 +14,9 @@ from ha_report.placement.cib.elements import IndexedCib, add_settings, child, ch
 from ha_report.placement.cib.rules import RuleInput
 from ha_report.placement.cib.values import pair_of
 from ha_report.placement.cluster_model import ClusterModel
-from ha_report.placement.model import Resource, with_ancestors
+from ha_report.placement.model import Resource, ResourceKind, with_ancestors
 
+NODE_FIELDS = {"rsc_location": "node", "expression": "value"}  # in which these name a node
 _META = "meta_attributes"
 _INSTANCE = "instance_attributes"
 # These are ended where they are set.  Any other inherited value is overridden, which leaves other resources alone.
@@ -53,6 +54,17 @@ def meta_attribute_owner(resource: Resource, name: str) -> str:
         return meta_attribute_owner(resource.launcher, name)  # the connection to a guest copies it from there
     sharing = [each for each in with_ancestors(resource) if pair is not None and pair_of(each.meta.get(name)) is pair]
     return (sharing[-1] if sharing else resource).element.attrib["id"]
+
+
+def owners_of_value(resource: Resource, name: str) -> list[str]:
+    """Return the owner of a meta attribute, after the clone or bundle around it if that has the same value.
+
+    Managing an instance of a clone that is still unmanaged leaves the scheduler with an invalid transition.
+    """
+    value = resource.meta.get(name, "").lower()
+    around = (each for each in reversed(with_ancestors(resource)) if each.kind >= ResourceKind.CLONE)
+    alike = (each for each in (*around, resource) if each.meta.get(name, "").lower() == value)
+    return [*dict.fromkeys(meta_attribute_owner(each, name) for each in alike)]
 
 
 def pair_change(cluster: ClusterModel, action: Action) -> PairChange | None:
@@ -106,6 +118,16 @@ def node_values(cluster: ClusterModel, action: Action) -> tuple[str | None, str 
     nodes, status = cluster.document.section("configuration", "nodes"), cluster.document.section("status")
     transient = child(_of_node(status, "node_state", action.node), "transient_attributes")
     return _value_in(cluster, _of_node(nodes, "node", action.node), action), _value_in(cluster, transient, action)
+
+
+def node_naming_element(cluster: ClusterModel, constraint: str | None) -> Element | None:
+    """Return a location constraint if it names its node itself, or else the only expression that does."""
+    element = cluster.document.find("rsc_location", constraint)
+    if element is None or "node" in element.attrib:
+        return element
+    expressions = (each for rule in children(element, "rule") for each in children(rule, "expression"))
+    naming = [each for each in expressions if each.attrib.get("attribute") == "#uname" and "id" in each.attrib]
+    return naming[0] if len(naming) == 1 else None
 
 
 def _holders(cluster: ClusterModel, action: Action) -> Iterator[tuple[Element, Origin | None]]:

@@ -96,6 +96,8 @@ class Removals:
             yield self._of_failures(state, reason)
         elif reason.kind == "node-offline":
             yield self._of_absence(reason)
+        elif relabelling := self._relabelling(reason):
+            yield Removal(Procedure(resuming=relabelling), Doubt.AGAINST_DESIGN)
         elif removal := constraint_removal(self._data, reason):
             is_new = any(step.actions == removal.actions for step in self._undoing)
             if is_new or not (is_by_design(reason) or self.needs_hands(reason)):
@@ -130,6 +132,16 @@ class Removals:
         enables_node = enables and reason.kind in ("guest-offline", "remote-offline")
         doubt = Doubt.DISABLED_NODE if enables_node else _DOUBT_BY_KIND.get(reason.kind, Doubt.NONE)
         return Removal(Procedure(resuming=steps), doubt) if steps else None
+
+    def _relabelling(self, reason: Reason) -> Steps:
+        """Return the step that gives a node the attribute that a rule expects, unless that rule is to be undone."""
+        is_undone = any(action.name == reason.element for step in self._undoing for action in step.actions)
+        if is_undone or not any(cause.wanted for cause in reason.because):
+            return ()
+        setting = {(Verb.SET_NODE_ATTRIBUTE, cause.name) for cause in reason.because}
+        return tuple(
+            step for step in self._remedies(reason) if setting & {(each.verb, each.name) for each in step.actions}
+        )
 
     def is_advised(self, step: Step) -> bool:
         """Say whether the diagnosis points to what a step changes."""

@@ -45,7 +45,7 @@ def test_a_carriage_return_in_the_proof_is_drawn_as_an_escape(case):
 
 @each_case(["busy_night/13-cron-file-in-way"])
 def test_nothing_is_called_missing_where_a_file_is_in_the_way(case):
-    assert "5 (not installed)" in case.report.headline.finding.cause
+    assert "in place of its link" in case.report.headline.finding.cause
     assert "missing" not in case.report.headline.finding.cause
 
 

@@ -55,7 +55,6 @@ from ha_report.diagnosis.advice.nodes import (
     copy_corosync_files,
     delete_attribute,
     grant_ticket,
-    install_package,
     lost_node_steps,
     node_command,
     remove_node_entry,
@@ -73,6 +72,7 @@ from ha_report.diagnosis.advice.nodes import (
     watch_operations,
 )
 from ha_report.diagnosis.advice.operations import add_monitor, move_monitor, set_timeout
+from ha_report.diagnosis.advice.packages_and_files import install_package, install_program, move_aside
 from ha_report.diagnosis.advice.repair_by_hand import (
     force_drbd_primary,
     keep_newest_data,

@@ -9,6 +9,7 @@ from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, token_timeout, token_timeout_at
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, journal, start_cluster, system
+from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import BrokenLink
@@ -27,7 +28,7 @@ def unexplained_reset_steps(data: ClusterData, end: BootEnd) -> Iterator[Step]:
     """Yield the steps for a machine that went down without logging why, or whose last lines are missing."""
     node = end.boot.node
     if end.how is ShutdownKind.UNKNOWN:
-        yield from previous_boot_steps(data, node, end.time_us)
+        yield _previous_boot_search(data, node, end.time_us)
         return
     yield Step(
         Phrase(
@@ -40,27 +41,29 @@ def unexplained_reset_steps(data: ClusterData, end: BootEnd) -> Iterator[Step]:
 
 
 def previous_boot_steps(data: ClusterData, node: str, time_us: int) -> Iterator[Step]:
-    """Yield the steps to read what a machine logged before it went down."""
-    yield Step.search(
+    """Yield the steps to read what a machine logged before it went down, unless the files have that."""
+    if not has_log(data, node, time_us, *SYSTEM_LOGS):
+        yield _previous_boot_search(data, node, time_us)
+
+
+def _previous_boot_search(data: ClusterData, node: str, time_us: int) -> Step:
+    return Step.search(
         Phrase("Find out what happened to {node}: power, hardware, kernel, hypervisor or network:", node=node),
         system.BOOT_HISTORY.on(node),
         journal(data, time_us).on(node),
     )
 
 
+def corosync_stop_steps(data: ClusterData, node: str | None, time_us: int | None) -> Iterator[Step]:
+    """Yield the step to read the system log for a clean stop of corosync, unless the files have that log."""
+    if not has_log(data, node, time_us, *SYSTEM_LOGS):
+        sentence = Phrase("Find out who or what stopped corosync on {node|the node}:", node=node)
+        yield Step.search(sentence, journal(data, time_us).on(node))
+
+
 def stall_steps(data: ClusterData, node: str, seconds: float | None, time_us: int | None = None) -> Iterator[Step]:
     """Yield the steps to find out why a machine froze, and to make the cluster tolerate such pauses."""
-    commands: list[Command] = [system.UPTIME, cluster_daemons.KERNEL_MESSAGES]
-    if time_us and has_booted_since(data, node, time_us):
-        commands = [journal(data, time_us)]
-    yield Step.search(
-        Phrase(
-            "Find out why {node} was frozen: check its load, its kernel messages, and what the hypervisor did with it at"
-            " that time:",
-            node=node,
-        ),
-        *(command.on(node) for command in commands),
-    )
+    yield _stall_search(data, node, time_us)
     timeout = token_timeout(data, node)
     if timeout and seconds and seconds * SECOND_MS < timeout.length_ms and not token_timeout_at(data, node, time_us):
         return  # it has been raised since
@@ -78,6 +81,26 @@ def stall_steps(data: ClusterData, node: str, seconds: float | None, time_us: in
             file="corosync.conf" if timeout.is_token else "ha.cf",
         )
     ).with_purpose(Purpose.PREVENT)
+
+
+def _stall_search(data: ClusterData, node: str, time_us: int | None) -> Step:
+    if has_log(data, node, time_us, *SYSTEM_LOGS):
+        sentence = Phrase(
+            "If {node} is a virtual machine, check whether its hypervisor paused, migrated or starved it then.",
+            node=node,
+        )
+        return Step(sentence, kind=StepKind.SEARCH)
+    commands: list[Command] = [system.UPTIME, cluster_daemons.KERNEL_MESSAGES]
+    if time_us and has_booted_since(data, node, time_us):
+        commands = [journal(data, time_us)]
+    return Step.search(
+        Phrase(
+            "Find out why {node} was frozen: check its load, its kernel messages, and what the hypervisor did with it at"
+            " that time:",
+            node=node,
+        ),
+        *(command.on(node) for command in commands),
+    )
 
 
 def rejoin(data: ClusterData, node: str, left_us: int | None = None) -> Iterator[Step]:

@@ -1,4 +1,4 @@
-"""Commands that add constraints.  A constraint on a promotable clone is for its promoted instance.
+"""Commands that add or change constraints.  A constraint on a promotable clone is for its promoted instance.
 
 Constraints name the clone of a resource: pcs refuses a resource that is inside one.
 
@@ -9,10 +9,14 @@ from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, is_promotable
+from ha_report.cluster.model.configuration import Constraint
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice.shell_syntax import PCS_WITH_PROMOTED_ROLE, for_each_shell
+from ha_report.diagnosis.advice.exact_settings import cibadmin_text
+from ha_report.diagnosis.advice.shell_syntax import PCS_WITH_PROMOTED_ROLE, cluster_command, for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version
 from ha_report.knowledge.actions import Action, Verb
+from ha_report.placement.cib_at_time import latest_cib
+from ha_report.placement.settings import NODE_FIELDS, node_naming_element
 from ha_report.results.command import Command
 
 
@@ -65,3 +69,15 @@ def move_in_group(data: ClusterData, group: str, resource: str, before: str) -> 
         f"{modgroup} remove {member} && {modgroup} add {member} before {quote(before)}",
         f"pcs resource group add {quote(group)} {member} --before {quote(before)}",
     )
+
+
+def set_constraint_node(data: ClusterData, constraint: Constraint, node: str) -> tuple[Command, ...]:
+    """Return the command that corrects the node of a location constraint; none if the element's id is not known."""
+    cib = latest_cib(data)
+    if cib and (element := node_naming_element(cib.cluster, constraint.id)):
+        text = cibadmin_text("modify", element.tag, id=element.attrib["id"], **{NODE_FIELDS[element.tag]: node})
+    elif constraint.id and "rule" not in constraint.text.lower() and "#uname" not in constraint.text:
+        text = cibadmin_text("modify", "rsc_location", id=constraint.id, node=node)
+    else:
+        return ()
+    return (cluster_command(text, Action(Verb.SET_CONSTRAINT_NODE, node=node, name=constraint.id)),)

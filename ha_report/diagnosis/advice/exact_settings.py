@@ -40,11 +40,17 @@ def where_it_is_set(data: ClusterData, *usual: Command) -> tuple[Command, ...]:
     return command, *(replace(exact, text=_meta_command(name, "target-role", None)) for name in members)
 
 
+def cibadmin_text(operation: str, tag: str, **values: str) -> str:
+    """Return the command that modifies or deletes the element with a tag and an id."""
+    attributes = " ".join(f'{name}="{text.translate(ATTRIBUTE_ESCAPES)}"' for name, text in values.items())
+    return f"cibadmin --{operation} --xml-text {quote(f'<{tag} {attributes}/>')}"
+
+
 def _pair_command(change: PairChange) -> str:
-    values = {"id": change.pair.attrib["id"], "name": change.pair.attrib["name"], "value": change.value}
-    attributes = (f'{name}="{text.translate(ATTRIBUTE_ESCAPES)}"' for name, text in values.items() if text is not None)
-    element = f"<nvpair {' '.join(attributes)}/>"
-    return f"cibadmin {'--delete' if change.value is None else '--modify'} --xml-text {quote(element)}"
+    names = {key: change.pair.attrib[key] for key in ("id", "name")}
+    if change.value is None:
+        return cibadmin_text("delete", "nvpair", **names)
+    return cibadmin_text("modify", "nvpair", **names, value=change.value)
 
 
 def _meta_command(resource: str, name: str, value: str | None) -> str:

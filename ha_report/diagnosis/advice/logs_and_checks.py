@@ -130,7 +130,9 @@ def diagnostic_steps(
 def unread_log_steps(data: ClusterData, resource: str, node: str | None, time_us: int | None) -> Iterator[Step]:
     """Yield the step to read a service's own log, unless it has none or the files include it."""
     has_daemon = agent_type(agent_of(data, resource)) not in _AGENTS_WITHOUT_DAEMON
-    if has_daemon and not has_service_log(data, resource, node, time_us):
+    is_unit = (agent_of(data, resource) or "").startswith("systemd:")
+    has_journal = is_unit and has_log(data, node, time_us, "/journal.log")
+    if has_daemon and not (has_journal or has_service_log(data, resource, node, time_us)):
         yield own_log_step(resource, node, time_us)
 
 

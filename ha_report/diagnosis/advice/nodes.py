@@ -17,14 +17,13 @@ from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_template import blanks_of, template_of
 from ha_report.diagnosis.advice.exact_settings import where_it_is_set
-from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking, repairs
+from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import (
     has_pacemaker,
     has_systemd,
     is_heartbeat,
     is_pacemaker_1_0,
-    package_manager,
     package_version,
     shells,
 )
@@ -132,6 +131,14 @@ def grant_ticket(data: ClusterData, ticket: str) -> Iterator[Step]:
     )
     has_booth = any(agent_type(row.agent) == "booth-site" for row in configured_resources(data))
     yield with_booth if has_booth else with_booth.or_else(by_hand)
+
+
+def set_attribute(data: ClusterData, node: str, name: str, value: str) -> tuple[Command, ...]:
+    """Return the command that sets a permanent attribute of a node."""
+    text = f"crm_attribute --node {quote(node)} --name {quote(name)} --update {quote(value)}"
+    return where_it_is_set(
+        data, cluster_command(text, Action(Verb.SET_NODE_ATTRIBUTE, node=node, name=name, value=value))
+    )
 
 
 def delete_attribute(data: ClusterData, node: str, name: str) -> Command:
@@ -324,12 +331,3 @@ def _has_votequorum(data: ClusterData) -> bool:
     version = package_version(data, "corosync")
     is_legacy_stack = is_pacemaker_1_0(data) or is_heartbeat(data) or not has_pacemaker(data, 1, 1, 8)
     return not is_legacy_stack and (not version or version >= (2,))
-
-
-def install_package(data: ClusterData, package: str, *, again: bool = False) -> tuple[Command, ...]:
-    """Return the command that installs a package; one for each package manager if the distribution is not known."""
-    commands = {"apt": repairs.INSTALL_DEB, "yum": repairs.INSTALL_YUM, "zypper": repairs.INSTALL_ZYPPER}
-    if again:
-        commands = {"apt": repairs.REINSTALL_DEB, "yum": repairs.REINSTALL_YUM, "zypper": repairs.REINSTALL_ZYPPER}
-    manager = package_manager(data)
-    return tuple(command.fill(package=package) for name, command in commands.items() if manager in (name, None))

@@ -12,7 +12,7 @@ from ha_report.diagnosis.advice.resources import manage, set_default, set_meta
 from ha_report.incidents.present_state import present_state
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.cib_at_time import latest_cib
-from ha_report.placement.settings import meta_attribute_owner, resource_named
+from ha_report.placement.settings import owners_of_value, resource_named
 from ha_report.results.command import Command
 
 
@@ -59,11 +59,11 @@ def _resource_holds(data: ClusterData, resource: str) -> Iterator[Hold]:
         yield from _holds_without_cib(data, resource)
         return
     if scheduled.meta.get("maintenance", "").lower() in TRUE:
-        owner = meta_attribute_owner(scheduled, "maintenance")
-        yield Hold(Phrase("{name} is in maintenance", name=owner), set_meta(data, owner, "maintenance", "false"))
+        for owner in owners_of_value(scheduled, "maintenance"):
+            yield Hold(Phrase("{name} is in maintenance", name=owner), set_meta(data, owner, "maintenance", "false"))
     if scheduled.meta.get("is-managed", "").lower() in FALSE:
-        owner = meta_attribute_owner(scheduled, "is-managed")
-        yield Hold(Phrase("{name} is not managed", name=owner), manage(data, owner))
+        for owner in owners_of_value(scheduled, "is-managed"):
+            yield Hold(Phrase("{name} is not managed", name=owner), manage(data, owner))
 
 
 def _holds_without_cib(data: ClusterData, resource: str) -> Iterator[Hold]:

@@ -7,7 +7,6 @@ from dataclasses import replace
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence, has_name
-from ha_report.cluster.nodes.service_config_differences import key_of
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.translation import Phrase
@@ -15,13 +14,17 @@ from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.cause import Cause, CauseKind, ProgramMessage
 from ha_report.diagnosis.causes.log_searches import without_searches_of_read_logs
-from ha_report.diagnosis.causes.row_values import placeholder_values, processes_using_path
+from ha_report.diagnosis.causes.row_values import (
+    nodes_with_faulty_file,
+    placeholder_values,
+    processes_using_path,
+    with_faulty_line,
+)
 from ha_report.diagnosis.messages.program_messages import lines_of, messages_of
 from ha_report.diagnosis.messages.quotations import locate_message
 from ha_report.diagnosis.messages.service_endings import EndedBy, ended_on_full_file_system, service_end
 from ha_report.diagnosis.probes.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.probes.row_tests import TESTS
-from ha_report.diagnosis.probes.service_config import service_lines
 from ha_report.diagnosis.symptom_match import (
     MAX_SEARCHED_LENGTH,
     FoundSymptom,
@@ -137,7 +140,7 @@ def _plain_row(
         verify=_checks(data, symptom, inquiry.named),
         symptom=symptom,
         key=(symptom.id, fill_sentence(symptom.title, match.groups)),
-        also_on=tuple(cluster_nodes(data)) if affects_all_nodes else (),
+        also_on=tuple(cluster_nodes(data) if affects_all_nodes else nodes_with_faulty_file(inquiry)),
         longer_timeout_may_help=trouble.timed_out and symptom.longer_timeout_may_help and not match.is_from_service,
         restates=symptom.restates,
     )
@@ -327,17 +330,10 @@ def _remedy(inquiry: Inquiry, steps: Sequence[RowStep]) -> Steps:
         return (is_stopped and _queries_service(entry)) or (has_system_log and _reads_system_log(entry))
 
     steps = without_searches_of_read_logs(inquiry, steps)
-    useful = tuple(expand_steps(data, steps, _with_setting_file(inquiry), is_useless))
+    useful = tuple(expand_steps(data, steps, with_faulty_line(inquiry), is_useless))
     if is_stopped and not any(commands_in(useful)):
         return *expand_steps(data, _READ_LOG, inquiry.named), *useful
     return useful
-
-
-def _with_setting_file(inquiry: Inquiry) -> Mapping[str, str]:
-    """Add the file that has the setting which a message rejects, if only one of the service's files has it."""
-    name = inquiry.named.get("setting", "").partition("=")[0].lstrip("-")
-    paths = {line.path for line in service_lines(inquiry) if key_of(line) == name} if name else set()
-    return {**inquiry.named, "setting_file": paths.pop()} if len(paths) == 1 else inquiry.named
 
 
 def _queries_service(step: RowCommand) -> bool:

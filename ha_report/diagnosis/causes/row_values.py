@@ -4,14 +4,19 @@ import re
 from collections.abc import Mapping
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import agent_of, agent_type
+from ha_report.cluster.config.lookups import agent_of, agent_type, known_nodes
 from ha_report.cluster.model.configuration import OpenFile
+from ha_report.cluster.nodes.service_config_differences import key_of
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
-from ha_report.common.translation import Phrase
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase, words_in
 from ha_report.copies.agent_tables import TABLES
 from ha_report.diagnosis.advice.database_clients import with_client_values
 from ha_report.diagnosis.advice.real_paths import real_paths
+from ha_report.diagnosis.probes.identical_files import nodes_with_same_file
+from ha_report.diagnosis.probes.inquiry import Inquiry
+from ha_report.diagnosis.probes.service_config import service_lines
 from ha_report.diagnosis.symptom_match import (
     FoundSymptom,
     fill_sentence,
@@ -83,3 +88,36 @@ def processes_using_path(
     if not symptom.in_use:
         return []
     return path_users(data, trouble.resource, trouble.node, str(fill_sentence(symptom.in_use, names)))
+
+
+def with_faulty_line(inquiry: Inquiry) -> Mapping[str, str]:
+    """Add the line that a message rejects, and the other nodes whose file is the same."""
+    named = dict(inquiry.named)
+    path, number = _faulty_position(inquiry)
+    if path:
+        named["faulty_line"] = Phrase("line {line} of {path}", line=number, path=path) if number else path
+    failed = words_in([named["nodes"]]) if isinstance(named.get("nodes"), Phrase) else [inquiry.node]
+    others = nodes_with_faulty_file(inquiry)
+    if others and set(failed) <= set(known_nodes(inquiry.data)):  # a long list ends with a count
+        named["nodes"] = listed([*failed, *others])
+    return named
+
+
+def nodes_with_faulty_file(inquiry: Inquiry) -> list[str]:
+    """Return the other nodes that have the very file which a message rejects."""
+    path, _ = _faulty_position(inquiry)
+    return nodes_with_same_file(inquiry, [path]) if path else []
+
+
+def _faulty_position(inquiry: Inquiry) -> tuple[str | None, str | int | None]:
+    """Return the file and line that a message names, or else the only one with the setting that it rejects."""
+    named = inquiry.named
+    if "config" in named and "line" in named:
+        return named["config"], named["line"]
+    if "link" in named and named["link"] == named.get("file"):
+        return named["link"], None
+    name = named.get("setting", "").partition("=")[0].lstrip("-")
+    lines = [line for line in service_lines(inquiry) if key_of(line) == name] if name else []
+    if len({line.path for line in lines}) != 1:
+        return None, None
+    return lines[0].path, lines[0].number if len(lines) == 1 else None

@@ -5,8 +5,7 @@ from itertools import chain, islice
 from operator import itemgetter
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import configurations, known_nodes, parents_of
-from ha_report.cluster.config.typos import similar_names
+from ha_report.cluster.config.lookups import parents_of
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import base_name, has_name
 from ha_report.common.message_clarity import Clarity
@@ -22,6 +21,7 @@ from ha_report.diagnosis.findings.from_cause import also_relevant
 from ha_report.diagnosis.findings.last_changes import with_changes
 from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
 from ha_report.diagnosis.messages.deciding_line import leads_of
+from ha_report.diagnosis.reason_chain.corrections import misspelt_preferences
 from ha_report.diagnosis.rule_definition import Rule, with_shown_confidence
 from ha_report.evidence.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.facts.all_facts import fact_with_id
@@ -35,7 +35,6 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
 from ha_report.logs.lines.message_form import is_mentioned
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.results.step import Step
 from ha_report.wording.statements import describe_start
 
 _NETWORK_TOPICS = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
@@ -232,23 +231,16 @@ def with_misspelt_node(data: ClusterData, finding: Finding) -> Finding:
         return finding
     names = {name for name in (finding.resource, *finding.claim.resources) if name}
     names |= {parent.id for name in names for parent in parents_of(data, name)}
-    configuration = next(configurations(data), None)
-    if not configuration:
+    typo = next(misspelt_preferences(data, names), None)
+    if typo is None:
         return finding
-    for constraint in configuration.constraints:
-        is_preference = constraint.kind == "location" and not (constraint.score or "-").startswith("-")
-        # A misspelt ban keeps nothing down.  A misspelt preference does, in a cluster that is not symmetric.
-        is_own_preference = is_preference and not names.isdisjoint(constraint.resources)
-        if not is_own_preference or constraint.node is None:
-            continue
-        if len(similar := similar_names(constraint.node, known_nodes(data))) == 1:
-            words = {"constraint": constraint.id or constraint.text, "name": constraint.node, "node": similar[0]}
-            sentence = Phrase(
-                "The constraint {constraint} names {name}, which is not a node of this cluster: most likely a typo for"
-                " {node}.",
-                **words,
-            )
-            part = Part(Aspect.CAUSE, sentence, quotes(data, [constraint.source]))
-            step = Step(Phrase("In the constraint {constraint}, replace {name} with {node}.", **words))
-            return finding._replace(parts=(part, *finding.parts), steps=(step, *finding.steps))
-    return finding
+    constraint = typo.constraint
+    sentence = Phrase(
+        "The constraint {constraint} names {name}, which is not a node of this cluster: most likely a typo for {node}.",
+        constraint=constraint.id or constraint.text,
+        name=constraint.node,
+        node=typo.node,
+    )
+    part = Part(Aspect.CAUSE, sentence, quotes(data, [constraint.source]))
+    others = (step for step in finding.steps if step.sentence != typo.step.sentence)
+    return finding._replace(parts=(part, *finding.parts), steps=(typo.step, *others))

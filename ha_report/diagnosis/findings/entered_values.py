@@ -5,8 +5,10 @@ from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.config.typos import similar_names
 from ha_report.cluster.model.changes import ADDED, RESOURCE, SETTING, Change
 from ha_report.cluster.model.core import has_name
+from ha_report.cluster.nodes.node_network import last_networks
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import delete_parameter, set_parameter
@@ -139,4 +141,22 @@ def _step_to_correct(data: ClusterData, resource: str, name: str, value: str) ->
         name=name,
         value=value,
     )
+    if _BLANKS.get(name) == "ADDRESS" and (meant := _nearest_address(data, value)):
+        sentence = Phrase(
+            "{resource} was just added, so {name}={value} may be a typo for {meant}, in the nodes' network."
+            " If so, correct {name}:",
+            meant=meant,
+            **sentence.words,
+        )
     return Step.run(sentence, *set_parameter(data, resource, name, Blank(_BLANKS.get(name, "VALUE"))))
+
+
+def _nearest_address(data: ClusterData, address: str) -> str | None:
+    """Return the only IPv4 address in a network of the nodes that is one keystroke away.  It may be in use."""
+    networks = last_networks(data)
+    if any(network.in_segment(address) for network in networks):
+        return None
+    host = address.rpartition(".")[2]
+    neighbours = {f"{row.address.rpartition('.')[0]}.{host}" for network in networks for row in network.addresses}
+    similar = [each for each in similar_names(address, neighbours) if any(own.in_segment(each) for own in networks)]
+    return similar[0] if len(similar) == 1 else None

@@ -1,6 +1,7 @@
 """Builds the steps of a finding from the decision on its trouble."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from itertools import takewhile
 from typing import NamedTuple
 
@@ -19,6 +20,8 @@ from ha_report.diagnosis.advice.agent_tracing import trace_steps
 from ha_report.diagnosis.advice.logs_and_checks import has_log, own_log_step
 from ha_report.diagnosis.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.shared_fixes import for_nodes, merged_steps
+from ha_report.diagnosis.probes.identical_files import nodes_with_same_file
+from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.diagnosis.symptom_match import classify_message, subjects_of
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.validity.node_facts import has_changed_since, is_fresh
@@ -155,8 +158,19 @@ def _justified(steps: Steps, basis: Basis) -> Steps:
     """Return the steps that a basis justifies.  Without a cause, they end before the first one that changes anything on a node."""
     if basis.names_cause or not any(map(_changes_machine, steps)):
         return steps
+    steps = tuple(map(_without_optional_changes, steps))
+    if not any(map(_changes_machine, steps)):
+        return steps
     # A stop only prepares that change, and nothing would start the resource again.
     return tuple(takewhile(lambda step: not (_changes_machine(step) or _interrupts(step)), steps))
+
+
+def _without_optional_changes(step: Step) -> Step:
+    """Keep only the sentence of a step that does not need its commands, such as "Install curl"."""
+    is_optional = not step.needs_commands and all(
+        each.changes_machine and each.effect == "changes" for each in step.commands
+    )
+    return replace(step, commands=()) if is_optional else step
 
 
 def _fact_steps(fact: Cause) -> Steps:
@@ -191,13 +205,15 @@ def _program_advice_steps(decision: Decision) -> Steps:
 
 def _correction_steps(data: ClusterData, trouble: Trouble, reason: ProgramMessage, peers: Sequence[Decision]) -> Steps:
     """Return the step that corrects what a message reports.  Without it, a start would only fail again."""
-    node = listed(peer.trouble.node for peer in peers if peer.trouble.node) or trouble.node or Phrase("the node")
     subjects = subjects_of(classify_message(reason.words))
     files = [path for path in subjects if path.startswith("/") and not (is_log_path(path) or is_program_path(path))]
     if not is_fresh(data, trouble):
         files = [path for path in files if has_changed_since(data, trouble, path) is False]
     if not files and (trouble.operation != "start" or trouble.lasts is False):
         return ()
+    failed = [peer.trouble.node for peer in peers if peer.trouble.node] or [*filter(None, [trouble.node])]
+    alike = nodes_with_same_file(Inquiry(data, trouble, trouble.node or ""), files)
+    node = listed(dict.fromkeys([*failed, *alike])) or Phrase("the node")
     sentence = Phrase(
         'On {node}, correct the error that came with the failure of {resource|the service}: "{words}".',
         node=node,

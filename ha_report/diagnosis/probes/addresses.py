@@ -5,9 +5,17 @@ from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
-from ha_report.cluster.config.lookups import configurations, members_in, multi_node_resources, parents_of, resource_of
+from ha_report.cluster.config.lookups import (
+    configurations,
+    configured_resources,
+    members_in,
+    multi_node_resources,
+    parents_of,
+    resource_of,
+)
 from ha_report.cluster.model.configuration import ConfiguredResource, Route
 from ha_report.cluster.model.core import has_name
+from ha_report.cluster.model.node_system import ConfigLine
 from ha_report.cluster.nodes.access_results import need_tests_on
 from ha_report.cluster.nodes.node_lookups import host_entry
 from ha_report.cluster.nodes.node_network import Ip, NodeNetwork, ip_of, network_at, route_to, routes_to_others
@@ -17,7 +25,12 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import constraints_of, networking, repairs
 from ha_report.diagnosis.advice.constraints import move_in_group, start_after
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
-from ha_report.diagnosis.probes.service_config import config_line_parts, service_lines
+from ha_report.diagnosis.probes.service_config import (
+    config_line_parts,
+    line_number_text,
+    service_lines,
+    step_to_replace_value,
+)
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, weakest
 from ha_report.logs.lines.named_things import Error, Message
@@ -121,10 +134,24 @@ def probe_address(inquiry: Inquiry, ip: Ip) -> ProbeResult:
         parts = [inquiry.fact(fact)]
         if line := next((line for line in service_lines(inquiry) if has_name(line.text, str(ip))), None):
             parts += config_line_parts(inquiry, line)
+            step = _step_to_correct_address(inquiry, line, ip)
         return broken(Fault(POSSIBLE, str(ip), title, parts=tuple(parts), fix=(step,)))
     fact = Phrase("{address} is the address of {owner}, which was not running on {node}.", owner=owner.id, **words)
     fix = (_step_to_start_after(data, inquiry.resource, owner.id),)
     return broken(Fault(POSSIBLE, str(ip), title, parts=(inquiry.fact(fact, owner.source),), fix=fix))
+
+
+def _step_to_correct_address(inquiry: Inquiry, line: ConfigLine, old: Ip) -> Step:
+    """Return the step for a line with an address that nobody has.  The service's only cluster address replaces it."""
+    earlier = (
+        each for each in configured_resources(inquiry.data) if "ip" in each.parameters and _precedes(inquiry, each)
+    )
+    addresses = {str(ip) for each in earlier if (ip := ip_of(each.parameters["ip"])) and ip.version == old.version}
+    is_used = any(has_name(other.text, each) for other in service_lines(inquiry) for each in addresses)
+    if len(addresses) == 1 and not is_used:
+        return step_to_replace_value(inquiry, line, str(old), addresses.pop())
+    words = {"address": str(old), "line": line_number_text(line), "path": line.path, "node": inquiry.node}
+    return Step(Phrase("Correct {address} in line {line} of {path} on {node}.", **words))
 
 
 def _step_to_start_after(data: ClusterData, resource: str, owner: str) -> Step:
@@ -150,6 +177,11 @@ def _starts_first(inquiry: Inquiry, owner: ConfiguredResource) -> bool:
         runs = (run for run in run_intervals_of(inquiry.data, owner.id) if run.node == inquiry.node)
         if any(run.begin_us < period.begin_us <= (run.end_us or period.begin_us) for run in runs):
             return True
+    return _precedes(inquiry, owner)
+
+
+def _precedes(inquiry: Inquiry, owner: ConfiguredResource) -> bool:
+    """Say whether the cluster starts a resource before the service, on the same node."""
     return all(is_linked(inquiry.data, kind, inquiry.resource, owner.id) for kind in ("order", "colocation"))
 
 

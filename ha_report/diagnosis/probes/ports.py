@@ -20,7 +20,7 @@ from ha_report.diagnosis.advice import networking, system
 from ha_report.diagnosis.advice.constraints import add_order
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
-from ha_report.diagnosis.probes.service_config import config_line_parts, service_lines
+from ha_report.diagnosis.probes.service_config import config_line_parts, line_number_text, service_lines
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.incidents.present_state import present_state
@@ -251,7 +251,8 @@ def _wrong_bind_address_fault(inquiry: Inquiry, host: str, address: str, listene
     line = next((line for file in files for line in file.lines if has_name(line.text, bound)), None)
     step = Step(
         Phrase(
-            "Make {server} listen on {address} in its configuration on {node}. Restart it through the cluster only if it runs there.",
+            "Make {server} listen on {address} in {place|its configuration} on {node}. Restart it through the cluster only if it runs there.",
+            place=line and Phrase("line {line} of {path}", line=line_number_text(line), path=line.path),
             **words,
         )
     )

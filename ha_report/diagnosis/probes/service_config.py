@@ -16,6 +16,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.probes.file_repairs import commands_to_replace_value, is_cured_by_copy, step_to_replace_file
+from ha_report.diagnosis.probes.identical_files import has_file_that_failed
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.symptom_match import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
 from ha_report.evidence.validity.node_facts import may_be_rewritten
@@ -45,12 +46,11 @@ def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what is wrong with the lines of the service's configuration."""
     lines = service_lines(inquiry)
     yield from _peer_difference_faults(inquiry, {line.path for line in lines})
-    if inquiry.node == inquiry.trouble.node:
-        for message in inquiry.messages:
-            if Error.DENIED not in message.errors and not message.programs:
-                yield from (
-                    _rejected_line_fault(inquiry, message, *position) for position in _positions(message, lines)
-                )
+    for message in inquiry.messages:
+        if Error.DENIED not in message.errors and not message.programs:
+            for path, number in _positions(message, lines):
+                if has_file_that_failed(inquiry, path):
+                    yield _rejected_line_fault(inquiry, message, path, number)
     yield _mentioned_lines_fault(inquiry, lines)
 
 
@@ -125,12 +125,13 @@ def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
                 "{path} still names {old}, but {name} of {other} was changed to {new}", path=stale[0].path, **words
             )
             parts = tuple(part for line in stale for part in config_line_parts(inquiry, line))
-            fix = (_step_to_replace_value(inquiry, line, old, change.after) for line in stale)
+            fix = (step_to_replace_value(inquiry, line, old, change.after) for line in stale)
             is_named = any(has_name(message.words, old) for message in inquiry.messages)
             yield Fault(CERTAIN if is_named else LIKELY, old, title, parts, tuple(fix))
 
 
-def _step_to_replace_value(inquiry: Inquiry, line: ConfigLine, old: str, new: str) -> Step:
+def step_to_replace_value(inquiry: Inquiry, line: ConfigLine, old: str, new: str) -> Step:
+    """Return the step that changes a value in a line, with its command if that can hit nothing else."""
     words = {"old": old, "new": new, "node": inquiry.node, **_line_placeholders(line)}
     sentence = Phrase("Replace {old} with {new} in line {line} of {path} on {node}.", **words)
     return Step(sentence, commands_to_replace_value(line, old, new)).by_default_on(inquiry.node)

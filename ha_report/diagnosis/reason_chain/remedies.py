@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import DRBD_CONSTRAINT_PREFIX, MOVE_CONSTRAINT_PREFIXES
-from ha_report.cluster.config.lookups import resource_of
+from ha_report.cluster.config.lookups import resource_and_parents, resource_of
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.nodes.fence_devices import listed_hosts
 from ha_report.common.phrases import listed
@@ -31,12 +31,15 @@ from ha_report.diagnosis.advice import (
     show_utilization,
     start,
     start_cluster,
-    watch_attributes,
 )
 from ha_report.diagnosis.causes.probed_causes import start_obstacles
+from ha_report.diagnosis.reason_chain.corrections import attribute_step, misspelt_preferences
 from ha_report.history.last_state import cluster_nodes
+from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
+from ha_report.placement.cib_at_time import latest_cib
 from ha_report.placement.reasons.reason import Reason, links_of
+from ha_report.placement.settings import owners_of_value, resource_named
 from ha_report.results.command import Blank, Command
 from ha_report.results.step import Step, Steps
 
@@ -84,6 +87,13 @@ def _bans_device_from_target(data: ClusterData, reason: Reason) -> bool:
 
 def _resource(reason: Reason) -> str:
     return reason.resource or Blank("RESOURCE")
+
+
+def _owners(data: ClusterData, reason: Reason, name: str) -> list[str]:
+    """Return the resources on which the meta attribute behind a reason must be changed."""
+    cib = latest_cib(data)
+    resource = resource_named(cib.cluster, reason.resource) if cib else None
+    return owners_of_value(resource, name) if resource and name in resource.meta else [_resource(reason)]
 
 
 def _node(reason: Reason) -> str:
@@ -170,6 +180,10 @@ def _clone_max_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
 
 
 def _opt_in_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
+    stopped = {each.id for name in present_state(data).unintended_outages for each in resource_and_parents(data, name)}
+    if typos := [each.step for each in misspelt_preferences(data, stopped) if reason.node in (None, each.node)]:
+        yield from typos
+        return
     if reason.because:
         constraint = Phrase(
             "Correct the rule of {constraints|the location constraint}, so that it allows the stopped resources on a node.",
@@ -190,7 +204,7 @@ def _shutdown_lock_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
 
 
 def _allow_promotion_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
-    sentence = Phrase("Find out why this was set. If the data is current, let the cluster promote an instance:")
+    sentence = Phrase("If the data is current, let the cluster promote an instance:")
     yield Step.run(sentence, *set_meta(data, _resource(reason), "target-role", "Started"))
 
 
@@ -207,13 +221,6 @@ def _promotion_ban_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
         yield from _clear_move_steps(data, reason)
     else:
         yield from _constraint_steps(data, reason)
-
-
-def _node_attribute_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
-    sentence = Phrase(
-        "Give {name} the value that the rule expects, on a node that is ready. Check the values:", name=reason.name
-    )
-    yield Step.run(sentence, watch_attributes(data))
 
 
 def _order_loop_steps(data: ClusterData, _reason: Reason) -> Iterable[Step]:
@@ -233,7 +240,7 @@ def _end_node_maintenance_steps(data: ClusterData, reason: Reason) -> Iterable[S
 
 def _enable_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
     sentence = Phrase("Unless {resource} must stay stopped, enable it:", resource=_resource(reason))
-    yield Step.run(sentence, *start(data, _resource(reason)))
+    yield Step.run(sentence, *(each for owner in _owners(data, reason, "target-role") for each in start(data, owner)))
 
 
 def _end_stop_all_steps(data: ClusterData, _reason: Reason) -> Iterable[Step]:
@@ -248,12 +255,13 @@ def _end_maintenance_mode_steps(data: ClusterData, _reason: Reason) -> Iterable[
 
 def _end_resource_maintenance_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
     sentence = Phrase("If the work on {resource} is done, end its maintenance:", resource=_resource(reason))
-    yield Step.run(sentence, *set_meta(data, _resource(reason), "maintenance", "false"))
+    owners = _owners(data, reason, "maintenance")
+    yield Step.run(sentence, *(each for owner in owners for each in set_meta(data, owner, "maintenance", "false")))
 
 
 def _manage_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
     sentence = Phrase("If the work on {resource} is done, let the cluster manage it again:", resource=_resource(reason))
-    yield Step.run(sentence, *manage(data, _resource(reason)))
+    yield Step.run(sentence, *(each for owner in _owners(data, reason, "is-managed") for each in manage(data, owner)))
 
 
 def _last_fencing_steps(data: ClusterData, _reason: Reason) -> Iterable[Step]:
@@ -277,7 +285,7 @@ _REMEDIES: dict[str, _Remedy] = {
     "ticket": lambda data, reason: grant_ticket(data, reason.name or ""),
     "no-quorum": _quorum_steps,
     "left-by-move": _clear_move_steps,
-    "node-attribute": _node_attribute_steps,
+    "node-attribute": lambda data, reason: [attribute_step(data, reason)],
     "location": _constraint_steps,
     "discovery": _constraint_steps,
     "anti-colocation": _constraint_steps,

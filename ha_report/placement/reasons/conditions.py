@@ -1,6 +1,7 @@
 """The conditions that decide a location rule on a node: the value of a node attribute, or the date."""
 
 from collections.abc import Iterator
+from itertools import islice
 
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.common.translation import Phrase
@@ -11,17 +12,44 @@ from ha_report.placement.reasons.reason import Reason
 from ha_report.results.step import Step
 
 _NODE_NAME_ATTRIBUTES = ("#uname", "#id")
+_SWITCHES = (("true", "false"), ("yes", "no"), ("on", "off"), ("1", "0"))
+_MAX_VALUES = 8  # that are tried: each evaluates the whole rule
 _BUILT_IN_ATTRIBUTES = ("#kind", "#is_dc", "#cluster-name", "#site-name")
 
 
 def condition_reasons(rule: Element, rule_input: RuleInput, node: str) -> Iterator[Reason]:
     """Yield the conditions that determine whether a rule is met on a node."""
+    for reason in _deciding_conditions(rule, rule_input, node):
+        is_settable = reason.kind == "node-attribute"
+        yield reason._replace(wanted=_wanted_value(rule, rule_input, str(reason.name))) if is_settable else reason
+
+
+def _wanted_value(rule: Element, rule_input: RuleInput, name: str) -> str | None:
+    """Return the first value from a rule's own text that alone would reverse its result."""
+    outcome = is_met(rule, rule_input)
+    for value in islice(_values_in(rule, name), _MAX_VALUES):
+        if is_met(rule, rule_input._replace(node_attributes={**rule_input.node_attributes, name: value})) != outcome:
+            return value
+    return None
+
+
+def _values_in(rule: Element, name: str) -> Iterator[str]:
+    """Yield the values that a rule compares an attribute with; of a switch, also the opposite."""
+    for condition in rule.children:
+        yield from _values_in(condition, name)
+        is_literal = condition.attrib.get("value-source", "literal") == "literal"
+        if is_literal and condition.attrib.get("attribute") == name and (value := condition.attrib.get("value")):
+            yield value
+            yield from (other for pair in _SWITCHES if value in pair for other in pair if other != value)
+
+
+def _deciding_conditions(rule: Element, rule_input: RuleInput, node: str) -> Iterator[Reason]:
     outcome = is_met(rule, rule_input)
     for condition in rule.children:
         if is_met(ImplicitElement("rule", {}, condition.line, [condition]), rule_input) != outcome:
             continue
         if condition.tag == "rule":
-            yield from condition_reasons(condition, rule_input, node)
+            yield from _deciding_conditions(condition, rule_input, node)
         elif condition.tag == "date_expression":
             yield _date_reason(condition, is_now=outcome)
         elif condition.tag == "expression" and condition.attrib.get("attribute") not in _NODE_NAME_ATTRIBUTES:

@@ -47,6 +47,7 @@ class Reason(NamedTuple):
     clause: str | None = None  # the same in fewer words, for the end of a headline
     steps: Steps = ()  # its remedy, which replaces those of the reasons that it causes
     proof: tuple[Evidence, ...] = ()  # the lines that `text` quotes; masking needs them
+    wanted: str | None = None  # a value of the attribute with which its rule would decide the other way
 
 
 class PlacementAnswer(NamedTuple):

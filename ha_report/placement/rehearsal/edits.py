@@ -15,7 +15,14 @@ from ha_report.placement.cib.resources import KINDS
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Role
-from ha_report.placement.settings import PairChange, overriding_members, pair_change, resource_named
+from ha_report.placement.settings import (
+    NODE_FIELDS,
+    PairChange,
+    node_naming_element,
+    overriding_members,
+    pair_change,
+    resource_named,
+)
 from ha_report.placement.what_if import (
     NO_LINE,
     ONLINE,
@@ -162,6 +169,16 @@ def _remove_constraint(root: Element, _cluster: ClusterModel, action: Action) ->
     return _without(root, _having(("rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"), "id", action.name))
 
 
+def _set_constraint_node(root: Element, cluster: ClusterModel, action: Action) -> Element | None:
+    element = node_naming_element(cluster, action.name)
+    if element is None:
+        return None
+    corrected = copy_with(element, None, **{NODE_FIELDS[element.tag]: str(action.node)})
+    if corrected.attrib == element.attrib:
+        return root
+    return _rewritten(root, lambda each: each is element, lambda _old: corrected)
+
+
 def _add_constraint(root: Element, _cluster: ClusterModel, action: Action) -> Element:
     resource, other = str(action.resource), str(action.name)
     if action.verb is Verb.ADD_ORDER:
@@ -279,6 +296,7 @@ _EDITS: dict[Verb, _Edit] = {
     Verb.GRANT_TICKET: _set_ticket,
     Verb.MOVE_IN_GROUP: _move_in_group,
     Verb.REMOVE_CONSTRAINT: _remove_constraint,
+    Verb.SET_CONSTRAINT_NODE: _set_constraint_node,
     Verb.SET_META: _set_meta,
     Verb.SET_NODE_ATTRIBUTE: _set_node_attribute,
     Verb.SET_PROPERTY: _set_property,

@@ -201,7 +201,7 @@ def _restarting_pairs(order: Order) -> Iterator[tuple[Resource, Resource]]:
     for first in _primitives(*order.first):
         is_instance = first.top.kind == ResourceKind.CLONE
         is_further_instance = is_instance and order.first_action == "start" and not first.active_on
-        if is_further_instance and order.then.kind != ResourceKind.CLONE and first.top.nodes(current=True):
+        if is_further_instance and order.then.kind < ResourceKind.CLONE and first.top.nodes(current=True):
             continue
         is_local = is_instance and is_true(order.then.meta.get("interleave"))
         for then in _primitives(order.then):

@@ -72,6 +72,8 @@ CALLS = {
     "set_failure_timeout": [("r_app",), ()],
     "grant_ticket": [("siteA",)],
     "installed_fence_agents": [()],
+    "install_program": [("nginx", "node01")],
+    "move_aside": [("/etc/cron.d/night jobs",), ("/var/lib/shop",)],
     "install_package": [("nginx",)],
     "journal": [(TIME_US,), (None,)],
     "keep_newest_data": [("r_st",)],

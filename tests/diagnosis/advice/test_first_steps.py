@@ -91,7 +91,7 @@ def test_nobody_is_sent_to_kernel_messages_that_the_files_have(tmp_path, has_ker
     kernel = "Nov 23 02:05:01 red kernel: audit: backlog limit exceeded\n"
     (tmp_path / "ha-log.txt").write_text(died + kernel * has_kernel_lines)
     steps = "\n".join(diagnosed(tmp_path)[0].remedy)
-    assert "what killed pacemaker-controld" in steps
+    assert ("what killed pacemaker-controld" in steps) != has_kernel_lines
     assert "core file" not in steps  # SIGKILL leaves none
     assert ("kernel" in steps) != has_kernel_lines
 

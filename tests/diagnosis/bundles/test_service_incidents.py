@@ -48,9 +48,18 @@ def test_the_first_finding_names_the_cause_and_its_first_step_acts_on_it(name):
     assert not [step for step in first.remedy if "| less" in step or "--validate" in step or "Fix the error" in step]
 
 
-@pytest.mark.parametrize(("name", "resource"), [("full-spool-hung-stop", "ledger"), ("earlier-one-is-over", "conf")])
-def test_a_failed_monitor_and_the_stop_that_followed_it_are_one_finding(name, resource):
-    [finding] = [each for each in findings(name) if each.resource == resource and each.severity == "error"]
+def test_a_file_in_the_way_of_a_monitor_and_a_stop_is_one_finding():
+    [finding] = [
+        each for each in findings("earlier-one-is-over") if each.resource == "conf" and each.severity == "error"
+    ]
+    assert (finding.symptom, len(finding.claim.failures)) == ("symlink-file-in-the-way", 2)
+    assert "conf is blocked on node01" in finding.cause
+
+
+def test_a_failed_monitor_and_the_stop_that_followed_it_are_one_finding():
+    [finding] = [
+        each for each in findings("full-spool-hung-stop") if each.resource == "ledger" and each.severity == "error"
+    ]
     assert "could not stop" in finding.title
     assert re.search(r"health check[^.]* on node01[^.]*, for the same reason", finding.cause)
 

@@ -11,10 +11,10 @@ pytestmark = pytest.mark.bulk
 WORDS = {
     "field/live/fence-device-stopped": ("node02 cannot be fenced: st_halab is disabled", "no fence device for it"),
     "field/live/fence-wrong-password": ("credentials of the fence device", "Change the constraint"),
-    "field/live/execd-killed": ("Find out what killed pacemaker-execd", "core file"),
+    "field/live/execd-killed": ("pacemaker-execd on node02 died with signal 9", "core file"),
     "field/live/slow-recovery": ("raise its timeout", "wrote to its own log"),
     "field/live/certificate-expired": ("certificate has expired", "SSL_get_servername"),
-    "field/live/nginx-bad-config": ("Correct /etc/nginx/sites-enabled/shop.conf", "--constraints"),
+    "field/live/nginx-bad-config": ("Correct line 3 of /etc/nginx/sites-enabled/shop.conf", "--constraints"),
     "field/live/opt-in-rule-ended": ("Correct the rule of l_shop_pilot", "Add a location constraint"),
     "field/live/promotable-without-scores": ("have it set a promotion score", "crm_mon -1rfA"),
     "field/services/kea-password-rotated": ("put its current password", "which matches the message"),

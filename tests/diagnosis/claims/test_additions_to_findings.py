@@ -26,7 +26,13 @@ def test_a_fence_race_needs_two_nodes_that_decide_to_fence_each_other(tmp_path, 
 @pytest.mark.parametrize(
     ("constraint", "remedy"),
     [
-        ("location prefer shop 100: alhpa", ("In the constraint prefer, replace alhpa with alpha.",)),
+        (
+            "location prefer shop 100: alhpa",
+            (
+                "In the constraint prefer, replace alhpa with alpha.",
+                """$ cibadmin --modify --xml-text '<rsc_location id="prefer" node="alpha"/>'""",
+            ),
+        ),
         ("location prefer shop 100: alpha", ()),
         ("location avoid shop -inf: alhpa", ()),
         ("location prefer other 100: alhpa", ()),

@@ -20,8 +20,17 @@ cat >/usr/sbin/apache2 <<'END'
 busybox httpd -f -p 127.0.0.1:80 -h /var/www -r /usr/sbin/apache2 </dev/null >/dev/null 2>&1 &
 echo $! >/run/apache2.pid
 END
-chmod 755 /usr/sbin/apache2
+printf '#!/bin/sh\n### BEGIN INIT INFO\n# Provides: apache2\n# Default-Start: 2\n# Default-Stop: 0\n### END INIT INFO\n' >/etc/init.d/apache2
+chmod 755 /usr/sbin/apache2 /etc/init.d/apache2
+update-rc.d apache2 defaults
 """
+
+
+def lack_apache(cluster: Cluster) -> None:
+    apt_get = f'#!/bin/sh -e\ntest "$*" = "install apache2"\n{INSTALL_APACHE}'
+    for node in cluster.nodes:
+        cluster.on(node, "cat >/usr/local/bin/apt-get; chmod 755 /usr/local/bin/apt-get", apt_get)
+    cluster.lab("fail", "not-installed")
 
 
 def connect_node02(cluster: Cluster) -> None:
@@ -58,7 +67,7 @@ SCENARIOS = (
     failure(
         "start-timeout", on_one_node("ls /run/resource-agents/Delay_*"), set_parameter("r_delay", "startdelay", "0")
     ),
-    failure("not-installed", on_one_node("busybox wget -Y off -qO- http://127.0.0.1/"), everywhere(INSTALL_APACHE)),
+    Scenario("halab-not-installed", TWO, lack_apache, on_one_node("busybox wget -Y off -qO- http://127.0.0.1/")),
     failure("standby"),
     failure("node-stop"),
     failure("node-kill", repair=switch_node02_on),

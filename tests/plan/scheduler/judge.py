@@ -23,10 +23,13 @@ def plan_for(cib):
         return document_without_events(full_report(data, findings_of(data)))["plan"]
 
 
-def flaws_of(outage, plan):
+def shells_of(plan):
     has_shells = any(command["shell"] for step in plan for command in step["commands"])
-    shells = ("crm", "pcs") if has_shells else ("pcs",)
-    return [f"{shell}: {flaw}" for shell in shells for flaw in flaws_with(outage, plan, shell)]
+    return ("crm", "pcs") if has_shells else ("pcs",)
+
+
+def flaws_of(outage, plan):
+    return [f"{shell}: {flaw}" for shell in shells_of(plan) for flaw in flaws_with(outage, plan, shell)]
 
 
 def flaws_with(outage, plan, shell):
@@ -100,7 +103,7 @@ def main(seeds, keep=None):
             outage = Outage(seed, folder)
             if flaws := flaws_of(outage, plan_for(outage.cluster.path)):
                 failed += 1
-                print(seed, sorted(outage.features), outage.obstacles, *flaws, sep="\n  ")
+                print(seed, sorted(outage.features), outage.obstacles, outage.forms, *flaws, sep="\n  ")
     print(f"{len(numbers) - failed} passed, {failed} failed")
     return bool(failed)
 

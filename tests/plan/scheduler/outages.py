@@ -4,6 +4,7 @@ import random
 from contextlib import suppress
 from xml.etree import ElementTree as ET
 
+from tests.plan.scheduler.settings import NODE_FORMS, RESOURCE_FORMS, Setting
 from tests.plan.scheduler.simulated_cluster import OFFLINE, ONLINE, Restless, SimulatedCluster
 
 PROMOTABLE = "store"
@@ -19,7 +20,7 @@ def primitive(name, agent="Dummy", inner=""):
 
 
 class Outage:
-    """`members` has the primitives of each group and clone, and `obstacles` says what was done."""
+    """`members` has the primitives of each group and clone, `obstacles` says what was done, and `forms` how."""
 
     def __init__(self, seed, folder):
         self.draw = random.Random(seed)
@@ -29,7 +30,7 @@ class Outage:
 
     def _draw_outage(self):
         """Return false if the constraints contradict each other."""
-        self.obstacles = []
+        self.obstacles, self.forms = [], {}
         with suppress(Restless):
             self._draw_cluster()
             if not self.down(self.cluster):
@@ -49,7 +50,7 @@ class Outage:
         names = draw.sample(["shop", "crm", "post", "wiki", "jobs"], draw.randint(2, 4))
         self.members = {f"g_{name}": [f"{name}_ip", f"{name}_app"] for name in names}
         self.groups = [*self.members]
-        features = ("clone", "promotable", "order", "together", "apart", "capacity", "ticket")
+        features = ("clone", "promotable", "order", "together", "apart", "capacity", "ticket", "bundle")
         self.features = {name for name in features if draw.random() < 0.3}
         if "together" in self.features:
             self.features.discard("apart")
@@ -92,6 +93,9 @@ class Outage:
         if "clone" in self.features:
             self.members["locks-clone"] = ["locks"]
             yield f'<clone id="locks-clone">{primitive("locks")}</clone>'
+        if "bundle" in self.features:
+            self.members["box"] = ["box-docker-0"]
+            yield '<bundle id="box"><docker image="box" replicas="1"/></bundle>'
         if "promotable" in self.features:
             self.members["store-clone"] = [PROMOTABLE]
             meta = pairs("store-clone", "meta_attributes", {"promotable": "true"})
@@ -102,12 +106,14 @@ class Outage:
             if self.draw.random() < 0.5:
                 yield f'<rsc_location id="{group}-home" rsc="{group}" node="{self.draw.choice(self.nodes)}" score="50"/>'
         first, then = self.draw.sample(self.groups, 2)
+        self.needed_groups = [first] if self.features & {"order", "together"} else []
         main, other = self.groups[0], self.groups[-1]
         by_feature = {
             "order": f'<rsc_order id="order" first="{first}" then="{then}"/>',
             "together": f'<rsc_colocation id="together" rsc="{then}" with-rsc="{first}" score="INFINITY"/>',
             "apart": f'<rsc_colocation id="apart" rsc="{main}" with-rsc="{other}" score="-INFINITY"/>',
             "ticket": f'<rsc_ticket id="needs-site" rsc="{main}" ticket="site" loss-policy="stop"/>',
+            "bundle": f'<rsc_order id="after-box" first="box" then="{other}"/>',
             "clone": f'<rsc_colocation id="with-locks" rsc="{first}" with-rsc="locks-clone" score="INFINITY"/>'
             f'<rsc_order id="after-locks" first="locks-clone" then="{first}"/>',
             "promotable": f'<rsc_colocation id="with-store" rsc="{first}" with-rsc="store-clone" score="INFINITY"'
@@ -126,16 +132,32 @@ class Outage:
             self.obstacles.append(f"{kind.__name__} {member} {node}")
             self.cluster.settle()
 
-    def set_meta(self, resource, name, value):
-        self.cluster.tool("crm_resource", "--resource", resource, "--meta", "-p", name, "-v", value)
+    def put(self, forms, setting):
+        """Make a setting in one of its forms, unless it has been made already."""
+        if setting in self.forms:
+            return False
+        form = self.draw.choice(forms)
+        form(self.cluster, setting)
+        self.forms[setting] = form.__name__
+        return True
+
+
+class TwoGroups(Outage):
+    """A cluster that has not started anything yet.  g_web starts after g_db."""
+
+    def _draw_outage(self):
+        self.nodes, self.features = ["elm", "fir"], set()
+        self.members = {"g_db": ["db_ip", "db_app"], "g_web": ["web_ip", "web_app"]}
+        self.groups = [*self.members]
+        self.cluster.path.write_text(self._cib())
+        return True
+
+    def _constraints(self):
+        yield '<rsc_order id="order" first="g_db" then="g_web"/>'
 
 
 def standby(outage, _top, _member, node):
-    if outage.draw.random() < 0.2:
-        outage.cluster.set_attribute(node, "standby", "on")
-    else:
-        outage.cluster.tool("crm_attribute", "--node", node, "--name", "standby", "--update", "on")
-    return True
+    return outage.put(NODE_FORMS, Setting(node, "standby", "on"))
 
 
 def ban(outage, top, member, node):
@@ -164,21 +186,34 @@ def failed_start(outage, _top, member, node):
 def node_maintenance(outage, _top, _member, node):
     if any(host == node for _, host in outage.cluster.places):
         return False
-    outage.cluster.tool("crm_attribute", "--node", node, "--name", "maintenance", "--update", "true")
-    return True
+    return outage.put(NODE_FORMS, Setting(node, "maintenance", "true"))
 
 
 def unmanaged(outage, top, _member, _node):
     if any(map(outage.cluster.nodes_of, outage.members[top])):
         return False
-    outage.set_meta(top, *outage.draw.choice([("is-managed", "false"), ("maintenance", "true")]))
-    return True
+    name, value = outage.draw.choice([("is-managed", "false"), ("maintenance", "true")])
+    return outage.put(RESOURCE_FORMS, Setting(top, name, value))
 
 
 def disabled_dependency(outage, top, _member, _node):
-    if top in outage.groups:
+    if top in outage.groups and top not in outage.needed_groups:
         return False
-    outage.set_meta(top, "target-role", "Stopped")
+    return outage.put(RESOURCE_FORMS, Setting(top, "target-role", "Stopped"))
+
+
+def left_unmanaged(outage, top, member, node):
+    """Stop a resource for some work, and forget to give it back to the cluster."""
+    with outage.cluster.edit() as cib:
+        for each in outage.nodes:
+            ET.SubElement(
+                cib.find(".//constraints"), "rsc_location", id=f"work-{each}", rsc=top, node=each, score="-INFINITY"
+            )
+    outage.cluster.settle()
+    unmanaged(outage, top, member, node)
+    with outage.cluster.edit() as cib:
+        constraints = cib.find(".//constraints")
+        constraints[:] = [each for each in constraints if not each.get("id").startswith("work-")]
     return True
 
 
@@ -205,4 +240,4 @@ def stopped_node(outage, _top, _member, node):
 
 
 KINDS = [standby, ban, failed_start, unmanaged, node_maintenance] * 2
-KINDS += [constraint, disabled_dependency, bad_health, lost_ticket, stopped_node]
+KINDS += [constraint, left_unmanaged, disabled_dependency, bad_health, lost_ticket, stopped_node]

@@ -5,26 +5,12 @@ import pytest
 from ha_report.diagnosis import advice
 from tests.plan.scheduler import settings
 from tests.plan.scheduler.judge import flaws_of, plan_for
-from tests.plan.scheduler.outages import Outage, pairs, primitive
+from tests.plan.scheduler.outages import TwoGroups, pairs, primitive
 from tests.plan.scheduler.settings import INSTANCE, META, NODE_FORMS, RESOURCE_FORMS, Setting, add_set
 from tests.support.cluster_data import data_of
 
 pytestmark = pytest.mark.commands
 META_SETTINGS = (("is-managed", "false"), ("target-role", "Stopped"), ("maintenance", "true"))
-
-
-class TwoGroups(Outage):
-    """A cluster that has not started anything yet.  g_web starts after g_db."""
-
-    def _draw_outage(self):
-        self.nodes, self.features = ["elm", "fir"], set()
-        self.members = {"g_db": ["db_ip", "db_app"], "g_web": ["web_ip", "web_app"]}
-        self.groups = [*self.members]
-        self.cluster.path.write_text(self._cib())
-        return True
-
-    def _constraints(self):
-        yield '<rsc_order id="order" first="g_db" then="g_web"/>'
 
 
 @pytest.fixture

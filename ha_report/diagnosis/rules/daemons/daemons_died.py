@@ -50,7 +50,7 @@ from ha_report.history.remaining_effects import rejoined_after_boot
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER_DAEMONS
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part
-from ha_report.results.step import Step, StepKind, Steps
+from ha_report.results.step import Step, Steps
 
 _EXECUTORS = ("pacemaker-execd", "lrmd")
 _NO_EXECUTOR_STATUSES = (
@@ -155,15 +155,8 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
 def _steps_after_kill(
     data: ClusterData, node: str | None, daemon: str, time_us: int | None, *, is_out_of_memory: bool
 ) -> Steps:
-    if is_out_of_memory:
-        return (Step(Phrase("Find out what used up the memory{where}.", where=""), kind=StepKind.SEARCH),)
-    if has_kernel_log(data, node, time_us):
-        return (
-            Step(
-                Phrase("Find out what killed {program}{where}: a person, or a watchdog.", program=daemon, where=""),
-                kind=StepKind.SEARCH,
-            ),
-        )
+    if is_out_of_memory or has_kernel_log(data, node, time_us):
+        return ()
     step = Phrase(
         "Find out what killed {program}{where}: a person, a watchdog, or the kernel because memory ran out:",
         program=daemon,

@@ -19,6 +19,7 @@ from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import start, watch
+from ha_report.diagnosis.advice.bundles import bundle_implying
 from ha_report.diagnosis.advice.unmanaged import manage_again
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
@@ -69,7 +70,7 @@ def _setting_from_status(data: ClusterData, name: str) -> ManualSetting | None:
     if states and line and _DISABLED.search(line[0].text):
         return _disabled_setting(data, name, line)
     is_unmanaged = any(state.managed is False for state in states) and not is_cluster_in_maintenance(data)
-    return _unmanaged_setting(data, name, line) if is_unmanaged else None
+    return _unmanaged_setting(data, bundle_implying(data, name) or name, line) if is_unmanaged else None
 
 
 def _disabled_setting(data: ClusterData, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:

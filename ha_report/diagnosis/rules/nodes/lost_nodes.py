@@ -19,8 +19,13 @@ from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.nodes.membership_changes import name_if_known
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import journal, lost_node_steps, status_check
-from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
+from ha_report.diagnosis.advice import lost_node_steps, status_check
+from ha_report.diagnosis.advice.absent_nodes import (
+    corosync_stop_steps,
+    previous_boot_steps,
+    rejoin,
+    unexplained_reset_steps,
+)
 from ha_report.diagnosis.advice.logs_and_checks import recorder_steps
 from ha_report.diagnosis.cause import WHO_STOPPED_IT, Cause, CauseKind
 from ha_report.diagnosis.causes.triggers.model import Loss, Trigger
@@ -332,10 +337,7 @@ def _steps_to_find_cause(data: ClusterData, episode: Episode) -> Iterator[Step]:
         yield from unexplained_reset_steps(data, episode.boot_end)
         yield from recorder_steps(data)
     elif orderly_leave(data, episode):
-        yield Step.search(
-            Phrase("Find out who or what stopped corosync on {node}:", node=episode.node),
-            journal(data, episode.departure.time_us).on(episode.node),
-        )
+        yield from corosync_stop_steps(data, episode.node, episode.departure.time_us)
     else:
         yield from previous_boot_steps(data, episode.node, episode.departure.time_us)
 

@@ -9,8 +9,8 @@ from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import journal, start_cluster, status_check
-from ha_report.diagnosis.advice.absent_nodes import rejoin
+from ha_report.diagnosis.advice import start_cluster, status_check
+from ha_report.diagnosis.advice.absent_nodes import corosync_stop_steps, rejoin
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
@@ -27,7 +27,7 @@ from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Finding
-from ha_report.results.step import Step, Steps
+from ha_report.results.step import Purpose, Step, Steps
 
 
 @rule("node-shutdown", until_node_returns=True, repeats=True)
@@ -68,10 +68,8 @@ def _corosync_stopped_first_finding(data: ClusterData, stop: Event, losses: list
     draft = Finding(
         evidence=quotes(data, [stop, *losses[:4]]),
         steps=(
-            Step.search(
-                Phrase("Always stop Pacemaker before corosync. Find out who or what stopped corosync:"),
-                journal(data, stop.time_us).on(stop.writer),
-            ),
+            *corosync_stop_steps(data, stop.writer, stop.time_us),
+            Step(Phrase("Always stop Pacemaker before corosync."), purpose=Purpose.PREVENT),
         ),
     )
     return decided_finding(data, trouble, draft, offer)

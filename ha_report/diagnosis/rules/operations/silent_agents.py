@@ -41,7 +41,7 @@ from ha_report.history.operations.model import Failure
 from ha_report.history.operations.run_events import logged_for_run, logged_with_result
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
-from ha_report.results.step import Step, StepKind, Steps
+from ha_report.results.step import Step, Steps
 from ha_report.wording.recorded_absences import CompleteRun, silent_agent_clause, silent_agent_sentence
 
 _OPERATIONS = ("start", "monitor", "reload", "reload-agent")  # other rules are for a stop or a promote
@@ -126,14 +126,7 @@ def _killed_agent_cause(data: ClusterData, failures: list[Failure], killed: Sequ
 
 def _steps_to_find_killer(data: ClusterData, failures: list[Failure], oom_kills: Sequence[Event]) -> Iterator[Step]:
     first, location = failures[0], on_nodes_phrase(failures)
-    if oom_kills:
-        yield Step(Phrase("Find out what used up the memory{where}.", where=location), kind=StepKind.SEARCH)
-    elif has_kernel_log(data, first.node, first.time_us):
-        yield Step(
-            Phrase("Find out what killed the agent{where}: a person, or a watchdog.", where=location),
-            kind=StepKind.SEARCH,
-        )
-    else:
+    if not (oom_kills or has_kernel_log(data, first.node, first.time_us)):
         yield Step.search(
             Phrase(
                 "Find out what killed the agent{where}: a person, a watchdog, or the kernel because memory ran out:",

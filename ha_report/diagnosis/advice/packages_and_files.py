@@ -1,0 +1,70 @@
+"""Commands that install a missing program, or move a file out of the way.
+
+Source: Debian Policy, "Managing the links" and "Running init scripts": a package starts its daemon.
+"""
+
+import posixpath
+from functools import cache
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.nodes.access_results import need_tests_on
+from ha_report.cluster.nodes.node_lookups import packages_of
+from ha_report.cluster.nodes.node_paths import is_below, is_system_directory
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice.fixed_commands import repairs, system, units
+from ha_report.diagnosis.advice.tools_and_versions import package_manager
+from ha_report.knowledge.toml_files import Table, read_data_file
+from ha_report.results.command import Command
+
+_PROGRAM_FOLDERS = ("/usr/sbin", "/usr/bin", "/sbin", "/bin")
+
+
+def install_package(data: ClusterData, package: str, *, again: bool = False) -> tuple[Command, ...]:
+    """Return the command that installs a package; one for each package manager if the distribution is not known."""
+    commands = {"apt": repairs.INSTALL_DEB, "yum": repairs.INSTALL_YUM, "zypper": repairs.INSTALL_ZYPPER}
+    if again:
+        commands = {"apt": repairs.REINSTALL_DEB, "yum": repairs.REINSTALL_YUM, "zypper": repairs.REINSTALL_ZYPPER}
+    manager = package_manager(data)
+    return tuple(command.fill(package=package) for name, command in commands.items() if manager in (name, None))
+
+
+def install_program(data: ClusterData, program: str, node: str) -> tuple[Command, ...]:
+    """Return the commands that install a program; none if its package is unknown, or the node has that already."""
+    manager = package_manager(data)
+    if manager is None:
+        return ()
+    folder, name = posixpath.split(program)
+    usual = _usual_packages().get(name, {}) if folder in ("", *_PROGRAM_FOLDERS) else {}
+    package = _package_on_any_node(data, program) or usual.get(manager)
+    if package is None or package in packages_of(data, node):
+        return ()
+    commands = install_package(data, package)
+    if manager != "apt" or "unit" not in usual:
+        return commands
+    unit = usual["unit"]
+    why = Phrase("The package starts {unit}, which only the cluster may run, so stop and disable it.", unit=unit)
+    return *commands, units.STOP_JOB.fill(unit=unit).with_warning(why), system.NOT_AT_BOOT.fill(unit=unit)
+
+
+def _package_on_any_node(data: ClusterData, program: str) -> str | None:
+    paths = [posixpath.join(folder, program) for folder in _PROGRAM_FOLDERS]  # an absolute one stays as it is
+    owners = (need_tests_on(data, node).package_of(path) for node in known_nodes(data) for path in paths)
+    return next(filter(None, owners), None)
+
+
+@cache
+def _usual_packages() -> Table:
+    return read_data_file("packages.toml")
+
+
+def move_aside(_data: ClusterData, path: str) -> tuple[Command, ...]:
+    """Return the command that frees a path and keeps what is there; none for a directory that the system shares.
+
+    Configuration leaves /etc, where a wildcard could still include it.  Data stays on its file system.
+    """
+    path = posixpath.normpath(path)
+    if not path.startswith("/") or is_system_directory(path):
+        return ()
+    target = f"/var/tmp/{posixpath.basename(path)}" if is_below(path, "/etc") else f"{path}.aside"  # noqa: S108 - on the node
+    return (repairs.MOVE_ASIDE.fill(path=path, target=target),)

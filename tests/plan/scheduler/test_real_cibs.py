@@ -1,0 +1,36 @@
+"""The tools accept the plans for the CIBs of Pacemaker's own tests, and its scheduler does what they promise."""
+
+import pytest
+
+from tests.plan.scheduler.judge import plan_for
+from tests.plan.scheduler.real_cibs import cibs_in, settled_cluster, verdict_on, verdicts_on
+
+pytestmark = [pytest.mark.commands, pytest.mark.sweeps]
+SHARES = 4  # so that several processes can work on them
+KNOWN_DIFFERENCES = {
+    # The container's definition has changed while it was unmanaged, so it restarts.  The rehearsal does not model that.
+    "bundle-probe-order-2": "silent",
+    "bundle-probe-order-3": "silent",
+    # The configuration is invalid on purpose, so crmsh commits no change at all.
+    "colocation-influence": "refused",
+    # Nothing is predicted while a node is joining.  A member of a stopped group runs out of order, and is stopped.
+    "probe-pending-node": "silent",
+}
+
+
+@pytest.mark.parametrize("share", range(SHARES))
+def test_the_plans_hold_but_for_the_known_differences(scheduler_cases, share):
+    cibs = dict(sorted(cibs_in(scheduler_cases).items())[share::SHARES])
+    verdicts = dict(verdicts_on(cibs))
+    flaws = {name: verdict for name, verdict in verdicts.items() if verdict != "ok"}
+    known = {name: kind for name, kind in KNOWN_DIFFERENCES.items() if name in cibs}
+    assert {name: flaw.partition(":")[0] for name, flaw in flaws.items()} == known, flaws
+    assert len(verdicts) >= 20
+
+
+def test_the_judge_notices_a_command_that_changes_nothing_or_is_refused(scheduler_cases, tmp_path):
+    cluster = settled_cluster(cibs_in(scheduler_cases)["group-unmanaged-stopped"], tmp_path)
+    step = plan_for(cluster.path)[0]
+    for text, kind in (("crm_resource --list", "stays"), ("crm_resource --locate --resource nothing", "refused")):
+        commands = [{**step["commands"][0], "command": text, "shell": None}]
+        assert verdict_on(cluster, [{**step, "commands": commands}]).startswith(kind)
