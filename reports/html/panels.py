@@ -66,7 +66,8 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
     """Return the panels, that of the headline first."""
     facts = {fact.id: fact for fact, _ in report.facts}
     entries = {entry.number: entry for entry in report.incidents if entry.number}
-    panels, counts, anchored = [], Counter[int](), set[int]()
+    panels: list[Panel] = []
+    counts, anchored = Counter[int](), set[int]()
     for view, block in _blocks(report):
         number, finding = block.incident or 0, block.headline.finding
         counts[number] += 1

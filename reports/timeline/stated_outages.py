@@ -6,7 +6,6 @@ from datetime import datetime, timedelta
 from operator import attrgetter
 
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.common.times import instant
 from ha_report.facts.model import Fact, FactKind
 from reports.content.report_data import Bar, Lane, Timeline
@@ -61,6 +60,9 @@ def _with_outages(bars: Sequence[Bar], facts: Sequence[Fact], timeline: Timeline
         for fact in outages[-_MAX_CLONE_OUTAGES:]:
             if cover := _outage_bar(fact, state, timeline):
                 bars = [*_uncovered(bars, cover), cover]
+    known_until = max((bar.end for bar in bars), default=timeline.end)
+    if known_until < timeline.end and any(fact.lasts for fact in facts):  # only the final status shows the outage
+        bars = [*bars, Bar(known_until, timeline.end, "unsure")]
     return sorted(bars, key=attrgetter("begin"))
 
 
@@ -87,7 +89,7 @@ def _with_doubts(bars: Sequence[Bar]) -> Iterator[Bar]:
     """Yield the bars.  From the last sign that a resource was well until its outage is certain, it may have been down."""
     for bar, following in zip(bars, [*bars[1:], None], strict=False):
         doubt = _earliest_begin(following) if following and bar.state in _RUNNING_STATES else None
-        if doubt is None or bar.end - doubt <= timedelta(microseconds=CLOCK_SKEW):
+        if doubt is None or bar.end - doubt <= timedelta(seconds=1):  # times are printed to the second
             yield bar
             continue
         if bar.begin < doubt:

@@ -11,7 +11,7 @@ import pytest
 
 from ha_report import demo
 from tests.browser import axe, driver
-from tests.browser.pages import found, media, resized, screen
+from tests.browser.pages import found, go_to, media, resized, screen
 from tests.installers.drop_page import DropPage
 from tests.installers.morning_demo import morning_of_checkout, without_version
 
@@ -55,7 +55,10 @@ def page(tab, downloads):
 
 def report_of(page):
     with page.in_frame():
-        return json.loads(page.saved('footer a[href="report.json"]', "report.json").read_text())
+        go_to(page.browser, "inputs")
+        saved = page.saved('#made-by a[href="report.json"]', "report.json")
+        go_to(page.browser, "verdict")
+    return json.loads(saved.read_text())
 
 
 def written(path, text):

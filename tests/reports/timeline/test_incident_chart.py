@@ -103,3 +103,9 @@ def test_only_an_outage_of_planned_work_is_drawn_as_a_planned_stop():
     timeline = Timeline(second(0), second(20), None, {}, (), (WEB._replace(bars=bars),), (), (), ())
     [lane] = with_stated_outages(timeline, (), {"move"}).resources
     assert [each.state for each in lane.bars] == ["planned", "down"]
+
+
+def test_a_clone_that_only_the_final_status_shows_down_is_in_doubt_since_it_was_last_seen():
+    outage = OUTAGE._replace(begin=Bounds(moment(8990).time_us, moment(9000).time_us), end=None)
+    [lane] = chart_of(resources=(Lane("web", "clone", (bar(0, 8990, "clone"),)),), outage=outage).lanes
+    assert [each.state for each in lane.bars] == ["clone", "unsure"]
