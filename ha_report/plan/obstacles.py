@@ -11,6 +11,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.causes.probed_causes import start_obstacles
+from ha_report.diagnosis.reason_chain.making_room import step_to_make_room
 from ha_report.diagnosis.reason_chain.obstacles import is_by_design
 from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.reason_chain.remedies import constraint_removal, is_after_failure, remedies
@@ -96,6 +97,8 @@ class Removals:
             yield self._of_failures(state, reason)
         elif reason.kind == "node-offline":
             yield self._of_absence(reason)
+        elif move := step_to_make_room(self._data, state, reason):
+            yield Removal(Procedure(resuming=(move,)), Doubt.AGAINST_DESIGN)
         elif relabelling := self._relabelling(reason):
             yield Removal(Procedure(resuming=relabelling), Doubt.AGAINST_DESIGN)
         elif removal := constraint_removal(self._data, reason):

@@ -122,6 +122,12 @@ def show_resource(_data: ClusterData, resource: str) -> Command:
     return cluster_command(f"crm_resource --resource {quote(resource)} --query-xml", Action(Verb.READ, resource))
 
 
+def ban(data: ClusterData, resource: str, node: str) -> tuple[Command, ...]:
+    """Return the command that keeps a resource off a node; none before Pacemaker 1.1.10."""
+    text = f"crm_resource --resource {quote(resource)} --ban --node {quote(node)}"
+    return (cluster_command(text, Action(Verb.BAN, resource, node)),) if has_pacemaker(data, 1, 1, 10) else ()
+
+
 def clear_bans(data: ClusterData, resource: str, node: str | None = None) -> Command:
     """Return the command that removes the constraints left by moves and bans; before 1.1.10, always for all nodes."""
     if not has_pacemaker(data, 1, 1, 10):

@@ -6,10 +6,9 @@ from tests.plan.scheduler.judge import flaws_of, plan_for
 from tests.plan.scheduler.outages import Outage
 
 pytestmark = pytest.mark.commands
-NEEDS_ROOM = pytest.mark.xfail(reason="another service must move to make room, and that step has no command")
 
 
-@pytest.mark.parametrize("seed", [*range(1, 21), pytest.param(24, marks=NEEDS_ROOM), 31, 91])
+@pytest.mark.parametrize("seed", [*range(1, 21), 24, 31, 91])
 def test_the_plan_ends_the_outage_as_it_predicts(seed, tmp_path):
     outage = Outage(seed, tmp_path)
     assert flaws_of(outage, plan_for(outage.cluster.path)) == []
