@@ -164,7 +164,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "anchor": row_of_line,
         "further_reading": further_reading,
     }
-    answers = None
+    answers, listed = None, set(map(id, report.findings))
     if report.placement_answers and report.placement_answers.resources:
         answers = PlacementTable(report.placement_answers)
     jinja.globals |= {
@@ -186,7 +186,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "finding_markdown": partial(finding_markdown, report=report, say=say),
         "sections_of": lambda finding: group_under_headings(numbered_steps(finding)),
         "sections_of_plan": lambda plan: group_under_headings(numbered(plan)),
-        "is_listed": lambda finding: any(finding is listed for listed in report.findings),
+        "is_listed": lambda finding: id(finding) in listed,
         "numbered": numbered,
         "closing_line": closing_line,
         "risky": findings_by_setting(report),
