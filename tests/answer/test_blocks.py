@@ -115,3 +115,14 @@ def test_the_difference_that_is_the_cause_is_left_to_the_full_view():
     difference = "and shop:root 755 on node01"
     assert difference not in unwrapped(printed("show", "sample:outage"))
     assert difference in unwrapped(printed("show", "--all", "sample:outage"))
+
+
+def test_the_headline_on_an_address_names_the_link_that_is_down(tmp_path):
+    error = "Failed to add 192.0.2.9 with error down"
+    (tmp_path / "messages").write_text(
+        f"May  4 10:00:01 red IPaddr2(vip)[20]: ERROR: {error}\n"
+        f"May  4 10:00:01 red pacemaker-controld[9]: notice: Result of start operation for vip on red: error ({error})\n"
+    )
+    text = printed("show", tmp_path)
+    assert "link" in text.split("\n\n")[1].splitlines()[0]
+    assert "kernel refused" not in text

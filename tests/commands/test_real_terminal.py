@@ -63,7 +63,7 @@ def test_a_piped_log_is_shown_in_the_pager_in_the_width_of_the_terminal():
 def test_no_color_turns_colours_off(no_color, is_coloured):
     with on_terminal("--no-pager", demo.path("nic"), NO_COLOR=no_color, PAGER="false") as (_, screen):
         shown = read(screen)
-    assert "could not start on node02" in shown
+    assert "node02 has no interface" in shown
     assert bool(COLOUR.search(shown)) is is_coloured
 
 
