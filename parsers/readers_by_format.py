@@ -44,6 +44,7 @@ SYSTEM_READERS = {
     # These have no reader, and make no events, whatever their lines say.
     "system-vendor-traces": "",
     "system-recorder": "",
+    "system-database-layout": "",
     "system-databases": "",
     "system-pending": "",
     **dict.fromkeys(("system-bonds", SAR, "system-culprits", "system-jobs", "system-last-starts"), ""),

@@ -23,7 +23,7 @@ from typing import NamedTuple
 
 from collectors.node.item import NOTHING, Item
 from collectors.node.machine_items import LOADS_UNITS, MACHINE
-from ha_report.files.bundle_format import DATABASES_FILE, PENDING_FILE
+from ha_report.files.bundle_format import DATABASE_LAYOUT_FILE, DATABASES_FILE, PENDING_FILE
 from ha_report.files.vendor_traces import TRACES_FILE
 
 # corosync logs an error when a non-root user queries it (exec/ipc_glue.c), so only root does.
@@ -245,6 +245,7 @@ FILES = (
     Item(MORE_LOGS, 'configured_logs "$work/service_logs.txt"', LOADS_UNITS, 15),
     Item(TRACES_FILE, "vendor_traces | titled vendor-traces", NOTHING, 20),
     Item("sap_settings.txt", "sap_settings | titled sap-settings", NOTHING),
+    Item(DATABASE_LAYOUT_FILE, "database_layouts", NOTHING, 15, needs="grep"),
     Item("data_folders.txt", "data_folders | titled data-folders", LOADS_UNITS, 15),
     Item("last_starts.txt", "last_starts | titled last-starts", NOTHING, 20, needs="journalctl"),
     Item("jobs.txt", "unless_slow && remembered jobs_that_ran | titled jobs", NOTHING, 20),

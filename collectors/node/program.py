@@ -43,6 +43,7 @@ SCRIPTS = (
     "pending.sh",
     "databases.sh",
     "database_kinds.sh",
+    "database_layout.sh",
     "database_slots.sh",
     "needs.sh",
     "needs_of_processes.sh",

@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.files.bundle_format import DATABASE_LAYOUT_FILE, DATABASES_FILE
 from ha_report.history.nodes.database_samples import first_sample
 
 _LOG_DIRECTORIES = ("pg_wal", "pg_xlog")  # renamed in version 10
@@ -20,7 +21,7 @@ class Layout(NamedTuple):
 
 def layout_of(data: ClusterData, resource: str, node: str) -> Layout | None:
     """Return the layout on a node; None if it was not collected."""
-    sample = first_sample(data, resource, node)
+    sample = first_sample(data, resource, node, DATABASE_LAYOUT_FILE)
     if not sample.text("directory").startswith("/"):
         return None
     pairs = (text.partition(" ") for text in sample.values("link"))
@@ -35,8 +36,8 @@ def layout_of(data: ClusterData, resource: str, node: str) -> Layout | None:
 
 def can_be_rewound(data: ClusterData, resource: str, node: str, primary: str) -> bool:
     """Say whether all that pg_rewind(1) requires is known to hold, and a failed rewind is simple to replace by a copy."""
-    own, layout = first_sample(data, resource, node), layout_of(data, resource, node)
+    own, layout = first_sample(data, resource, node, DATABASE_LAYOUT_FILE), layout_of(data, resource, node)
     if layout is None or layout.is_mount_point or layout.tablespaces:
         return False
     is_prepared = own.text("logs_hints") == "yes" and own.number("version") >= _REWIND_RECOVERS
-    return is_prepared and first_sample(data, resource, primary).text("allows_rewind") == "true"
+    return is_prepared and first_sample(data, resource, primary, DATABASES_FILE).text("allows_rewind") == "true"

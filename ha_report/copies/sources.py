@@ -28,4 +28,8 @@ def has_server(data: ClusterData, resource: str, node: str) -> bool:
 
 def is_following(data: ClusterData, resource: str, node: str) -> bool:
     """Say whether a server is running, and has the primary's changes or is getting them."""
-    return has_server(data, resource, node) and copy_at(data, resource, node).state in (*CURRENT, CopyState.CATCHING_UP)
+    copy = copy_at(data, resource, node)
+    # A standby of PostgreSQL that has diverged connects again and again, and never gets past this state.
+    is_only_connected = all(reading.text.startswith("STARTUP") for reading in copy.readings)
+    is_receiving = copy.state is CopyState.CATCHING_UP and not is_only_connected
+    return has_server(data, resource, node) and (copy.state in CURRENT or is_receiving)

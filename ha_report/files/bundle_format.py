@@ -17,6 +17,7 @@ from ha_report.common.translation import Phrase
 from ha_report.errors import UserError
 from ha_report.files.destination import write_private
 
+DATABASE_LAYOUT_FILE = "database_layout.txt"
 DATABASES_FILE = "databases.txt"
 PENDING_FILE = "pending.txt"
 SCHEMA = "ha-report-bundle/1"

@@ -73,19 +73,19 @@ def database_looks(data: ClusterData) -> dict[tuple[str, str], DatabaseLook]:
     """Return the looks at the instances that run at the end, by resource and node."""
     looks = {}
     for resource, node in database_instances(data):
-        if samples := _samples_on(data, node).get(resource):
+        if samples := _samples_on(data, node, DATABASES_FILE).get(resource):
             looks[resource, node] = DatabaseLook(samples[0], samples[-1])
     return looks
 
 
-def first_sample(data: ClusterData, resource: str, node: str) -> Sample:
+def first_sample(data: ClusterData, resource: str, node: str, file: str) -> Sample:
     """Return the first look at an instance, which need not be running; empty if there was none."""
-    return next(iter(_samples_on(data, node).get(resource, ())), Sample({}))
+    return next(iter(_samples_on(data, node, file).get(resource, ())), Sample({}))
 
 
 @per_cluster
-def _samples_on(data: ClusterData, node: str) -> dict[str, list[Sample]]:
+def _samples_on(data: ClusterData, node: str, file: str) -> dict[str, list[Sample]]:
     samples: dict[str, list[Sample]] = {}
-    for heading, lines in latest_sections(data, node, DATABASES_FILE):
+    for heading, lines in latest_sections(data, node, file):
         samples.setdefault(heading[0], []).append(Sample(grouped(lines, lambda line: line.text.partition(" ")[0])))
     return samples

@@ -6,8 +6,9 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
-from ha_report.commands import status_collection
+from ha_report.commands import status, status_collection
 from ha_report.commands.main import main
+from ha_report.commands.status_scope import Scope
 
 
 def ask(copy: str, *options: str) -> None:
@@ -18,7 +19,11 @@ def ask(copy: str, *options: str) -> None:
         shutil.copytree(dest, copy, dirs_exist_ok=True)
         return manifest
 
-    with mock.patch.object(status_collection, "collect", collect):
+    def asking_scope(*arguments: Any, **named: Any) -> Scope:
+        """The plan must be the one that people read, but only the text format asks the databases."""
+        return Scope(*arguments, **named)._replace(ask_databases=True)
+
+    with mock.patch.object(status_collection, "collect", collect), mock.patch.object(status, "Scope", asking_scope):
         main(["status", *options])
 
 

@@ -83,6 +83,9 @@ class Driver:
         return verdict["plan"]
 
     def flaws_of(self, plan: list[Entry]) -> Iterator[str]:
+        needed = self.scenario.needed_command
+        if needed and not any(needed in command["command"] for step in plan for command in step["commands"]):
+            yield f"no command has {needed}"
         yield from self.follow(plan)
         if not until(lambda: self.scenario.answers(self.cluster), RECOVERY_S):
             yield "the service does not answer after the last step"

@@ -24,13 +24,17 @@ def client_writes(cluster: Cluster) -> bool:
     return until(lambda: max(acknowledged(cluster)) > now, 10)
 
 
+def rows_on(cluster: Cluster, node: str, kind: str, source: str) -> set[int]:
+    output = cluster.attempt("exec", node, "sh", "-c", ROWS.read_text(), ROWS.name, kind, source).output
+    return {int(line) for line in output.splitlines() if line.isdigit()}
+
+
 def rows_missing(kind: str, sources: tuple[str, ...], cluster: Cluster) -> set[int]:
     missing = acknowledged(cluster)
     for source in sources:
         for node in cluster.nodes:
             if missing:
-                output = cluster.attempt("exec", node, "sh", "-c", ROWS.read_text(), ROWS.name, kind, source).output
-                missing -= {int(line) for line in output.splitlines() if line.isdigit()}
+                missing -= rows_on(cluster, node, kind, source)
     return missing
 
 

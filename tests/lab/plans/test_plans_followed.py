@@ -6,14 +6,18 @@ from contextlib import closing
 
 import pytest
 
-from tests.lab.plans import driver, of_halab, of_histories, of_kinds, of_unitlab
+from tests.lab.plans import driver, of_halab, of_histories, of_kinds, of_recipes, of_unitlab
 from tests.lab.plans.cluster import Cluster
 from tests.lab.plans.driver import Driver
 from tests.lab.plans.labs import Labs
 
 pytestmark = pytest.mark.cluster
 
-SCENARIOS = {each.name: each for source in (of_halab, of_unitlab, of_histories, of_kinds) for each in source.SCENARIOS}
+SCENARIOS = {
+    each.name: each
+    for source in (of_halab, of_unitlab, of_histories, of_kinds, of_recipes)
+    for each in source.SCENARIOS
+}
 IN_CI = ("halab-nic-missing",)
 
 
