@@ -67,6 +67,7 @@ nav:
           - reference/causes.md
           - reference/unnoticed.md
           - reference/plans.md
+          - reference/replication.md
       - What ha-report knows:
           - reference/rules.md
           - reference/checks.md

@@ -19,6 +19,10 @@ for link in pg_wal pg_xlog pg_tblspc/*; do
     [ ! -h "$link" ] || (cd -P "$link" && [ -O . ] && printf "link %s %s\n" "$link" "$PWD") || exit
 done'
 
+# Likewise, for the directory $1 of the pgsql agent.
+# shellcheck disable=SC2016
+postgresql_lock='cd "$1" && if [ -f PGSQL.lock ]; then echo locked yes; else echo locked no; fi'
+
 layout_of_postgresql() (
     database_settings=$(services_named "$1")
     case $(value_in "$database_settings" 'agent ocf heartbeat') in pgsql | pgsqlms) ;; *) exit 0 ;; esac
@@ -26,6 +30,8 @@ layout_of_postgresql() (
     folder=$(database_parameter datadir "$(database_parameter pgdata /var/lib/pgsql/data)")
     links=$(run_client "$owner" PGPASSWORD '' /bin/sh -c "$postgresql_links" sh "$folder") || exit 0
     printf '==> %s\n%s\n' "$1" "$links" | head -n 200
+    run_client "$owner" PGPASSWORD '' /bin/sh -c "$postgresql_lock" sh "$(database_parameter tmpdir /var/lib/pgsql/tmp)" |
+        matching '^locked '
     programs=$(database_parameter pgctl /usr/bin/pg_ctl)
     programs=$(database_parameter bindir "${programs%/*}")
     case $(run_client "$owner" PGPASSWORD '' "$programs/pg_controldata" "$folder" | tr -s ' ') in

@@ -3,6 +3,8 @@
 Source: pgsql_promote() of heartbeat/pgsql creates it, and pgsql_real_stop() removes it only if no standby is running.
 """
 
+from itertools import dropwhile, takewhile
+
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import results_of
@@ -11,7 +13,9 @@ from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.copies.agent_tables import PGSQL
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import latest_primary
+from ha_report.files.bundle_format import DATABASE_LAYOUT_FILE
 from ha_report.history.final_resources import final_resources
+from ha_report.history.nodes.database_samples import first_sample
 
 
 def lock_file(data: ClusterData, resource: str) -> str:
@@ -25,15 +29,24 @@ def is_locked(data: ClusterData, resource: str, node: str) -> bool | None:
     is_running = node in final_resources(data).location(resource).running
     if is_running or replicated_resources(data).get(resource) is not PGSQL:
         return False
-    if status := status_of(data, node, lock_file(data, resource)):
-        return status.exists
-    return True if _was_replaced(data, resource, node) else None
+    if (is_there := collected_lock(data, resource, node)) is not None:
+        return is_there
+    return True if _has_left_lock(data, resource, node) else None
 
 
-def _was_replaced(data: ClusterData, resource: str, node: str) -> bool:
-    """Say whether a node last ran as the primary, and another has been promoted since."""
-    if latest_primary(data, resource) in (node, None):
+def collected_lock(data: ClusterData, resource: str, node: str) -> bool | None:
+    """Say whether the collector found the lock file; None if it did not look."""
+    if answer := first_sample(data, resource, node, DATABASE_LAYOUT_FILE).text("locked"):
+        return answer == "yes"
+    status = status_of(data, node, lock_file(data, resource))
+    return status.exists if status else None
+
+
+def _has_left_lock(data: ClusterData, resource: str, node: str) -> bool:
+    """Say whether a node last ran as the primary, and either crashed or was replaced."""
+    results = ((each.operation, each.rc) for each in reversed(results_of(data, resource)) if each.node == node)
+    since_start = [*takewhile(lambda result: result != ("start", OcfRc.OK), results)]
+    if not {("promote", OcfRc.OK), ("demote", OcfRc.OK)}.intersection(since_start):
         return False
-    succeeded = (each.operation for each in results_of(data, resource) if each.node == node and each.rc == OcfRc.OK)
-    changes = [operation for operation in succeeded if operation in ("start", "promote", "demote")]
-    return bool(changes) and changes[-1] != "start"
+    before_stop = dropwhile(lambda result: result[0] != "demote", since_start)  # a later probe finds it stopped, too
+    return ("monitor", OcfRc.NOT_RUNNING) in before_stop or latest_primary(data, resource) not in (node, None)

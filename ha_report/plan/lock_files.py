@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.copies.lock_files import is_locked, lock_file
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import latest_primary
-from ha_report.diagnosis import advice
+from ha_report.diagnosis.advice.repair_by_hand import unlock_last_primary
 from ha_report.diagnosis.advice.save_copies import lets_rejoin
 from ha_report.history.last_state import cluster_nodes
 from ha_report.results.step import Step, Steps
@@ -21,7 +21,7 @@ def with_primaries_unlocked(data: ClusterData, steps: Steps) -> Steps:
         for index, step in enumerate(steps):
             if any(lets_rejoin(data, command, resource, node) for command in step.commands):
                 told = {each.sentence for each in steps}
-                new = (each for each in advice.unlock_postgresql(data, resource, node) if each.sentence not in told)
+                new = (each for each in unlock_last_primary(data, resource, node) if each.sentence not in told)
                 unlocking = (replace(each, purpose=step.purpose, subject=step.subject) for each in new)
                 steps = *steps[:index], *unlocking, *steps[index:]
                 break

@@ -109,7 +109,7 @@ class _Replica:
         known = (each for each in self._own if each.basis.names_cause and set(last) & set(each.claim.failures))
         told, end = {step.sentence for step in steps}, self._end_of_repairs(steps)
         missing = (step for each in known for step in each.steps if step.sentence not in told)
-        repairs = (replace(step, purpose=Purpose.REJOIN) for step in missing if self._repairs_node(step))
+        repairs = (step.with_purpose(Purpose.REPAIR) for step in missing if self._repairs_node(step))
         return *steps[:end], *repairs, *steps[end:]
 
     def _repairs_node(self, step: Step) -> bool:

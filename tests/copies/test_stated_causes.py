@@ -65,6 +65,7 @@ def test_a_promotion_without_a_result_has_the_server_s_reason(tmp_path):
     files["node01/service_logs.txt"] = own_log("/var/log/postgresql/db.log", error, [1701])
     text = output(tmp_path, files, "show")
     assert "not finished on node01: a standby must not have lower limits than its primary (max_connections)" in text
+    assert "echo max_connections = 90 |" in text
 
 
 def report_on_gap(tmp_path, standby, primary=()):
@@ -120,3 +121,13 @@ def test_no_pasted_step_sets_a_made_up_password(tmp_path, account, borrows_root)
     assert "IDENTIFIED BY <SECRET>'" in text
     assert "Replace SECRET with the password" in text
     assert ("MYSQL_USERNAME=root" in text) == borrows_root
+
+
+def test_a_missing_slot_is_created_on_the_primary_and_the_standby_is_awaited(tmp_path):
+    log = [*STARTS, data_status(30, "DISCONNECT", "STREAMING|SYNC"), data_status(900, "STREAMING|SYNC", "DISCONNECT")]
+    files = cluster("pgsql", attributes={"db-data-status": "LATEST DISCONNECT"}, log=log)
+    error = 'FATAL:  could not start WAL streaming: ERROR:  replication slot "spare" does not exist'
+    files["node02/service_logs.txt"] = own_log("/var/log/postgresql/db.log", error, [1700])
+    text = output(tmp_path, files, "show")
+    assert text.index("replication_slot($$spare$$)") < text.index("Wait until node02 is streaming")
+    assert "pg_basebackup" not in text

@@ -5,7 +5,7 @@ from dataclasses import replace
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import clone_of
+from ha_report.cluster.config.lookups import clone_of, parents_of
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import TABLES
 from ha_report.copies.postgresql_layout import can_be_rewound
@@ -26,6 +26,8 @@ from ha_report.results.step import Rejoin, Step, Steps, without_void
 
 def recipe_agent(data: ClusterData, resource: str) -> str | None:
     """Return the agent of a replicated resource, if there is a recipe for it."""
+    if any(parent.kind == "bundle" for parent in parents_of(data, resource)):  # its paths are those of a container
+        return None
     table = replicated_resources(data).get(resource)
     return next((agent for agent in RECIPE_FILES if TABLES[agent] is table), None)
 

@@ -14,12 +14,11 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, results_of
 from ha_report.cluster.model.core import PROMOTED, OcfRc
-from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.copies.directories import data_directory
 from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced
-from ha_report.copies.lock_files import lock_file
+from ha_report.copies.lock_files import collected_lock, lock_file
 from ha_report.copies.model import CopyState
 from ha_report.copies.sources import is_following
 from ha_report.copies.states import caught_up_us, copies_at, erased_primary, latest_primary, only_current_copy
@@ -316,20 +315,24 @@ def steps_for_data(data: ClusterData, failure: Failure) -> Iterator[Step]:
     if failure.agent_type == "pgsql" and node and is_replaced:  # its lock file would fail the next start
         yield from unlock_postgresql(data, resource, node)
         return
+    last_primary = latest_primary(data, resource) or node
+    if failure.agent_type == "pgsql" and last_primary and present.is_down(resource):
+        yield from unlock_last_primary(data, resource, last_primary)
+    else:
+        yield from keep_newest_data(data, resource)
+
+
+def unlock_last_primary(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
+    """Yield the steps that let the node with the last writes start again, if it still has them."""
     yield from keep_newest_data(data, resource)
-    if failure.agent_type == "pgsql" and present.is_down(resource) and not erased_primary(data, resource):
-        yield from _unlock_last_primary(data, resource, latest_primary(data, resource) or node)
-
-
-def _unlock_last_primary(data: ClusterData, resource: str, node: str | None) -> Iterator[Step]:
-    if node is None:
+    if erased_primary(data, resource):
         return
-    lock = status_of(data, node, lock_file(data, resource))
+    has_lock = collected_lock(data, resource, node)
     instruction, removal = _unlock_instruction(data, resource, node), _remove_lock(data, resource, node)
-    if lock is None:
+    if has_lock is None:
         reason = Phrase("If the agent has left PGSQL.lock on {node}, it refuses to start there.", node=node)
         yield Step.run(Phrase.joined([reason, instruction]), removal)
-    elif lock.exists:
+    elif has_lock:
         yield Step.run(instruction, removal)
 
 

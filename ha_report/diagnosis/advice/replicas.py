@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import TABLES
 from ha_report.copies.copy_sentences import witness_words
@@ -21,6 +22,8 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Means, Place
 from ha_report.results.command import Blank, Command
 from ha_report.results.step import Rejoin, Step
+
+_SLOT_NAME = lazy_compile("[a-z0-9_]+")  # ReplicationSlotValidateName() of PostgreSQL
 
 
 def show_replication(data: ClusterData, gap: ReplicationGap) -> Command:
@@ -96,6 +99,17 @@ def alter_postgresql_role(data: ClusterData, resource: str, account: str, option
     values = {**client_values(data, resource), "statement": f'ALTER ROLE "{name}" {option}'}
     for node in present_state(data).promoted_nodes(resource):
         yield databases.CHANGE_POSTGRESQL.fill(**values).on(node)
+
+
+def create_postgresql_slot(data: ClusterData, resource: str, slot: str) -> Iterator[Command]:
+    """Yield the command that creates a replication slot on the primary."""
+    if _SLOT_NAME.fullmatch(slot):
+        values = {
+            **client_values(data, resource),
+            "statement": f"SELECT pg_create_physical_replication_slot($${slot}$$)",
+        }
+        for node in present_state(data).promoted_nodes(resource):
+            yield databases.CHANGE_POSTGRESQL.fill(**values).on(node)
 
 
 def alter_galera_account(data: ClusterData, resource: str, account: str, file: str, option: str) -> Iterator[Step]:

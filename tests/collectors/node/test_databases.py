@@ -33,7 +33,8 @@ class Database(Node):
         self.write("postmaster.pid", f"{self.server.pid}\n{root}\n1\n5433\n{sockets}\n")
         self.configure(
             f'class="ocf" provider="heartbeat" type="{agent}"',
-            user="root", system_user="root", rundir=root, pgdata=root, bindir=root / "bin", socket=root / "socket",
+            user="root", system_user="root", rundir=root, pgdata=root, tmpdir=root,
+            bindir=root / "bin", socket=root / "socket",
             client_bin=program, client_binary=program, check_passwd=PASSWORD,
             pid=self.write("redis-server.pid", f"{self.server.pid}\n"),
             config=self.write("redis.conf", f'maxclients {slots}\n# requirepass old\nrequirepass  "{PASSWORD}"\n'),
@@ -158,3 +159,17 @@ def node_with_four_clients(tmp_path):
 def test_a_server_whose_sockets_show_it_full_is_not_asked(node_with_four_clients, agent, slots, is_full):
     text, calls = node_with_four_clients.ask(agent, f"{INFO} 10", slots=slots)
     assert (text.count("result full"), len(calls)) == ((2, 0) if is_full else (0, 1))
+
+
+def test_the_layout_is_noted_without_a_query_unless_a_link_leads_to_another_owner(node):
+    node.ask("pgsqlms", "true", switch="")
+    node.write("PGSQL.lock", "")
+    node.write("PG_VERSION", "9.6\n")
+    node.write("bin/pg_controldata", "#!/bin/sh\necho 'wal_log_hints setting:      on'\n", 0o755)
+    log = node.write("the log/segment", "").parent
+    (node.root / "pg_xlog").symlink_to("the log")
+    lines = node.run("query_limit_s=60; database_layouts", ("dash",)).splitlines()
+    assert {f"directory {node.root}", "version 9", f"link pg_xlog {log}", "logs_hints yes", "locked yes"} <= set(lines)
+    assert (node.root / "calls").read_text() == ""
+    os.chown(log, 1, 1)
+    assert "directory" not in node.run("query_limit_s=60; database_layouts", ("dash",))
