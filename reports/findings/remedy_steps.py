@@ -214,4 +214,6 @@ def _only_clears(step: Step) -> bool:
 def _heading_of(step: Step, headings: Mapping[Purpose, str]) -> str:
     if step.purpose is Purpose.RESTORE and step.subject:
         return Phrase("To restore {subject}", subject=step.subject)
+    if step.purpose is Purpose.REJOIN and step.rejoin:
+        return Phrase("To restore redundancy")
     return headings[step.purpose]

@@ -47,7 +47,7 @@ def assert_in_order(text, *parts):
 
 def test_a_former_primary_is_held_saved_copied_unlocked_and_checked(tmp_path):
     text = output(tmp_path, postgresql() | {"node01/database_layout.txt": LAYOUT}, "show")
-    preparing = "--ban --node node01", "pg_is_in_recovery", "df -h /srv '/the log'"
+    preparing = "To restore redundancy", "--ban --node node01", "pg_is_in_recovery", "df -h /srv '/the log'"
     copying = "mv '/the log'/*", "/srv/db /srv/db.old", "'--waldir=/the log'", "cp -at /srv/db"
     assert_in_order(text, *preparing, *copying, f"rm -f {LOCK}", "--clear --node node01", "pg_stat_replication")
 
