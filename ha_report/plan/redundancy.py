@@ -83,13 +83,19 @@ class _Replica:
             is_restarted = any(
                 action.verb is Verb.RESTART and self._is_own(action) for step in steps for action in step.actions
             )
-            is_repaired = copy_at(*place).counts_as_broken and any(step.actions for step in steps)
+            is_repaired = copy_at(*place).counts_as_broken and any(map(self._may_repair, steps))
             return Means.FOLLOW if is_restarted or is_repaired else None
         if not self._is_to_return(steps):
             return None
         if self._damage or self._is_erased():
             return Means.COPY
         return Means.REWIND if is_locked(*place) else Means.START
+
+    def _may_repair(self, step: Step) -> bool:
+        """Say whether a step can make a running copy follow.  Without one, the wait for that would never end."""
+        is_work = step.kind is StepKind.TASK and bool(step.actions or not step.commands)
+        is_related = self._is_about_resource(step) or not self._names.isdisjoint(step.restores)
+        return is_work and is_related and step.purpose is not Purpose.PROTECT
 
     def _is_to_return(self, steps: Steps) -> bool:
         """Say whether a stopped copy is meant to run.  A standby or a ban that the plan leaves is somebody's choice."""
