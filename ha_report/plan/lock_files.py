@@ -22,7 +22,7 @@ def with_primaries_unlocked(data: ClusterData, steps: Steps) -> Steps:
             if any(lets_rejoin(data, command, resource, node) for command in step.commands):
                 told = {each.sentence for each in steps}
                 new = (each for each in unlock_last_primary(data, resource, node) if each.sentence not in told)
-                unlocking = (replace(each, purpose=step.purpose, subject=step.subject) for each in new)
+                unlocking = (each.in_place_of(step) for each in new)
                 steps = *steps[:index], *unlocking, *steps[index:]
                 break
     return steps

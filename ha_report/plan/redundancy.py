@@ -144,7 +144,7 @@ class _Replica:
         is_held = False
         for step in steps:
             if not is_held and self._may_start(step):
-                yield replace(hold, purpose=step.purpose, subject=step.subject, rejoin=step.rejoin)
+                yield replace(hold.in_place_of(step), rejoin=step.rejoin)
                 is_held = True
             yield step
             is_held = is_held and not any(map(self._lifts_ban, step.actions))
