@@ -2,7 +2,9 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from ha_report.answer.state_lines import LABELS
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.common.times import SECOND, TimeWord, instant, microseconds
 from ha_report.common.translation import words_in
@@ -33,19 +35,28 @@ def time_flaws(data: ClusterData, report: Report) -> dict[str, str]:
 def _beginnings(data: ClusterData, report: Report) -> Iterator[str]:
     """Yield the services that are down now, but not since the same time in the state and in the list."""
     rows = {row.service: row for row in report.overview.services}
-    for line in (line for line in report.state_lines if line.label == "Down now"):
-        times_us = _times_in(line)
+    first_us, _ = report.overview.period or (0, 0)
+    demoted_us = [
+        each for line in report.state_lines if line.label == LABELS["not promoted"] for each in _times_in(line)
+    ]
+    for line in (line for line in report.state_lines if line.label == LABELS["down"]):
         services = (service_of(data, str(fact_with_id(data, fact).resource)) for fact in line.facts)
         names = sorted({service.name for service in services if service})
         listed = {name for entry in report.incidents if entry.lasts for name, _ in entry.downtimes}
         yield from (f"{name} is down now, but not in the list" for name in names if name not in listed)
         onsets = [onset for name in names if name in rows and (onset := _last_onset(rows[name]))]
-        for time_us in times_us if onsets and report.overview.period else ():
-            shown_us = max(time_us, report.overview.period[0])
-            # Services that went down at nearly the same time share one.
-            slack_us = APPROXIMATE_TIME if len(line.names) > 1 else _SLACK_US
-            if not any(first_us - slack_us <= shown_us <= last_us + slack_us for first_us, last_us in onsets):
-                yield f"{line.full_text}; in the list, since {', '.join(map(_span_text, onsets))}"
+        # An address stops after its primary has failed, and the line on that primary dates the outage.
+        onsets = [
+            (onset[0], END_OF_TIME) if any(_is_in(each, [onset]) for each in demoted_us) else onset for onset in onsets
+        ]
+        # Services that went down at nearly the same time share one.
+        slack_us = APPROXIMATE_TIME if len(line.names) > 1 else _SLACK_US
+        if onsets and not all(_is_in(max(time_us, first_us), onsets, slack_us) for time_us in _times_in(line)):
+            yield f"{line.full_text}; in the list, since {', '.join(_clock(onset[0]) for onset in onsets)}"
+
+
+def _is_in(time_us: int, spans: Iterable[SpanUs], slack_us: int = _SLACK_US) -> bool:
+    return any(begin_us - slack_us <= time_us <= end_us + slack_us for begin_us, end_us in spans)
 
 
 def _times_in(line: StateLine) -> list[int]:
@@ -73,9 +84,9 @@ def _past_lengths(report: Report) -> Iterator[str]:
         length = dict(entry.downtimes).get(service)
         if length is None or for_how_long(length) not in line.full_text:
             yield f"{line.full_text}; in the list, {for_how_long(length) if length else 'not at all'}"
-        spans = [span for row in report.overview.services if row.service == service for span in row.spans]
+        spans = [span[:2] for row in report.overview.services if row.service == service for span in row.spans]
         for time_us in _times_in(line) if spans else ():
-            if not any(span.begin_us - _SLACK_US <= time_us <= span.end_us + _SLACK_US for span in spans):
+            if not _is_in(time_us, spans):
                 yield f"{line.full_text}; in the list, it ran then"
 
 
@@ -119,4 +130,8 @@ def _totals(report: Report) -> Iterator[str]:
 
 
 def _span_text(span: SpanUs) -> str:
-    return "-".join(f"{instant(time_us):%H:%M:%S}" for time_us in span)
+    return "-".join(map(_clock, span))
+
+
+def _clock(time_us: int) -> str:
+    return f"{instant(time_us):%H:%M:%S}"
