@@ -1,7 +1,8 @@
 """Recognises a message that several logs or programs have passed on, each with its own frame."""
 
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.results.finding import Part
+from ha_report.common.translation import words_in
+from ha_report.results.finding import Aspect, Part
 from reports.findings.labelled_parts import LabelledParts, without_parts
 
 _WORD = lazy_compile(r"[\w/.-]*\w")
@@ -23,5 +24,7 @@ def without_repeated_messages(groups: list[LabelledParts], quoted: Part | None) 
 
 
 def _passages(part: Part) -> set[tuple[str, ...]]:
-    words = _WORD.findall(part.words or "")
+    # A bystander's message is the last value of its sentence, after its time and its program.
+    values = words_in([part.sentence]) if part.aspect is Aspect.SAID else []
+    words = _WORD.findall(part.words or "".join(values[-1:]))
     return {tuple(words[start : start + _PASSAGE_LENGTH]) for start in range(len(words) - _PASSAGE_LENGTH + 1)}

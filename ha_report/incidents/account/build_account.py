@@ -30,7 +30,7 @@ from ha_report.incidents.model import Incident
 from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.incidents.outage_phases import maintenance_before, noticed_trouble
 from ha_report.results.finding import Finding
-from ha_report.wording.statements import describe_start, statement_of
+from ha_report.wording.statements import describe_recurrence, describe_start, statement_of
 from ha_report.wording.times import time_formatter
 
 
@@ -46,7 +46,7 @@ def account_of(
     triggers = sorted(_with_new_facts(trigger_links(data, incident, fault.finding), []), key=position_of)
     repairs = list(_with_new_facts(repair_links(data, incident, course, findings), triggers))
     consequences = [
-        link
+        _without_fault(data, link, fault.link)
         for link in consequences_of(data, incident).links
         if not _repeats_fault_or_repair(link, fault.link, repairs)
     ]
@@ -126,6 +126,17 @@ def _repeats_fault_or_repair(consequence: AccountLink, fault: AccountLink, repai
         if any(link.time.is_near(consequence.time, CLOCK_SKEW) for link in ending):
             return True
     return any(first in link.statement.facts for link in repairs)
+
+
+def _without_fault(data: ClusterData, consequence: AccountLink, fault: AccountLink) -> AccountLink:
+    """Leave the first out of a node's repeated fencings, if that one is the fault."""
+    ids = consequence.statement.facts
+    if not (consequence.kind is fault.kind is FactKind.FENCED and ids[0] in fault.statement.facts):
+        return consequence
+    later = [fact_with_id(data, each) for each in ids if each not in fault.statement.facts]
+    is_repeated = len(later) > 1
+    statement = describe_recurrence(later, time_formatter(data)) if is_repeated else describe_start(later, None)
+    return link_of(consequence.role, later[0].begin, statement, later)._replace(states_time=is_repeated)
 
 
 def _as_obstacle(consequence: AccountLink, obstacles: Sequence[AccountLink]) -> AccountLink:

@@ -91,3 +91,11 @@ def test_a_configured_wait_is_told_once_if_it_was_much_of_the_outage(tmp_path, m
     assert (words in section(postmortem(case), "Summary")) is explains
     if explains:
         assert screen(case).count(words) == 1
+
+
+def test_a_fencing_that_is_the_fault_is_not_counted_again_among_the_responses(tmp_path):
+    back = said(615, "Node red state is now member")
+    case = diagnosed(tmp_path, fenced(600, "red", "blue"), back, *lost(620, "red", "blue"), fenced(640, "red", "blue"))
+    [entry] = case.report.incidents
+    facts = [fact for link in entry.account for fact in link.statement.facts if fact.startswith("fenced")]
+    assert facts == ["fenced-1", "fenced-2"]
