@@ -63,6 +63,7 @@ nav:
       - How a report is worked out:
           - reference/history.md
           - reference/incidents.md
+          - reference/labels.md
           - reference/investigation.md
           - reference/causes.md
           - reference/unnoticed.md
