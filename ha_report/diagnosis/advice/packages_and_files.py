@@ -43,7 +43,7 @@ def install_program(data: ClusterData, program: str, node: str) -> tuple[Command
     if manager != "apt" or "unit" not in usual:
         return commands
     unit = usual["unit"]
-    why = Phrase("The package starts {unit}, which only the cluster may run, so stop and disable it.", unit=unit)
+    why = Phrase("Only the cluster may run {unit}, so stop and disable it after the installation.", unit=unit)
     return *commands, units.STOP_JOB.fill(unit=unit).with_warning(why), system.NOT_AT_BOOT.fill(unit=unit)
 
 
