@@ -1,10 +1,12 @@
 """The plans for fencing, quorum and replicated databases repair before they retry, and say each thing once."""
 
+from ha_report.diagnosis.advice.missing_votes import steps_to_regain_quorum
 from ha_report.knowledge.actions import Verb
 from ha_report.knowledge.base import built_in_symptoms
 from ha_report.plan.procedures import started_nodes
 from ha_report.results.step import Purpose, StepKind
 from tests.support.all_cases import each_case
+from tests.support.timed_logs import logs
 
 
 def test_every_row_on_a_fence_agent_does_more_than_search():
@@ -49,3 +51,10 @@ def test_nodes_that_run_beyond_a_split_are_not_to_be_powered_on(case):
     text = " ".join(step.sentence for step in case.report.answer.plan)
     assert "Repair the network" in text
     assert "Power" not in text
+
+
+def test_nodes_that_no_file_names_may_be_off(tmp_path):
+    status = ["Current DC: elm - partition WITHOUT quorum", "Online: [ elm ]"]
+    with logs(tmp_path, {"crm_mon.txt": status}) as data:
+        [step] = steps_to_regain_quorum(data, [], None)
+    assert step.sentence.startswith("Power the missing nodes on")

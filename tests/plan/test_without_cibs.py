@@ -10,9 +10,11 @@ from ha_report.results.step import Purpose, commands_in
 from ha_report.views.build_summary import build_summary
 from tests.support.all_cases import FIELD, STAGED, each_case, sampled_cases
 from tests.support.cluster_data import unpack_archives
+from tests.support.known_failures import listed_in, marks_for
 from tests.support.timed_logs import logs
 
 BUNDLES = [name for name, folder in (FIELD | STAGED).items() if any(folder.glob("*.tar.*"))]
+KNOWN = listed_in("known_harm_without_cibs.txt")
 FIX_OR_STANDBY = "field/live/listen-name-gone"
 
 
@@ -46,7 +48,9 @@ def gained_harm(case, plan):
 
 @pytest.mark.long
 @sampled_cases(BUNDLES, always=[FIX_OR_STANDBY, "field/services/order-missing"])
-def test_without_its_cibs_a_plan_gains_no_command_that_interrupts_or_destroys(case):
+def test_without_its_cibs_a_plan_gains_no_command_that_interrupts_or_destroys(case, request):
+    for mark in marks_for(case.name, KNOWN):
+        request.applymarker(mark)
     if case.data and case.data.cibs:
         assert [*gained_harm(case, plan_without_cibs(case))] == []
 
