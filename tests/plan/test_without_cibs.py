@@ -32,6 +32,13 @@ def plan_without_cibs(case):
             return plan_of(fewer.data) if fewer.data else ()
 
 
+def is_new(command, known):
+    """A known action is not new for one of its nodes, nor with a placeholder for a value that only the CIBs had."""
+    if command.blanks:
+        known = {action._replace(value=command.action.value) for action in known}
+    return any(known.isdisjoint({action, action._replace(node=None)}) for action in command.actions)
+
+
 def gained_harm(case, plan):
     """Yield the commands that the whole bundle's plan lacks, and that do harm by their label or in a rehearsal on its CIB."""
     known = {action for command in commands_in(case.report.answer.plan) for action in command.actions}
@@ -40,8 +47,7 @@ def gained_harm(case, plan):
         after = state and (state.after_each(step.actions) or state)
         interrupts = state and interrupted_resources(case.data, state, after)
         for command in (each for each in step.all_commands if not each.action.only_reads):
-            is_new = any(known.isdisjoint({action, action._replace(node=None)}) for action in command.actions)
-            if is_new and (interrupts or command.effect not in MILD_EFFECTS):
+            if is_new(command, known) and (interrupts or command.effect not in MILD_EFFECTS):
                 yield command.text
         state = after
 
