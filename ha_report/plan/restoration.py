@@ -1,5 +1,6 @@
 """Chooses a way for each service that is down.  Each way begins where those before it end."""
 
+from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 
@@ -26,7 +27,10 @@ class Restoration:
     def __init__(self, data: ClusterData, removals: Removals, findings: Sequence[Finding]) -> None:
         """`findings` are those of the answer."""
         self._data, self._removals, self._findings = data, removals, findings
-        self._held = {key_of(each): resources_held_by(data, each) for each in findings}
+        self._keys_by_resource: dict[str, set[Hashable]] = defaultdict(set)
+        for finding in findings:
+            for name in resources_held_by(data, finding):
+                self._keys_by_resource[name].add(key_of(finding))
         self._state: SettledCluster | None = None
         self.steps: list[Step] = []
         self.restored: set[str] = set()  # resources
@@ -79,8 +83,8 @@ class Restoration:
         return (each._replace(resources=tuple(filter(before.serves, each.resources))) for each in services)
 
     def _cause_keys(self, services: Iterable[ClientService]) -> set[Hashable]:
-        resources = set(_resources_of(services))
-        return {key for key, held in self._held.items() if not held.isdisjoint(resources)} - self.repaired.keys()
+        keys = (key for name in _resources_of(services) for key in self._keys_by_resource[name])
+        return {key for key in keys if key not in self.repaired}
 
     def _obstacles_apart_from(self, services: Iterable[ClientService]) -> list[Finding]:
         keys = self._cause_keys(services)
@@ -90,9 +94,9 @@ class Restoration:
         """Group the services that share a cause or a spare node, and leave out those without a known cause."""
         causes = {key_of(each): cause_key(each) for each in self._findings}
         groups: list[tuple[set[Hashable], list[ClientService]]] = []
-        for service in services:
+        for number, service in enumerate(services):
             if own := {causes[key] for key in self._cause_keys([service])}:
-                own.update(self._openings_for(service) if len(groups) < _MAX_SEARCHES else ())
+                own.update(self._openings_for(service) if number < _MAX_SEARCHES else ())
                 sharing = [group for group in groups if not own.isdisjoint(group[0])]
                 if not sharing and len(groups) < _MAX_SEARCHES:
                     groups.append((set(), []))
