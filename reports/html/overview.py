@@ -14,7 +14,7 @@ from reports.timeline.incident_lanes import Period, changed_lanes
 from reports.timeline.layout import DESKTOP_WIDTH, TimelineLayout
 from reports.timeline.pins import pins_at
 
-_MAX_SERVICE_LANES, _MAX_NODE_LANES = 40, 8
+_MAX_SERVICE_LANES, _MAX_NODE_LANES = 12, 4
 _WIDTH = 700  # pixels of the lanes beside the figures
 _MAX_PINS = 30  # the latest: more would overlap
 
@@ -23,6 +23,7 @@ class OverviewLayout(NamedTuple):
     """What the overview shows."""
 
     figures: list[tuple[str, AvailabilityTexts]]  # for each service, in the order of the lanes
+    further_figures: list[tuple[str, AvailabilityTexts]]  # of the services without a lane, which were more available
     caveats: list[str]
     chart: IncidentChart | None
     rows: list[IncidentSeries]
@@ -42,8 +43,10 @@ def overview_of(report: Report, timeline: Timeline | None) -> OverviewLayout | N
     if report.incident_count <= 1 and adds_nothing:
         return None
     rows = incident_series(report.incidents)
+    figures = [(row.service, availability_texts(row, compact=True)) for row in services]
     return OverviewLayout(
-        figures=[(row.service, availability_texts(row, compact=True)) for row in services],
+        figures=figures[:_MAX_SERVICE_LANES],
+        further_figures=figures[_MAX_SERVICE_LANES:],
         caveats=availability_caveats(report.overview),
         chart=_chart(report, timeline, services, rows) if timeline and services else None,
         rows=rows,
@@ -58,12 +61,11 @@ def _chart(
         return None
     layout = TimelineLayout(timeline._replace(begin=begin, end=end), row_of_line=lambda _: None, width=_WIDTH)
     lanes = [_lane(row, (begin, end), report.zone) for row in services[:_MAX_SERVICE_LANES]]
-    if len(lanes) == len(services):  # or else the nodes would stand beside the figures of services
-        nodes = [lane for lane in changed_lanes(timeline, (timeline.begin, timeline.end), ()) if lane.kind == "node"]
-        lanes += nodes[:_MAX_NODE_LANES]
+    nodes = [lane for lane in changed_lanes(timeline, (timeline.begin, timeline.end), ()) if lane.kind == "node"]
+    lanes += nodes[:_MAX_NODE_LANES]
     latest = [row.latest for row in rows[-_MAX_PINS:]]
     times = {each.number: instant(each.begin.time_us) for each in latest if each.number and each.begin.time_us}
-    return IncidentChart(layout, lanes, pins_at(times, layout), len(services[_MAX_SERVICE_LANES:]))
+    return IncidentChart(layout, lanes, pins_at(times, layout), len(nodes[_MAX_NODE_LANES:]))
 
 
 def _lane(row: ServiceAvailability, period: Period, zone: tzinfo) -> Lane:

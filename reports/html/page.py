@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import timedelta, timezone
 from functools import partial
+from itertools import filterfalse
 from typing import NamedTuple
 
 import jinja2
@@ -213,8 +214,13 @@ def findings_below(report: Report, *, has_overview: bool = False) -> FindingsBel
     listed = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or id(finding) in links]
     if not has_overview:
         return FindingsBelow(listed, [], advice, len(below) - len(listed))
-    present = [finding for finding in listed if finding.claim.over_us is None]
-    past = [finding for finding in listed if finding.claim.over_us is not None]
+    current = set(map(id, report.answer.findings))
+
+    def is_past(finding: Finding) -> bool:
+        is_of_other_incident = bool(finding.claim.links.incidents) and id(finding) not in current
+        return finding.claim.over_us is not None or is_of_other_incident
+
+    present, past = [*filterfalse(is_past, listed)], [*filter(is_past, listed)]
     return FindingsBelow(present, past, advice, len(below) - len(listed))
 
 

@@ -1,5 +1,6 @@
 """Sorts the state lines: the state in a word and the counts for the top bar, and the alerts that no panel has."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from reports.summary.answer_data import Answer, StateLine
@@ -20,11 +21,9 @@ class TopBar(NamedTuple):
 def top_bar(answer: Answer) -> TopBar:
     """Return the state as the page has it above the incidents."""
     told = [block.state for block in answer.blocks if block.state]
-    past = [block.state for block in answer.blocks if not block.services]
-    lines = [line for line in answer.state_lines if line not in past]
+    lines = answer.state_lines
     worst = next((line for tone in _TONES for line in lines if line.kind == tone and line.label), None)
-    names = {name for line in told for name in line.names}
-    alerts = [line for line in lines if _is_alert(line) and not (line.names and names.issuperset(line.names))]
+    alerts = [line for line in lines if _is_alert(line) and not _is_told(line, told)]
     if not (told or answer.data_warnings):  # such as planned interruptions, and what an all-clear rests on
         alerts += (line for line in lines if line.basis or (line.kind == "plain" and line.label))
     are_all_told = {line.label for line in told}.isdisjoint(line.label for line in alerts)
@@ -43,6 +42,11 @@ def _tone(answer: Answer, worst: StateLine | None) -> str:
     if tone == "good" and answer.data_warnings:
         return "plain"
     return "doubtful" if tone == "good" and is_unwell else tone
+
+
+def _is_told(line: StateLine, told: Sequence[StateLine]) -> bool:
+    names = {name for each in told if each.label == line.label for name in each.names}
+    return names.issuperset(line.names) if line.names else line in told
 
 
 def _is_count(line: StateLine) -> bool:

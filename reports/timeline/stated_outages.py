@@ -50,7 +50,7 @@ def _completed(lane: Lane, outages: Mapping[str | None, Sequence[Fact]], timelin
         return lane
     bars = _with_outages(lane.bars, own, timeline) if lane.kind == "clone" else lane.bars
     members = tuple(_completed(member, outages, timeline) for member in lane.members)
-    return lane._replace(bars=tuple(_with_doubts(bars)), members=members)
+    return lane._replace(bars=tuple(_with_doubts(bars, timeline.begin)), members=members)
 
 
 def _with_outages(bars: Sequence[Bar], facts: Sequence[Fact], timeline: Timeline) -> list[Bar]:
@@ -85,8 +85,12 @@ def _uncovered(bars: Sequence[Bar], cover: Bar) -> Iterator[Bar]:
             yield bar._replace(begin=max(bar.begin, cover.end))
 
 
-def _with_doubts(bars: Sequence[Bar]) -> Iterator[Bar]:
+def _with_doubts(bars: Sequence[Bar], begin: datetime) -> Iterator[Bar]:
     """Yield the bars.  From the last sign that a resource was well until its outage is certain, it may have been down."""
+    for first in bars[:1]:
+        doubt_begin = max(_earliest_begin(first) or first.begin, begin)
+        if doubt_begin < first.begin:
+            yield Bar(doubt_begin, first.begin, "maybe")
     for bar, following in zip(bars, [*bars[1:], None], strict=False):
         doubt = _earliest_begin(following) if following and bar.state in _RUNNING_STATES else None
         if doubt is None or bar.end - doubt <= timedelta(seconds=1):  # times are printed to the second

@@ -218,7 +218,7 @@ def test_the_timeline_and_the_logs_follow_each_other(browser, address):
 
 def test_a_cited_file_opens_at_its_line_and_compares_with_another_node(browser, address):
     opened(browser, address)
-    seen(browser, "#verdict .parts a.place")[0].click()
+    seen(browser, "#verdict a[href$='node02/paths.txt:3']")[0].click()
     assert until(browser, lambda: texts(browser, "#file .target code"))[0].endswith("/var/lib/shop")
     Select(found(browser, "#file-other")[0]).select_by_value("node01/paths.txt")
     assert "shop" in texts(browser, "#file .target ins mark")

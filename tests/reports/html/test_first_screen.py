@@ -172,3 +172,16 @@ def test_a_logged_element_without_content_is_not_the_deciding_line():
 def test_a_long_line_of_the_cib_is_not_quoted_below_the_headline():
     record = Evidence("cib.xml", 1, f'<lrm_rsc_op exit-reason="inactive" transition-key="{"0" * 300}"/>')
     assert Proof((record,), (), ("inactive",)).below_headline == ()
+
+
+def test_a_doubt_that_a_block_states_is_the_state_of_the_top_bar_and_no_alert(outage):
+    doubt = StateLine("doubtful", "May be down", "web", names=("web",))
+    block = outage.answer.blocks[0]._replace(state=doubt, services=())
+    top = top_bar(outage.answer._replace(state_lines=(doubt,), blocks=(block,)))
+    assert (top.tone, top.label, top.alerts) == ("doubtful", "May be down", [])
+
+
+def test_a_report_on_a_past_outage_still_says_that_the_service_is_down_now(outage):
+    [block] = outage.answer.blocks
+    past = block._replace(state=block.state._replace(kind="plain", label="Was down"), services=())
+    assert top_bar(outage.answer._replace(blocks=(past,))).alerts == [block.state]
