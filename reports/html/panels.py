@@ -8,7 +8,7 @@ from typing import NamedTuple
 from ha_report.facts.model import Fact
 from ha_report.results.finding import Aspect
 from reports.content.report_data import Report, Timeline
-from reports.findings.block_parts import Explanation, Quote, explanation_of
+from reports.findings.block_parts import Explanation, Quote, explanation_of, quote_of
 from reports.html.event_lines import EventLine, event_lines
 from reports.incident_list.entry_texts import compact_length_text
 from reports.incident_list.model import IncidentEntry
@@ -72,7 +72,7 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
         number, finding = block.incident or 0, block.headline.finding
         counts[number] += 1
         reason, explanation = _split_off_reason(explanation_of(block, view))
-        explanation = _with_clues_to_fault(explanation, block, view)._replace(quote=_quote(explanation, block, view))
+        explanation = _with_clues_to_fault(explanation, block, view)._replace(quote=_quote(block, view))
         panel = Panel(
             key=f"{number}-{counts[number]}" if counts[number] > 1 else str(number),
             view=view,
@@ -121,9 +121,9 @@ def _with_clues_to_fault(explanation: Explanation, block: Block, view: Report) -
     return explanation._replace(first=explanation.first + fault.first, rest=explanation.rest + fault.rest)
 
 
-def _quote(explanation: Explanation, block: Block, view: Report) -> Quote | None:
+def _quote(block: Block, view: Report) -> Quote | None:
     """Return the proof below a headline.  A short line of the CIB is quoted whole, and a long one is only cited."""
-    quote, proof = explanation.quote, view.proof(block.headline.evidence)
+    quote, proof = quote_of(block.headline, view), view.proof(block.headline.evidence)
     if quote is None or quote.speaker:
         return quote
     if proof.deciding or quote.line not in proof.first:
