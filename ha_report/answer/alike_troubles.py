@@ -1,6 +1,6 @@
 """Finds the troubles of an answer that have one cause, so that it is told once."""
 
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterable, Iterator
 
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import listed
@@ -12,12 +12,16 @@ from reports.summary.answer_data import AlikeTroubles, Answer
 def alike_troubles(answer: Answer) -> Iterator[AlikeTroubles]:
     """Yield the other troubles that repeat an earlier finding for other resources."""
     besides = set(map(id, answer.other_troubles))
-    explained = filter(_is_explained, answer.findings)
-    for first, *later in grouped(explained, _cause_key).values():
+    for first, *later in by_cause(answer.findings):
         if others := tuple(each for each in later if id(each) in besides and each.resource != first.resource):
             names = listed([str(each.resource) for each in others], len(others))
             sentence = Phrase("{names} failed in the same way as {resource}", names=names, resource=first.resource)
             yield AlikeTroubles(first, others, sentence)
+
+
+def by_cause(findings: Iterable[Finding]) -> Iterable[list[Finding]]:
+    """Group the findings that name the same cause on the same nodes."""
+    return grouped(filter(_is_explained, findings), _cause_key).values()
 
 
 def _is_explained(finding: Finding) -> bool:

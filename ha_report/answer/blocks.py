@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import NamedTuple
 
+from ha_report.answer.alike_troubles import by_cause
 from ha_report.answer.headline import finding_on_fault, headline_of, headline_on
 from ha_report.answer.outage_names import service_name
 from ha_report.answer.past_outages import recovered_lines
@@ -22,6 +23,7 @@ from ha_report.results.step import Purpose, Step
 from reports.summary.answer_data import Answer, Block, Headline, RelatedTrouble
 
 _OUT_OF_SERVICE = ("down", "not promoted")
+MAX_BLOCKS = 20  # further causes get a line each
 _MAX_WITH_CLUES = 3  # each takes a search of the logs
 
 
@@ -91,22 +93,28 @@ class _Division:
         self._leading = _Draft(answer.headline, answer.incident)
         self._by_cause = {id(answer.headline.finding or choice.subject): self._leading}
         self._by_resource: dict[str, _Draft] = {}
-        self._first_alike = {id(other): alike.first for alike in answer.alike for other in alike.others}
+        self._findings = answer.findings
+        self._positions: dict[str, int] = {}  # of the first finding that keeps a resource down
+        for position, finding in enumerate(self._findings):
+            for name in finding.claim.outages:
+                self._positions.setdefault(name, position)
+        self._first_alike = {id(other): first for first, *others in by_cause(answer.findings) for other in others}
 
     def add(self, service: _DownService) -> None:
         """Put a service into the block of its cause."""
-        finding = next((each for each in self._answer.findings if service.resources & {*each.claim.outages}), None)
+        positions = [self._positions[name] for name in service.resources if name in self._positions]
+        finding = self._findings[min(positions)] if positions else None
         if draft := self._draft_on(finding) if finding else self._draft_of_incident(service):
             draft.services.append(service)
             self._by_resource |= dict.fromkeys(service.resources, draft)
 
-    def _draft_on(self, finding: Finding) -> _Draft:
+    def _draft_on(self, finding: Finding) -> _Draft | None:
         finding = self._first_alike.get(id(finding), finding)
         if self._follows_from_headline(finding):
             return self._leading
         numbers = [incident.number for incident in incidents_about(self._data, finding)]
         number = self._answer.incident if self._choice.is_chosen else next(reversed(numbers), None)
-        return self._by_cause.setdefault(id(finding), _Draft(headline_on(finding), number))
+        return self._draft_for(finding, _Draft(headline_on(finding), number))
 
     def _follows_from_headline(self, finding: Finding) -> bool:
         """Say whether the headline caused a trouble, or has no outage but those of the later troubles of its incident."""
@@ -129,7 +137,12 @@ class _Division:
         headline = headline_of(self._data, subject)
         if headline is None or subject.incident is None:
             return None
-        return self._by_cause.setdefault(id(headline.finding or subject), _Draft(headline, subject.incident.number))
+        return self._draft_for(headline.finding or subject, _Draft(headline, subject.incident.number))
+
+    def _draft_for(self, cause: Finding | Subject, new: _Draft) -> _Draft | None:
+        if len(self._by_cause) < MAX_BLOCKS:
+            self._by_cause.setdefault(id(cause), new)
+        return self._by_cause.get(id(cause))
 
     def share_out_troubles(self) -> None:
         """Put each trouble that heads no block beside the cause of the service that it also keeps down."""

@@ -110,6 +110,7 @@ class Cause(NamedTuple):
     longer_timeout_may_help: bool = False  # the operation timed out, and may only have needed longer
     restates: bool = False  # it says no more than that the service failed
     open_question: str | None = None  # what is not known, if the clause gives only a part of the cause
+    chain: tuple[str, ...] = ()  # the pieces of a clause that leads from the failure to its root
     # Only a rule sets these.  Its lines, references and claim stay in the finding, whichever cause is chosen.
     headline: str | None = None  # the whole title, where "X could not start: CLAUSE" would mislead
     evidence: tuple[Evidence, ...] = ()

@@ -10,6 +10,7 @@ from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Readings, Window
 from ha_report.cluster.model.core import EMPTY_FILE, NOT_IN_BUNDLE, NOT_NEEDED, OUTSIDE_WINDOW, PARTLY_READ, InputFile
 from ha_report.cluster.requested_window import AskedWindow
+from ha_report.common.phrases import listed
 from ha_report.common.processes import cores
 from ha_report.common.times import local_zone
 from ha_report.common.translation import Phrase
@@ -254,8 +255,11 @@ def _truncation_notes(readings: Readings) -> Iterator[str]:
     truncated = {snapshot.file for snapshot in readings.snapshots if snapshot.is_cut_off}
     for entry in readings.inputs:
         entry.is_cut_off |= entry.path in truncated and entry.skipped is None
-        if entry.is_cut_off and entry.path in documents:
-            yield Phrase("{file} is truncated, so something may have happened that it does not show.", file=entry.path)
+    paths = [entry.path for entry in readings.inputs if entry.is_cut_off and entry.path in documents]
+    if len(paths) == 1:
+        yield Phrase("{file} is truncated, so something may have happened that it does not show.", file=paths[0])
+    elif paths:
+        yield Phrase("{files} are truncated, so something may be missing from them.", files=listed(paths, len(paths)))
 
 
 def _mark_truncated_statuses(readings: Readings) -> None:

@@ -214,6 +214,7 @@ class Gist(NamedTuple):
     with_failure: str | None = None  # both in one sentence
     quotation: Part | None = None  # the message that the headline rests on
     told_messages: tuple[str, ...] = ()  # those that add nothing to the headline
+    has_effects: bool = False  # `failure` also says how the cause led to it
 
 
 class Finding(NamedTuple):

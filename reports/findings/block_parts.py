@@ -8,7 +8,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.common.translation import words_in
+from ha_report.common.translation import Phrase, words_in
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.results.finding import Aspect, Basis, Finding, Part
 from reports.findings.evidence_parts import with_clues
@@ -60,8 +60,11 @@ def explanation_of(
     if len(report.answer.blocks) > 1:
         first = [group for group in first if group.aspect is not Aspect.IMPACT]
     first = without_repeated_messages(first, quote.part if quote else None)
+    if quote and not quote.part:
+        messages = (part.words for group in first for part in group.parts)
+        quote = None if quote.words in messages else quote  # another log has the same line
     shown = {part for group in first for part in group.parts}
-    return Explanation(_untold_failure(finding, events), quote, first, without_parts(whole, shown.__contains__))
+    return Explanation(_untold_failure(block, events), quote, first, without_parts(whole, shown.__contains__))
 
 
 def quote_of(headline: Headline, report: Summary) -> Quote | None:
@@ -88,7 +91,9 @@ def new_events(report: Summary) -> tuple[AccountLink, ...]:
     is_dated_above = block.state is not None and block.state.since != ""
     if not (events and is_dated_above):
         return events
-    told = [each for each in block.findings if each is not block.headline.finding or not each.gist.failure]
+    leading = block.headline.finding
+    is_failure_told = not (leading and leading.gist.failure) or _untold_failure(block, events)
+    told = [each for each in block.findings if each is not leading or is_failure_told]
     first = events[0]  # any later event also tells what came before what
     is_repeat = first.role is LinkRole.FAULT and any(first.statement.facts == each.claim.facts[:1] for each in told)
     return events[1:] if is_repeat else events
@@ -99,14 +104,33 @@ def full_headline(finding: Finding) -> str:
     return finding.gist.with_failure or finding.headline
 
 
+def related_headline(related: Finding, block: Block) -> str:
+    """Return what failed and why, without a cause that the trouble before it has told."""
+    if _has_cause_of_previous(related, block):
+        return Phrase("{failure}, for the same reason", failure=related.gist.failure)
+    return full_headline(related)
+
+
+def _has_cause_of_previous(related: Finding, block: Block) -> bool:
+    earlier = _findings_before(related, block) if related.gist.failure else []
+    return any(related.claim.chosen_clauses == previous.claim.chosen_clauses for previous in earlier[-1:])
+
+
+def _findings_before(related: Finding, block: Block) -> list[Finding]:
+    others = takewhile(lambda finding: finding is not related, (each.finding for each in block.related_troubles))
+    return [*filter(None, [block.headline.finding]), *others]
+
+
 def needed_quotation(related: Finding, block: Block) -> Part | None:
     """Return the message of a further trouble, unless that is explained and over, or the block quotes it already."""
     part = related.gist.quotation or next((part for part in related.parts if part.words), None)
     if part is None or part.words in related.gist.told_messages:
         return None
+    if _has_cause_of_previous(related, block):
+        return None
     if related.claim.over_us is not None and related.basis is not Basis.QUOTED:
         return None
-    earlier = takewhile(lambda finding: finding is not related, block.findings)
+    earlier = _findings_before(related, block)
     return None if any(part.words == other.words for finding in earlier for other in finding.parts) else part
 
 
@@ -118,9 +142,13 @@ def _quotation(finding: Finding | None) -> Part | None:
     return next((part for part in finding.parts if part.words), None)
 
 
-def _untold_failure(finding: Finding | None, events: Sequence[AccountLink]) -> str | None:
+def _untold_failure(block: Block, events: Sequence[AccountLink]) -> str | None:
+    finding = block.headline.finding
     if finding is None:
         return None
+    is_ambiguous = block.related_troubles and not block.services  # nothing above says which failure it is about
+    if finding.gist.has_effects or is_ambiguous:
+        return finding.gist.failure
     told = {fact for link in events for fact in link.statement.facts}
     return finding.gist.failure if told.isdisjoint(finding.claim.facts[:1]) else None
 
@@ -137,7 +165,8 @@ def _is_cited_by_part(quote: Quote | None, finding: Finding | None) -> bool:
 def _is_idle(part: Part, block: Block, events: Sequence[AccountLink]) -> bool:
     """Say whether a part is told by something else in its block, or does not bear on the answer."""
     if part.words:
-        return any(part.words in finding.gist.told_messages for finding in block.findings[:1])
+        leading = block.headline.finding
+        return leading is not None and part.words in leading.gist.told_messages
     if part.aspect is Aspect.CHANGED:
         lines = {source for link in events for source in link.statement.sources}
         return any((line.file, line.line) in lines for line in part.proof[:1])

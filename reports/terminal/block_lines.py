@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect, Finding, Part
 from reports.findings.block_order import block_heading, has_one_incident
-from reports.findings.block_parts import Quote, explanation_of, needed_quotation
+from reports.findings.block_parts import Quote, explanation_of, needed_quotation, related_headline
 from reports.findings.labelled_parts import LabelledParts, speaker_label
 from reports.summary.answer_data import Block
 from reports.summary.summary_data import Summary
@@ -62,7 +62,7 @@ def _related_trouble_lines(block: Block, terminal: Terminal) -> Iterator[str]:
     listed = set(map(id, worth_listing([related.finding for related in block.related_troubles])))
     for related in block.related_troubles:
         if id(finding := related.finding) in listed:
-            yield from related_trouble_lines(related, terminal)
+            yield from related_trouble_lines(related, related_headline(finding, block), terminal)
             if message := needed_quotation(finding, block):
                 yield from labelled_lines(_with_message([], message), terminal, "  ")
     yield from omitted_count_lines(len(block.related_troubles) - len(listed), terminal)

@@ -66,10 +66,10 @@ def headline_lines(headline: Headline, terminal: Terminal) -> list[str]:
     return terminal.wrapped(title + terminal.say.aside(confidence), style=headline.severity)
 
 
-def related_trouble_lines(related: RelatedTrouble, terminal: Terminal) -> list[str]:
+def related_trouble_lines(related: RelatedTrouble, headline: str, terminal: Terminal) -> list[str]:
     """Return a further trouble of the incident, with how sure its cause is."""
     finding = related.finding
-    text = terminal.say("{label}: {text}", label=related.label, text=full_headline(finding))
+    text = terminal.say("{label}: {text}", label=related.label, text=headline)
     return terminal.wrapped(text + terminal.say.aside(title_labels(finding, terminal)), style=finding.severity)
 
 
@@ -88,7 +88,7 @@ def cause_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
         yield from terminal.wrapped(headline.cause)
     for related in report.answer.related_troubles:
         yield ""
-        yield from related_trouble_lines(related, terminal)
+        yield from related_trouble_lines(related, full_headline(related.finding), terminal)
         yield from explanation_lines(related.finding, terminal, "  ")
 
 

@@ -126,3 +126,20 @@ def test_the_headline_on_an_address_names_the_link_that_is_down(tmp_path):
     text = printed("show", tmp_path)
     assert "link" in text.split("\n\n")[1].splitlines()[0]
     assert "kernel refused" not in text
+
+
+@each_case(["field/live/daemon-stopped-by-debugger"])
+def test_the_headline_on_a_chain_of_waits_is_its_end(case):
+    assert case.report.headline.text == "focuserd (focuserd.service) was suspended by gdb (dbg.service)"
+    assert "it timed out waiting for focuserd" in screen(case)
+
+
+@each_case(["field/live/no-capacity-left"])
+def test_services_that_one_setting_holds_back_share_a_block(case):
+    assert [set(block.services) for block in case.report.answer.blocks] == [{"vm_mail", "vm_files"}]
+
+
+@each_case(["field/replicated/galera-check-password-rotated"])
+def test_a_later_failure_does_not_repeat_its_cause(case):
+    assert screen(case).count("rejects the login") == 1
+    assert "could not be promoted on node02, for the same reason" in screen(case)

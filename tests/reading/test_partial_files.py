@@ -235,3 +235,9 @@ def test_a_status_that_ends_before_its_resources_does_not_show_that_nothing_is_d
     status = f"Stack: corosync\nCurrent DC: red - partition with quorum\n\nOnline: [ red blue ]\n\n{rest}\n"
     _, text = shown(write(tmp_path, {"status.txt": status}))
     assert ("Nothing is down" in text, "Current state not known" in text) == (is_known, not is_known)
+
+
+def test_truncated_files_share_a_note(tmp_path):
+    cut = {f"{n}.txt": beginnings(STATUS.replace("10:30:00", f"10:30:0{n}"))[-1] for n in (1, 2)}
+    write(tmp_path, {"a.txt": STATUS, **cut})
+    assert "1.txt and 2.txt are truncated" in shown(tmp_path)[1]

@@ -18,7 +18,7 @@ from ha_report.evidence.waited.node_silence import NodeSilence, SilenceKind, boo
 from ha_report.evidence.waited.polled_files import polled_file
 from ha_report.evidence.waited.recorded_clues import activity, top_user, top_user_for
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
-from ha_report.evidence.waited.wait_words import awaited, halted_state, top_use, who
+from ha_report.evidence.waited.wait_words import awaited, awaited_chain, halted_state, top_use, who
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.present_state import present_state
@@ -38,8 +38,12 @@ def recorded_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause 
         return None  # the record ends at the server, which says itself what held it up
     if thing := awaited(wait):
         if trouble.timed_out:
-            cause = _wait_cause(data, trouble, wait, Phrase("it timed out waiting for {thing}", thing=thing))
-            cause = _with_holder(data, wait, cause)
+            first, *further = awaited_chain(wait)
+            chain = Phrase("it timed out waiting for {thing}", thing=first), *further
+            clause = Phrase.joined(chain, "; ")
+            cause = _with_holder(data, wait, _wait_cause(data, trouble, wait, clause))
+            if further and cause.clause is clause:  # nothing else was added to it
+                cause = cause._replace(chain=chain)
             return cause._replace(fix=(*_steps_to_release(data, trouble, wait), *cause.fix))
         clause = Phrase("{who} waited for {thing}", who=wait.look.heading.word("agent"), thing=thing)
         return _wait_cause(data, trouble, wait, clause)._replace(basis=Basis.STATED, confidence=LIKELY)

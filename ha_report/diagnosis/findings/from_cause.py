@@ -237,7 +237,8 @@ def quotation_part(data: ClusterData, trouble: Trouble, line: ProgramMessage, se
     words, proof = cite(data, line.words, sources)
     if words != line.words:
         line, sentence = line._replace(words=words), None
-    return Part(Aspect.SAID, sentence or _quotation_sentence(trouble, line), proof, _speaker(trouble, line), line.words)
+    words = words.replace("; ocf-exit-reason:", "; ")  # a later line of an agent's output
+    return Part(Aspect.SAID, sentence or _quotation_sentence(trouble, line), proof, _speaker(trouble, line), words)
 
 
 def _speaker(trouble: Trouble, line: ProgramMessage) -> str | None:

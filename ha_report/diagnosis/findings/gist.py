@@ -22,10 +22,12 @@ def gist_of_failures(data: ClusterData, failures: list[Failure], decision: Decis
     if cause.headline:
         return Gist(with_fencing(data, failures, cause.headline))
     if cause.basis.names_cause and clause:
-        alone = with_reason(failures[0].resource, clause) if begins_with_pronoun(clause) else capitalised(clause)
+        *effects, root = cause.chain or (clause,)
+        alone = with_reason(failures[0].resource, root) if begins_with_pronoun(root) else capitalised(root)
         return Gist(
             with_fencing(data, failures, alone),
-            failure=framed(failures, "", None),
+            failure=framed(failures, Phrase.joined(effects, "; "), None),
+            has_effects=bool(effects),
             with_failure=with_fencing(data, failures, framed(failures, clause, None)),
         )
     if _is_exit_reason(decision):

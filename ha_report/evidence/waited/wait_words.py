@@ -30,11 +30,16 @@ def who(process: RecorderLine) -> str:
 
 def awaited(wait: LastingWait) -> str | None:
     """Return the words that follow "waited for"; None if the record names nothing."""
+    return Phrase.joined(awaited_chain(wait), "; ") or None
+
+
+def awaited_chain(wait: LastingWait) -> list[str]:
+    """Return what was waited for, and then a clause for each process that held it up."""
     thing = _thing(wait.look, wait.chain[0], wait.objects)
     if unit := wait.look.heading.word("behind"):
-        return Phrase("{unit}, which waited for {thing}", unit=unit, thing=thing) if thing else unit
+        return [Phrase("{unit}, which waited for {thing}", unit=unit, thing=thing) if thing else unit]
     if thing is None:
-        return None
+        return []
     clauses = [thing]
     for waiter, process in pairwise(wait.chain):
         name = who(wait.look.blocker_of(waiter) or process)
@@ -42,7 +47,7 @@ def awaited(wait: LastingWait) -> str | None:
             clauses.append(Phrase("{who} was {state}", who=who(process), state=halted_state(wait.look, process)))
         elif further := _thing(wait.look, process, (process.word("object"),)):
             clauses.append(Phrase("{who} waited for {thing}", who=name, thing=further))
-    return Phrase.joined(clauses, "; ")
+    return clauses
 
 
 def halted_state(look: Look, process: RecorderLine) -> str:
