@@ -9,6 +9,7 @@ from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.model.core import base_name
 from ha_report.common.times import SECOND, microseconds
 from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.sources import has_server
 from ha_report.history.nodes.database_samples import database_instances
 from ha_report.history.pending_operations import OPERATIONS_BY_ROLE
 from ha_report.incidents.present_state import present_state
@@ -59,12 +60,17 @@ def lost_nodes(data: ClusterData) -> frozenset[str]:
 def may_overwrite_copy(data: ClusterData, findings: Iterable[Finding]) -> bool:
     """Say whether a step may let a copy of replicated data rejoin.  Only the logs show if it has changes of its own."""
     actions = (action for finding in findings for step in finding.steps for action in step.actions)
-    return _has_idle_copy(data) and any(action.releases for action in actions)
+    are_joined = all(_are_all_copies_joined(data, resource) for resource in replicated_resources(data))
+    return not are_joined and any(action.releases for action in actions)
 
 
-def _has_idle_copy(data: ClusterData) -> bool:
-    running = {(base_name(row.id), row.node) for row in data.resources if row.runs}
-    return any((name, node.name) not in running for name in replicated_resources(data) for node in data.nodes)
+def _are_all_copies_joined(data: ClusterData, resource: str) -> bool:
+    """Say whether every node runs a server, and none is a primary that the cluster may yet demote."""
+    primaries = present_state(data).promoted_nodes(resource)
+    if len(primaries) != 1 and not replicated_resources(data)[resource].is_multi_primary:
+        return False
+    is_unmanaged = any(row.managed is False for row in data.resources if base_name(row.id) == resource)
+    return not is_unmanaged and all(has_server(data, resource, node.name) for node in data.nodes)
 
 
 def scope_of(data: ClusterData, fenced_us: Mapping[str, int]) -> Scope:

@@ -5,12 +5,15 @@ A file has these keys:
     tried_with      the agents with which tests/lab/plans runs it
     cured_by_copy   the symptoms whose own steps are needless if the node gets a fresh copy
     means           for each of `Means`, the names of its steps in order; common.toml has further ones
-    parts           pieces of commands, used as {NAME}
+    parts           pieces of commands, used as {NAME}; common.toml has further ones
     steps           each with `text`, `commands`, and in `or` the name of an alternative
 
 A command has a template, its `effect` unless it only reads, what it `changes` unless that is the data directory, and
 in `on` the value that names its machine unless that is `node`.  `cluster` stands for commands that depend on the
 version of Pacemaker.  Steps and commands apply only `when` a value is set, or `unless` it is.
+
+Pasted lines run whether or not those before them failed.  So a step can have a test in `only_if`, which runs on `node`.
+The step's changes to that node then follow the test in one line, as does each command that ends the hold.
 """
 
 from collections.abc import Mapping
@@ -58,6 +61,7 @@ class RecipeStep(NamedTuple):
     commands: tuple[RecipeCommand | str, ...]
     condition: Condition
     alternative: "RecipeStep | None"
+    only_if: RecipeCommand | None
 
 
 class Recipe(NamedTuple):
@@ -72,10 +76,10 @@ class Recipe(NamedTuple):
 def recipe_for(agent: str) -> Recipe:
     """Return the recipe for one of `RECIPE_FILES`."""
     content = read_data_file(f"recipes/{RECIPE_FILES[agent]}.toml")
-    rows = read_data_file("recipes/common.toml")["steps"] | content["steps"]
+    common = read_data_file("recipes/common.toml")
+    rows, parts = common["steps"] | content["steps"], common["parts"] | content.get("parts", {})
     steps = {
-        Means(means): tuple(_step(name, rows, content.get("parts", {})) for name in names)
-        for means, names in content["means"].items()
+        Means(means): tuple(_step(name, rows, parts) for name in names) for means, names in content["means"].items()
     }
     return Recipe(steps, tuple(content.get("cured_by_copy", ())), is_tried=agent in content["tried_with"])
 
@@ -83,7 +87,9 @@ def recipe_for(agent: str) -> Recipe:
 def _step(name: str, rows: Table, parts: Table) -> RecipeStep:
     row = rows[name]
     commands = tuple(entry.get("cluster") or _command(entry, parts) for entry in row.get("commands", ()))
-    return RecipeStep(row["text"], commands, _condition(row), _step(row["or"], rows, parts) if "or" in row else None)
+    alternative = _step(row["or"], rows, parts) if "or" in row else None
+    only_if = _command({"command": row["only_if"]}, parts) if "only_if" in row else None
+    return RecipeStep(row["text"], commands, _condition(row), alternative, only_if)
 
 
 def _command(entry: Table, parts: Table) -> RecipeCommand:

@@ -233,4 +233,4 @@ def test_another_text_of_error_1236_leads_to_no_rebuild(tmp_path):
 @pytest.mark.parametrize("text", ["Error: connecting slave", "Could not find GTID sta", "Client requested master"])
 def test_a_replica_whose_position_the_source_lacks_is_saved_and_rebuilt(tmp_path, text):
     steps = " ".join(finding_on_error_1236(tmp_path, text).remedy)
-    assert steps.index("/srv/db.old") < steps.index("$ # ssh node02 mariabackup") < steps.index("--cleanup")
+    assert steps.index("/srv/db.old") < steps.index("ssh -n node02 mariabackup") < steps.index("--cleanup")

@@ -30,7 +30,7 @@ MEMBERS = "wsrep_cluster_address=gcomm://a,b,c cluster_host_map=node01:a;node02:
 def test_the_only_current_copy_is_unlocked_and_never_rebuilt(tmp_path, roles, states, is_only_copy):
     log = [result(700, "start", "db", outcome=LOCKED), result(701, "stop", "db")]
     text = report(tmp_path, cluster("pgsql", roles, {"db-data-status": states}, log))
-    assert ("backup_label && rm -f /srv/PGSQL.lock" if "Promoted" in roles else "$ rm /srv/PGSQL.lock") in text
+    assert ("pg_control && rm -f /srv/PGSQL.lock" if "Promoted" in roles else "$ rm /srv/PGSQL.lock") in text
     assert ("node01 has the only current data" in text) is is_only_copy
     assert ("-- pg_basebackup" in text) is not is_only_copy
 

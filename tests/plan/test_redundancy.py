@@ -4,12 +4,14 @@ import subprocess
 
 import pytest
 
+from ha_report.commands.status_scope import may_overwrite_copy
 from ha_report.copies.lock_files import is_locked
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.recipes import steps_to_rejoin
 from ha_report.knowledge.actions import Means
 from ha_report.knowledge.recipes import RECIPE_FILES, recipe_for
 from ha_report.plan.lock_files import with_primaries_unlocked, without_locked_starts
+from ha_report.results.finding import Finding
 from ha_report.results.step import Outcome, Rejoin, Step, Transition, commands_in, lines_of
 from tests.copies.replicated_clusters import CRASH, STARTS, cluster, output
 from tests.diagnosis.advice.safe_commands import harms_in, has_unmarked_gap
@@ -142,7 +144,9 @@ def test_the_old_and_the_new_copy_each_keep_their_own_log(tmp_path, is_collected
     pg_basebackup() (
         cd '{data}'
         case $9 in --waldir=*) ln -s "${{9#*=}}" pg_wal ;; *) mkdir pg_wal ;; esac
-        touch backup_label 'pg_wal/new segment'
+        echo pg_basebackup >backup_label
+        mkdir global
+        touch global/pg_control 'pg_wal/new segment'
     )"""
     (tmp_path / "in").mkdir()
     changes = (each.text for each in commands_in(recipe(tmp_path / "in", files)) if each.changes_machine)
@@ -163,7 +167,7 @@ def test_the_data_of_a_running_server_is_not_moved(tmp_path):
     (tmp_path / "postgres").symlink_to("/bin/sh")
     with subprocess.Popen([tmp_path / "postgres"], stdin=subprocess.PIPE) as server:
         (data / "postmaster.pid").write_text(f"{server.pid}\n{data}\n")
-        subprocess.run(["sh", "-c", move], check=True)
+        assert subprocess.run(["sh", "-c", move], check=False).returncode
         assert not data.with_suffix(".old").exists()
     subprocess.run(["sh", "-c", move], check=True)
     assert data.with_suffix(".old").exists()
@@ -177,3 +181,34 @@ def test_a_crashed_primary_counts_as_locked_unless_the_collector_saw_otherwise(t
     files = postgresql("Stopped Stopped", "LATEST DISCONNECT", [*STARTS, *ending])
     with logs(tmp_path, files | {"node01/database_layout.txt": [*LAYOUT, *collected]}) as data:
         assert is_locked(data, "db", "node01") is expected
+
+
+@pytest.mark.parametrize(
+    ("agent", "roles", "needs_logs"),
+    [
+        ("redis", "Unpromoted Promoted", False),
+        ("redis", "Promoted Promoted", True),
+        ("galera", "Promoted Promoted", False),
+        ("galera", "Unpromoted Promoted", True),
+    ],
+)
+def test_an_instance_that_runs_may_still_have_to_rejoin(tmp_path, agent, roles, needs_logs):
+    with logs(tmp_path, cluster(agent, roles)) as data:
+        finding = Finding(steps=(advice.clean_up_step(advice.cleanup(data, "db", None)),))
+        assert may_overwrite_copy(data, [finding]) is needs_logs
+
+
+def test_the_check_that_finds_a_server_dead_is_no_error_to_correct(tmp_path):
+    log = []
+    for second in (1700, 1750):
+        log += [
+            result(second, "start", "db"),
+            line(second + 20, "pgsql(db)[8]: ERROR: command failed: runuser postgres -c cd /srv/db; kill -s 0 77"),
+            result(second + 20, "monitor", "db", outcome="not running"),
+            result(second + 22, "stop", "db"),
+        ]
+    own_log = ["==> /var/log/postgresql/db.log", "2026-11-23 00:28:35 LOG: received promote request"]
+    files = postgresql("Stopped Stopped", log=()) | {"node01/messages": log, "node01/service_logs.txt": own_log}
+    text = output(tmp_path, files, "show", "--all")
+    assert "of each start" in text
+    assert "correct the error" not in text

@@ -1,6 +1,6 @@
 """Turns a recipe into the steps that bring back one copy of replicated data."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from shlex import quote
 
@@ -60,6 +60,8 @@ def _step(data: ClusterData, row: RecipeStep, values: RecipeValues) -> Step:
             commands += _CLUSTER_COMMANDS[entry](data, values.common["resource"], values.common["node"])
         else:
             commands += _node_commands(entry, values)
+    if row.only_if:
+        commands = [*_guarded(next(_node_commands(row.only_if, values)), commands)]
     words = {name: value for name, value in values.common.items() if f"{{{name}}}" in row.text}
     step = Step(Phrase(row.text, **words), tuple(commands), needs_commands=bool(row.commands))
     return step.or_else(_step(data, row.alternative, values)) if row.alternative else step
@@ -72,6 +74,27 @@ def _node_commands(entry: RecipeCommand, values: RecipeValues) -> Iterator[Comma
         machine = names[entry.on]
         is_only_described = isinstance(machine, Phrase)
         yield plain(template_of(entry.shell).fill(**names)).on(Place.UNKNOWN if is_only_described else machine)
+
+
+def _guarded(test: Command, commands: Sequence[Command]) -> Iterator[Command]:
+    """Make changes depend on a test, and on each other.  A clean-up is harmless while the copy is held."""
+    changes = []
+    for command in commands:
+        if command.action.verb is Verb.CHANGE_MACHINE:
+            changes.append(command)
+        elif command.action.only_reads or command.action.verb is Verb.CLEAR_FAILURES:
+            yield command
+        else:
+            yield _chained(test, command)
+    if changes:
+        yield _chained(test, *changes)
+
+
+def _chained(*commands: Command) -> Command:
+    """Return one line that ends at the first failure.  It has the first command's node, and the last one's effect."""
+    text = " && ".join(command.text for command in commands)
+    blanks = dict.fromkeys(blank for command in commands for blank in command.blanks)
+    return replace(commands[-1], text=text, blanks=tuple(blanks)).on(commands[0].nodes)
 
 
 def _as_untried(steps: Steps) -> Steps:

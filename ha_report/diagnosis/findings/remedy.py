@@ -28,6 +28,7 @@ from ha_report.evidence.validity.node_facts import has_changed_since, is_fresh
 from ha_report.history.operations.agent_traces import trace_of
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.actions import Action, Verb
+from ha_report.logs.lines.message_form import LogLevel, clarity_at_level
 from ha_report.logs.lines.message_gist import advice_in
 from ha_report.results.finding import Basis, Finding
 from ha_report.results.step import Step, StepKind, Steps, commands_in
@@ -205,6 +206,8 @@ def _program_advice_steps(decision: Decision) -> Steps:
 
 def _correction_steps(data: ClusterData, trouble: Trouble, reason: ProgramMessage, peers: Sequence[Decision]) -> Steps:
     """Return the step that corrects what a message reports.  Without it, a start would only fail again."""
+    if trouble.operation != "start" and clarity_at_level(reason.words, LogLevel.ERROR) is Clarity.NOTHING:
+        return ()  # it only says that a check failed, so its paths are not at fault
     subjects = subjects_of(classify_message(reason.words))
     files = [path for path in subjects if path.startswith("/") and not (is_log_path(path) or is_program_path(path))]
     if not is_fresh(data, trouble):
