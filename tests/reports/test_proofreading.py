@@ -1,0 +1,74 @@
+"""The proofreader finds each kind of flaw, and no new one in the reports on the labs' bundles."""
+
+from dataclasses import replace
+
+import pytest
+
+from benchmarks.field.cases import INCLUDED, cases_in
+from benchmarks.proofread.flaws import flaws_of
+from benchmarks.proofread.times import time_flaws
+from benchmarks.proofread.wording import wording_flaws
+from ha_report.common.times import MINUTE
+from ha_report.history.time_bounds import Bounds
+from tests.support.all_cases import each_case, staged
+from tests.support.known_failures import listed_in
+
+BUNDLES = [f"field/{name}" for name, case in cases_in(INCLUDED).items() if any(case.glob("in/bundle.tar.*"))]
+KNOWN = listed_in("known_flaws.txt")
+SCREEN = """\
+Down now: web, since 10:00:00
+2 of 3 resources running, as of 2026-05-04 10:05:00 UTC
+
+The port of web is in use on both nodes
+  messages:3: httpd[7]: error: cannot bind
+  1. Free the port.
+     $ ss -ltnp
+"""
+
+
+@each_case(BUNDLES)
+def test_a_report_has_no_flaw_but_those_that_are_known(case):
+    flaws = flaws_of(case.data, case.report)
+    assert {kind: text for kind, text in flaws.items() if f"{case.name} {kind}" not in KNOWN} == {}
+    assert [entry for entry in KNOWN if entry.split()[0] == case.name and entry.split()[1] not in flaws] == []
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "kinds"),
+    [
+        ("", "", []),
+        ("messages:3:", "It said", ["raw"]),
+        ("in use", "…", ["cut"]),
+        ("in use", "x" * 150, ["long"]),
+        ("Free the port", "As the port of web is in use on red, free it", ["twice"]),
+        ("2 of 3", "3 of 3", ["clash"]),
+        ("10:00:00", "10:06:00", ["clash"]),
+        ("ss -ltnp", "tail error.log", ["chore"]),
+        ("Free", "Only if it is yours: If you can, free", ["tangle"]),
+    ],
+)
+def test_each_flaw_of_wording_is_found(old, new, kinds):
+    screen = SCREEN.replace(old, new)
+    assert list(wording_flaws(screen, screen.splitlines()[3:4], is_bundle=True)) == kinds
+
+
+def with_spans(report, change):
+    services = (row._replace(spans=tuple(map(change, row.spans))) for row in report.overview.services)
+    return replace(report, overview=report.overview._replace(services=tuple(services)))
+
+
+@staged("nginx-typo")
+def test_an_outage_that_begins_earlier_in_the_list_is_found(case):
+    assert time_flaws(case.data, case.report) == {}
+    earlier = with_spans(case.report, lambda span: span._replace(begin_us=span.begin_us - MINUTE))
+    assert time_flaws(case.data, earlier).keys() == {"since", "chart", "total"}
+
+
+@staged("port-taken-then-freed")
+def test_another_downtime_in_the_list_is_found(case):
+    assert time_flaws(case.data, case.report) == {}
+    [entry] = case.report.incidents
+    longer = entry._replace(downtimes=tuple(each._replace(length=Bounds(MINUTE, MINUTE)) for each in entry.downtimes))
+    assert time_flaws(case.data, replace(case.report, incidents=(longer,))).keys() == {"length"}
+    without = with_spans(case.report, lambda span: span._replace(end_us=span.begin_us))
+    assert "in the timeline, but not in the list" in time_flaws(case.data, without)["chart"]
