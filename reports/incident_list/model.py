@@ -116,10 +116,11 @@ class Overview(NamedTuple):
         """The services except those that were never meant to run, and so have no availability."""
         begin_us, end_us = self.period or (0, 0)
 
-        def idle_us(row: ServiceAvailability) -> int:
-            return sum(span.end_us - span.begin_us for span in row.spans if span.kind == "planned")
+        def is_idle_whenever_seen(row: ServiceAvailability) -> bool:
+            has_run = sum(span.end_us - span.begin_us for span in row.spans) < end_us - begin_us
+            return not has_run and {span.kind for span in row.spans} - {"unseen"} == {"planned"}
 
-        return [row for row in self.services if row.incidents or idle_us(row) < end_us - begin_us]
+        return [row for row in self.services if row.incidents or not is_idle_whenever_seen(row)]
 
 
 class IncidentList(NamedTuple):

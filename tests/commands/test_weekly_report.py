@@ -11,6 +11,7 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.views.incident_list.overview import overview_of
 from reports.incident_list.availability_texts import percent_text
 from reports.incident_list.entry_texts import compact_length_text
+from reports.incident_list.model import Overview, ServiceAvailability, ServiceSpan
 from reports.terminal.style import display_width
 from tests.incidents.pacemaker_lines import idle, result
 from tests.incidents.small_cluster import cluster, recovery
@@ -64,6 +65,13 @@ def test_a_service_that_never_ran_has_no_availability(tmp_path):
         totals = {row["service"]: row["availability_least"] for row in csv_rows(tmp_path) if row["kind"] == "total"}
     assert totals.keys() == {"mail", "store"}
     assert float(totals["mail"]) < float(totals["store"]) == 100
+
+
+@pytest.mark.parametrize(("kind", "is_listed"), [("planned", False), ("unseen", True)])
+def test_a_gap_in_the_logs_gives_a_disabled_service_no_availability(kind, is_listed):
+    spans = ServiceSpan(0, 40, "unseen"), ServiceSpan(40, 100, kind)
+    row = ServiceAvailability("spare", 0, Bounds(), Bounds(), (60, 100), None, 40, spans)
+    assert bool(Overview((0, 100), (row,)).used_services) == is_listed
 
 
 @pytest.mark.parametrize(("columns", "language"), [("", "en"), ("45", "en"), ("150", "en"), ("60", "ja")])
