@@ -1,6 +1,6 @@
 """Divides an answer into blocks: one for each cause that keeps services down."""
 
-from collections.abc import Sequence
+from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, field
 from itertools import islice
 from typing import NamedTuple
@@ -46,6 +46,15 @@ class _Draft:
     services: list[_DownService] = field(default_factory=list)
     related_troubles: list[RelatedTrouble] = field(default_factory=list)
     steps: list[Step] = field(default_factory=list)
+
+    def advised_work(self) -> set[Hashable]:
+        """Return what its findings ask for."""
+        findings = filter(None, [self.headline.finding, *(related.finding for related in self.related_troubles)])
+        return {work for finding in findings for step in finding.steps for work in _work_in(step)}
+
+
+def _work_in(step: Step) -> Sequence[Hashable]:
+    return step.actions or (step.sentence,)
 
 
 def with_blocks(data: ClusterData, choice: Choice, answer: Answer, state: ServiceState) -> Answer:
@@ -155,9 +164,19 @@ class _Division:
                 drafts[0].related_troubles.append(RelatedTrouble(Phrase("Also"), finding))
 
     def share_out_steps(self) -> None:
-        """Give each block the steps that restore its services, after those that protect data."""
+        """Give each block the steps that protect data, restore its services and repair its faults."""
+        advised = {draft: draft.advised_work() for draft in self._by_cause.values()}
+        # A recipe holds its copy back during the repairs, so they stay together.
+        has_recipe = any(step.rejoin for step in self._answer.plan)
         for step in self._answer.plan:
-            drafts = [*self._by_cause.values()] if step.purpose is Purpose.PROTECT else self._drafts_of(step.restores)
+            if step.purpose is Purpose.PROTECT:
+                drafts = [*advised]
+            elif step.restores:
+                drafts = self._drafts_of(step.restores)
+            elif step.purpose is Purpose.REPAIR and not has_recipe:
+                drafts = [draft for draft, work in advised.items() if not work.isdisjoint(_work_in(step))]
+            else:
+                drafts = []
             for draft in drafts or [self._leading]:
                 draft.steps.append(step)
 

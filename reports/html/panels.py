@@ -3,8 +3,11 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
+from itertools import takewhile
 from typing import NamedTuple
 
+from ha_report.common.phrases import abbreviated_list
+from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact
 from ha_report.results.finding import Aspect
 from reports.content.report_data import Report, Timeline
@@ -12,7 +15,7 @@ from reports.findings.block_parts import Explanation, Quote, explanation_of, quo
 from reports.html.event_lines import EventLine, event_lines
 from reports.incident_list.entry_texts import compact_length_text
 from reports.incident_list.model import IncidentEntry
-from reports.summary.answer_data import Block, RelatedTrouble
+from reports.summary.answer_data import AlikeTroubles, Answer, Block, RelatedTrouble
 from reports.timeline.incident_chart import IncidentChart, incident_chart
 from reports.timeline.stated_outages import with_stated_outages
 
@@ -30,6 +33,8 @@ class Panel(NamedTuple):
     explanation: Explanation  # without that sentence
     events: list[EventLine]
     chart: IncidentChart | None
+    steps_before: str | None  # says which steps of other panels its own may rely on
+    alike: list[AlikeTroubles]
 
     @property
     def untold_troubles(self) -> list[RelatedTrouble]:
@@ -73,6 +78,7 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
         counts[number] += 1
         reason, explanation = _split_off_reason(explanation_of(block, view))
         explanation = _with_clues_to_fault(explanation, block, view)._replace(quote=_quote(block, view))
+        answer = report.answer if len(panels) < len(report.answer.blocks) else view.answer
         panel = Panel(
             key=f"{number}-{counts[number]}" if counts[number] > 1 else str(number),
             view=view,
@@ -84,6 +90,8 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
             explanation=explanation,
             events=list(event_lines(view, block)),
             chart=None,
+            steps_before=_steps_before(block, answer),
+            alike=[alike for alike in answer.alike if _block_of(alike, answer) is block],
         )
         anchored.add(id(finding))
         panels.append(panel._replace(chart=_chart(panel, timeline, facts)) if timeline else panel)
@@ -103,6 +111,21 @@ def _blocks(report: Report) -> Iterator[tuple[Report, Block]]:
     for number in reversed(views):
         if number not in told:
             yield from ((views[number], block) for block in views[number].answer.blocks)
+
+
+def _steps_before(block: Block, answer: Answer) -> str | None:
+    """The way for each service begins where the one before ends, for example with a node out of standby."""
+    own = {step.restores for step in block.steps}
+    restoring = [step for step in answer.plan if step.restores and step.subject]
+    earlier = [*takewhile(lambda step: step.restores not in own, restoring)]
+    if len(earlier) in (0, len(restoring)):
+        return None
+    services = [*dict.fromkeys(filter(None, (step.subject for step in earlier)))]
+    return Phrase("In the plan, these steps follow those for {services}.", services=abbreviated_list(services))
+
+
+def _block_of(alike: AlikeTroubles, answer: Answer) -> Block:
+    return next((block for block in answer.blocks if block.headline.finding is alike.first), answer.blocks[0])
 
 
 def _split_off_reason(explanation: Explanation) -> tuple[str | None, Explanation]:

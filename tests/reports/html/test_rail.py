@@ -8,9 +8,10 @@ from ha_report.views.incident_tabs import MAX_TABS
 from reports.html.page import render
 from reports.html.panels import drawn_timeline, panels_of
 from reports.html.rail import rail_of
+from reports.summary.answer_data import AlikeTroubles
 from tests.reports.html.logged import two_down
 from tests.reports.html.page_text import of_class, text_lines, tree_of
-from tests.support.all_cases import Diagnosed
+from tests.support.all_cases import Diagnosed, each_case
 from tests.support.cluster_data import data_of
 
 RESTARTS = MAX_TABS + 2
@@ -33,6 +34,33 @@ def test_each_service_that_is_down_has_its_own_lane_and_steps(report):
     for row in down:
         assert (row.services, "down") in [(lane.name, lane.bars[-1].state) for lane in row.panel.chart.lanes]
         assert row.services in row.panel.block.steps[0].restores
+
+
+@each_case(["field/services/two-at-once"])
+def test_a_repair_that_can_wait_stands_beside_its_own_fault(case):
+    database, web = (" ".join(step.sentence for step in row.panel.block.steps) for row in rail_in(case.report).down)
+    for words in ("/var/log/shop/access.log", "Clear the failures of web"):
+        assert words in web
+        assert words not in database
+
+
+def test_panels_with_the_same_steps_follow_no_others(report):
+    assert [row.panel.steps_before for row in rail_in(report).down] == [None, None]
+
+
+@each_case(["field/services/two-at-once"])
+def test_a_panel_names_the_steps_that_its_own_may_rely_on(case):
+    report = case.report
+    first, second = rail_in(report).down
+    assert first.panel.steps_before is None
+    assert second.panel.steps_before == f"In the plan, these steps follow those for {first.services}."
+    assert render(report).count("these steps follow") == 1
+
+
+def test_alike_failures_stand_only_beside_their_cause(report):
+    alike = AlikeTroubles(report.answer.blocks[1].headline.finding, (), "news failed in the same way")
+    rail = rail_in(replace(report, answer=report.answer._replace(alike=(alike,))))
+    assert [row.panel.alike for row in rail.down] == [[], [alike]]
 
 
 def test_incidents_without_a_row_are_counted_and_the_overview_has_all(report):
