@@ -2,7 +2,8 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import stack_facts
-from ha_report.cluster.model.configuration import Setting, StackFacts
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.model.node_system import Setting
 
 
 @per_cluster
