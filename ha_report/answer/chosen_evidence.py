@@ -183,7 +183,7 @@ def _is_in_explanation(name: str, clue: Clue, parts: Sequence[Part]) -> bool:
     words = " ".join(clue.text.split()).rstrip(".! ")
     ending = words[min(_PREFIX_LENGTH, len(words) // 3) :]
     passage = " ".join(part.words for part in parts if part.words)  # a message may be quoted line by line
-    texts = (passage, *(part.words or part.sentence for part in parts))
+    texts = (passage, *(part.words or _taken_from_files(part) for part in parts))
     unabridged = (part for part in parts if part.words and "…" not in part.words)
     is_quoted = any(clue.proof[-1] in part.proof for part in unabridged)
     return is_quoted or any(ending in " ".join(text.split()) for text in texts)
@@ -194,6 +194,11 @@ def _covers(part: Part, name: str, clue: Clue) -> bool:
     if set(part.proof).isdisjoint(clue.proof):
         return False
     if (setting := clue.proof[0].text.strip()) in clue.text:
-        return setting in part.sentence
+        return setting in _taken_from_files(part)
     is_comparison = name == "differs" and len(clue.proof) > 1
     return not (is_comparison and part.aspect is Aspect.CHANGED)
+
+
+def _taken_from_files(part: Part) -> str:
+    """Return the values that a part's sentence is filled with, which do not depend on its wording."""
+    return " ".join(words_in([part.sentence]))
