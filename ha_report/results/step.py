@@ -96,13 +96,17 @@ class Step:
     @property
     def full_sentence(self) -> str:
         """The sentence, after the warnings of its commands."""
-        warnings = dict.fromkeys(warning for command in self.commands for warning in command.warnings)
-        return Phrase.joined([*warnings, self.sentence]) if warnings else self.sentence
+        return Phrase.joined([*self._warnings, self.sentence]) if self._warnings else self.sentence
+
+    @property
+    def _warnings(self) -> list[str]:
+        return list(dict.fromkeys(warning for command in self.commands for warning in command.warnings))
 
     @property
     def as_alternative(self) -> str:
-        """The full sentence, as it is printed below the first choice."""
-        return Phrase("Or: {step}", step=self.full_sentence)
+        """The sentence as it is printed below the first choice.  "Or" is followed by the action, not by a warning."""
+        choice = Phrase("Or: {step}", step=self.sentence)
+        return Phrase.joined([choice, *self._warnings]) if self._warnings else choice
 
     @property
     def all_commands(self) -> tuple[Command, ...]:

@@ -12,7 +12,7 @@ from ha_report.cluster.config.lookups import known_nodes, resource_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.ip_addresses import address_resources, interfaces_in_segment, needs_route, segment_of
 from ha_report.cluster.model.core import OcfRc, Source
-from ha_report.cluster.nodes.node_network import network_of
+from ha_report.cluster.nodes.node_network import network_at, network_of
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import agent_log, journal, networking, set_parameter, show_configuration
@@ -47,6 +47,7 @@ from ha_report.history.operations.address_failures import monitor_found_stopped
 from ha_report.history.operations.failure_wording import failure_nodes_phrase
 from ha_report.history.operations.folded_failures import failures as all_failures
 from ha_report.history.operations.model import Failure
+from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.results.command import Blank
@@ -152,7 +153,7 @@ def _no_route_offer(data: ClusterData, failures: list[Failure]) -> Cause:
             name = next((name for name, _ in interfaces.values()), Blank("INTERFACE"))
             sentence = Phrase("Set nic of {resource} to an interface that every node has:", resource=resource)
             set_nic = Step.run(sentence, *set_parameter(data, resource, "nic", name))
-            fixes = (fixes[0].or_else(set_nic), *fixes[1:])
+            fixes = (fixes[0].or_else(set_nic, *_corrections_of_address(data, first)), *fixes[1:])
     parts, sources = _evidence(data, attempts, "ip")
     is_proved = any(_no_route_confidence(attempt) == CERTAIN for attempt in attempts)
     return Cause(
@@ -160,7 +161,7 @@ def _no_route_offer(data: ClusterData, failures: list[Failure]) -> Cause:
         basis=Basis.CONFIRMED if is_proved and faults else Basis.STATED,
         confidence=CERTAIN if is_proved else LIKELY,
         clause=problem,
-        details=Phrase.joined(_no_route_cause(attempts)),
+        details=Phrase.joined(_no_route_cause(data, attempts)),
         parts=parts,
         evidence=quotes(data, sources),
         fix=(*fixes, *cleanup_steps(data, failures)),
@@ -170,6 +171,15 @@ def _no_route_offer(data: ClusterData, failures: list[Failure]) -> Cause:
             "Pacemaker Explained: start-failure-is-fatal",
         ),
     )
+
+
+def _corrections_of_address(data: ClusterData, attempt: Attempt) -> Iterator[Step]:
+    """Offer to correct an address that was never seen to work, if no output of the node tells more."""
+    resource = attempt.failure.resource
+    is_untried = not (attempt.fault or attempt.had_segment or run_intervals_of(data, resource))
+    if is_untried and "ip" in (attempt.parameters or {}):
+        sentence = Phrase("Correct the address, if {address} is mistyped:", address=attempt.address)
+        yield Step.run(sentence, *set_parameter(data, resource, "ip", Blank("ADDRESS")))
 
 
 def _has_wide_netmask(attempt: Attempt) -> bool:
@@ -187,7 +197,7 @@ def _unset_parameter_clause(parameters: Mapping[str, str] | None) -> str:
     return Phrase(", and nic is not set")
 
 
-def _no_route_cause(attempts: list[Attempt]) -> Iterator[str]:
+def _no_route_cause(data: ClusterData, attempts: list[Attempt]) -> Iterator[str]:
     first = attempts[0]
     if first.nic is None:
         yield Phrase(
@@ -206,6 +216,9 @@ def _no_route_cause(attempts: list[Attempt]) -> Iterator[str]:
                 "When the files were collected {node} had such an interface; it came up too late for this start.",
                 node=attempt.node,
             )
+    lacks_interfaces = not any(network_at(data, each.failure.node, each.failure.time_us) for each in attempts)
+    if first.address and first.failure.node and lacks_interfaces:
+        yield Phrase("To check this, add the output of `ip address` to these files, as {node}/ip.txt.", node=first.node)
 
 
 def _no_route_verify_steps(nodes: Sequence[str | None], address: str | None) -> Steps:
