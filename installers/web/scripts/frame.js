@@ -11,6 +11,7 @@ haReport.save = (blob, name) => {
 haReport.showInFrame = (container, html, files) => {
   const frame = document.createElement("iframe");
   container.replaceChildren(frame);
+  frame.getBoundingClientRect(); // forces a layout; without a width, the report would take the frame for a phone
   // A written document takes the address of this page. With a blob or srcdoc, links to anchors would fail.
   const report = frame.contentDocument;
   report.open();
