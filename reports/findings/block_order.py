@@ -28,6 +28,12 @@ def divided_plan(blocks: Sequence[Block], plan: Sequence[RemedyStep]) -> Divided
     for step in plan[:count]:
         position = max([position, *(positions.get(name, 0) for name in step.restores)])
         by_block[position].append(step)
+    # The plan may come to the leading block last.  Its steps then stand apart, and not below another's cause.
+    last = by_block[position]
+    if position and not any(step.restores for step in by_block[0]):
+        while last and {positions.get(name) for name in last[-1].restores} - {None} == {0}:
+            last.pop()
+            count -= 1
     # "To fix the cause" would seem to mean that of the last block.
     closing = [step if step.is_urgent else step._replace(heading=FURTHER_STEPS_HEADING) for step in plan[count:]]
     return DividedPlan(by_block, closing)

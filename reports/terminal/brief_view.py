@@ -10,7 +10,7 @@ from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect
 from reports.findings.block_order import divided_plan
 from reports.findings.block_parts import full_headline
-from reports.findings.labelled_parts import LabelledParts, labelled_parts, row_title, short_title
+from reports.findings.labelled_parts import LONGEST_TITLE, LabelledParts, labelled_parts, row_title
 from reports.findings.remedy_steps import RemedyStep, first_steps, numbered
 from reports.summary.answer_data import Headline
 from reports.summary.summary_data import Summary
@@ -40,10 +40,10 @@ _COLOUR = lazy_compile(r"\x1b\[[\d;]*m")
 def state_and_headline(report: Summary, terminal: Terminal) -> list[str]:
     """Return what is down, and the headline."""
     report = report.in_local_time
-    return [
-        *_state_rows(report, terminal),
-        *_title_rows(short_title(report.headline.sentence), report.headline, terminal),
-    ]
+    title, finding = report.headline.sentence, report.headline.finding
+    if finding and len(title) > LONGEST_TITLE:
+        title = full_headline(finding)
+    return [*_state_rows(report, terminal), *_title_rows(title, report.headline, terminal)]
 
 
 def lines(report: Summary, terminal: Terminal) -> list[str]:
