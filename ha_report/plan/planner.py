@@ -7,7 +7,7 @@ from ha_report.copies.data_warnings import DataWarning
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.incidents.account.model import IncidentAccount
-from ha_report.knowledge.actions import Verb
+from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.plan.lasting_causes import with_shared_causes
 from ha_report.plan.lock_files import with_primaries_unlocked, without_locked_starts
@@ -161,14 +161,17 @@ def _for(purpose: Purpose, steps: Iterable[Step]) -> Steps:
 
 def _check(findings: Sequence[Finding], plan: Steps) -> Steps:
     """Return the check of the first known fault that the plan repairs, unless a status would show the same."""
-    tasks = {(step.sentence, step.actions) for step in plan if step.kind is StepKind.TASK and not resumes(step)}
+    tasks = _tasks_in(plan)
     known = (finding for finding in findings if finding.basis.names_cause)
-    repaired = next(
-        (each for each in known if any((step.sentence, step.actions) in tasks for step in each.steps)), None
-    )
+    repaired = next((each for each in known if tasks & _tasks_in(each.steps)), None)
     for check in repaired.checks if repaired else ():
         is_runnable = not any(command.blanks for command in check.commands)
         is_new = not is_repeat(check, plan)
         if check.sentence and is_runnable and is_new and any(each.action.verb is Verb.READ for each in check.commands):
             return (check.with_purpose(Purpose.VERIFY),)
     return ()
+
+
+def _tasks_in(steps: Steps) -> set[tuple[Action, ...]]:
+    """Return the actions of each repair.  All work by hand counts as one, without actions."""
+    return {step.actions for step in steps if step.kind is StepKind.TASK and not resumes(step)}
