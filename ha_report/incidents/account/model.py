@@ -77,6 +77,7 @@ class AccountLink(NamedTuple):
     title: str | None = None  # of the finding that explains it
     claim: int | None = None  # the number of that finding's claim
     proof: tuple[Evidence, ...] = ()  # of the title; masking needs the lines that it quotes
+    was_in_vain: bool = False  # of a repair: the resource failed again
 
     @property
     def is_outage(self) -> bool:
@@ -146,7 +147,7 @@ def end_link(role: LinkRole, facts: Sequence[Fact]) -> AccountLink | None:
 def in_vain(repair: AccountLink, resources: Sequence[str]) -> AccountLink:
     """Add to a repair that resources failed again after it."""
     text = Phrase("{what}, but {resource} failed again", what=repair.statement.text, resource=listed(resources))
-    return repair._replace(statement=repair.statement._replace(text=text))
+    return repair._replace(statement=repair.statement._replace(text=text), was_in_vain=True)
 
 
 def explained_by(link: AccountLink, finding: Finding | None) -> ExplainedLink:

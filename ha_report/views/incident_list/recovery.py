@@ -43,7 +43,7 @@ def _is_recorded_repair(link: AccountLink) -> bool:
 
 def _effective_repair(incident: Incident, account: IncidentAccount, back_us: int) -> AccountLink | None:
     """Return the action that released the service, or else the last repair before it came back from being stuck."""
-    repairs = list(filter(_is_recorded_repair, account.links))
+    repairs = [link for link in account.links if _is_recorded_repair(link) and not link.was_in_vain]
     if decisive := next((link for link in repairs if link.is_decisive), None):
         return decisive
     if not _was_stuck(incident, account):

@@ -5,7 +5,7 @@ import pytest
 from ha_report import demo
 from tests.incidents.pacemaker_lines import idle, result, said
 from tests.incidents.small_cluster import cluster, fenced, lost, recovery, standby
-from tests.support.all_cases import Diagnosed, case_parameter, staged
+from tests.support.all_cases import Diagnosed, case_parameter, each_case, staged
 from tests.support.cluster_data import data_of
 from tests.support.outputs import postmortem, screen, section
 from tests.support.timed_logs import line
@@ -99,3 +99,10 @@ def test_a_fencing_that_is_the_fault_is_not_counted_again_among_the_responses(tm
     [entry] = case.report.incidents
     facts = [fact for link in entry.account for fact in link.statement.facts if fact.startswith("fenced")]
     assert facts == ["fenced-1", "fenced-2"]
+
+
+@each_case(["field/busy/04-mount-option-and-key-mismatch"])
+def test_a_clean_up_that_did_not_help_is_no_recovery(case):
+    [entry] = [each for each in case.report.incidents if "IPv6" in each.title]
+    assert any(link.was_in_vain for link in entry.account)
+    assert entry.recovery is None
