@@ -252,8 +252,8 @@ def _key_fault(inquiry: Inquiry, status: PathStatus) -> Fault | None:
                 )
             )
             files = filter(None, (status, inquiry.status(certificate.path)))
-            newer = max(files, key=lambda file: file.changed_us or 0)
-            return Fault(POSSIBLE, newer.path, title, (part,), (step,), kind="other-content", is_new=True)
+            blamed = max(files, key=lambda file: file.changed_us or 0) if inquiry.trouble.failure else status
+            return Fault(POSSIBLE, blamed.path, title, (part,), (step,), kind="other-content", is_new=True)
     return None
 
 
