@@ -10,10 +10,10 @@ from benchmarks.field.cases import Output, Program, input_of
 from benchmarks.field.verdict import RIGHT, Verdict
 
 
-def score(program: Program, case: Path) -> Verdict:
-    """Run the commands of a case, and judge their output."""
+def score(program: Program, case: Path, reword: Callable[[str], str] = str) -> Verdict:
+    """Run the commands of a case, and judge their output.  `reword` is applied to the expectations."""
     with input_of(case) as folder:
-        return judge((case / "expect.txt").read_text(encoding="utf-8"), partial(_output, program, folder))
+        return judge(reword((case / "expect.txt").read_text(encoding="utf-8")), partial(_output, program, folder))
 
 
 def judge(expectations: str, run: Callable[[str], Output]) -> Verdict:

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.known_failures import listed_in, marks_for
+from tests.support.outside import in_current_words
 from tests.support.paths import SHARED
 
 SCRIPTS = {script.parent.name: script for script in sorted(SHARED.glob("field/faults/*/run.sh"))}
@@ -20,7 +21,7 @@ pytestmark = [pytest.mark.field, pytest.mark.sweeps]
 def test_the_fault_is_gone(name, tmp_path):
     environment = os.environ | {"HA": str(Path(sys.executable).with_name("ha-report"))}
     done = subprocess.run(
-        ["sh", SCRIPTS[name]],
+        ["sh", "-c", in_current_words(SCRIPTS[name].read_text(errors="surrogateescape")), SCRIPTS[name]],
         cwd=tmp_path,
         env=environment,
         input="",

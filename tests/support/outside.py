@@ -1,9 +1,19 @@
 """The outside cases that the tests use.  A new one is not used until it is listed in tests/data/outside_cases.txt."""
 
+import re
+
 from tests.support.known_failures import listed_in
 from tests.support.paths import SHARED
 
 LISTED = sorted(listed_in("outside_cases.txt"))
+_REWORDED = {"over by": "resolved by", "in the program's words": "unconfirmed"}
+
+
+def in_current_words(expectations):
+    """Replace the labels of earlier releases: a pattern that forbids one of those could never match."""
+    for old, new in _REWORDED.items():
+        expectations = re.sub(rf"\b{old}\b", new, expectations)
+    return expectations
 
 
 def outside_cases(folder):
