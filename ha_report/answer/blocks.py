@@ -18,7 +18,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.common.translation import Phrase
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.incidents.their_findings import incidents_about
-from ha_report.results.finding import Finding
+from ha_report.results.finding import Basis, Finding
 from ha_report.results.step import Purpose, Step
 from reports.summary.answer_data import Answer, Block, Headline, RelatedTrouble
 
@@ -155,7 +155,10 @@ class _Division:
 
     def share_out_troubles(self) -> None:
         """Put each trouble that heads no block beside the cause of the service that it also keeps down."""
+        explained = {finding.claim.links.number for finding in self._findings if finding.basis.names_cause} - {None}
         for related in self._answer.related_troubles:
+            if _is_bare_node_trouble(related.finding) and related.finding.claim.links.caused_by in explained:
+                continue  # it would call unknown the cause that stands beside it
             if id(related.finding) not in self._by_cause:
                 drafts = self._drafts_of(related.finding.claim.outages) or [self._leading]
                 drafts[0].related_troubles.append(related)
@@ -187,6 +190,12 @@ class _Division:
 
     def _drafts_of(self, resources: Sequence[str]) -> list[_Draft]:
         return list(dict.fromkeys(self._by_resource[name] for name in resources if name in self._by_resource))
+
+
+def _is_bare_node_trouble(finding: Finding) -> bool:
+    """Say whether a finding has no cause of its own, and is about no service."""
+    is_about_service = finding.resource or finding.claim.outages
+    return finding.basis is Basis.NONE and not is_about_service
 
 
 def _block(data: ClusterData, choice: Choice, draft: _Draft) -> Block:

@@ -183,6 +183,15 @@ def _findings_with_steps(answer: Answer, subject: Subject) -> list[Finding]:
     return list({id(finding): finding for finding in findings if finding}.values())
 
 
+def _is_repeated_by(finding: Finding | None, answer: Answer) -> bool:
+    """Say whether the only finding of an answer also stands for this one, on the same node and with the same cause."""
+    if finding is None or len(answer.findings) != 1:
+        return False
+    [shown] = answer.findings
+    is_alike = (finding.node, finding.claim.chosen_clauses) == (shown.node, shown.claim.chosen_clauses)
+    return is_alike and any(each.claim.links.number == finding.claim.links.number for each in shown.claim.links.repeats)
+
+
 def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], answer: Answer) -> str | None:
     """Return the headline of the only other incident, unless the answer has that."""
     others = [each for each in incidents_of(data) if each.number != answer.incident]
@@ -197,6 +206,6 @@ def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], an
     return Phrase(
         "Another incident, at {time}: {title} (--incident {number}).",
         time=time_formatter(data)(time_us),
-        title=headline.sentence,
+        title=Phrase("the same failure") if _is_repeated_by(headline.finding, answer) else headline.sentence,
         number=str(number),
     )

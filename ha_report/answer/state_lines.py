@@ -372,7 +372,9 @@ def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
         return
     # A pasted failure can be later than the pasted log.
     failed_us = (microseconds(failed.time) for failed in data.failed_operations if failed.time)
-    time_us = state.confirmed_us or max([state.time_us, *failed_us])
+    # So can an operation in a CIB.
+    outages = (fact for outage in state.outages if state.has_status for fact in _outage_facts(data, outage))
+    time_us = state.confirmed_us or max([state.time_us, *failed_us, *known_times(outages)])
     # With its date, as nobody knows how old a report is when it is read.
     time = Phrase.joined([TimeWord(time_us, dated=True), _zone_name(data)])
     if state.has_status:

@@ -204,6 +204,7 @@ class Part(NamedTuple):
     facts: tuple[str, ...] = ()  # ids of the facts that it states
     is_trigger: bool = False  # of a change: the files connect it with the failure
     claim: int | None = None  # the number of the claim that it only points to
+    addition: str | None = None  # what it adds to the headline, if that is less than `sentence`; empty: nothing
 
 
 class Gist(NamedTuple):

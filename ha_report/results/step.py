@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.common.translation import Phrase
+from ha_report.common.translation import Phrase, with_template
 from ha_report.knowledge.actions import Action, Means, Verb
 from ha_report.results.command import Command, Where
 
@@ -56,6 +56,13 @@ class Rejoin(NamedTuple):
     lock: str | None = None  # the lock file that its agent has named
 
 
+class QuotedMessage(NamedTuple):
+    """The words of a program that a step's sentence quotes."""
+
+    words: str
+    pointer: Phrase  # the sentence for a reader who has just seen them
+
+
 @dataclass(frozen=True)
 class Step:
     """One thing to do.  Successive steps are all to be done, so a choice stands inside one step."""
@@ -72,6 +79,7 @@ class Step:
     doubted_value: str | None = None  # its sentence says that it applies only if this value is right
     restores: tuple[str, ...] = ()  # in a plan: the primitives that it helps to bring back
     rejoin: Rejoin | None = field(default=None, repr=False)  # whose recipe it is a part of
+    quoted: QuotedMessage | None = field(default=None, repr=False, compare=False)
 
     @classmethod
     def run(cls, sentence: str, *commands: Command | None) -> Step:
@@ -133,6 +141,15 @@ class Step:
         """Return a choice between this step and others.  Outputs put "or" between them, so each sentence stands alone."""
         choices = (choice for other in others for choice in (replace(other, alternatives=()), *other.alternatives))
         return replace(self, alternatives=(*self.alternatives, *choices))
+
+    def below(self, messages: Collection[str]) -> Step:
+        """Return the step as it reads below some messages: it points to one of them instead of quoting it again."""
+        if self.quoted is None or self.quoted.words not in messages:
+            return self
+        values = self.sentence.words if isinstance(self.sentence, Phrase) else {}
+        if "words" not in values:  # a condition has been put before it
+            return self
+        return replace(self, sentence=with_template(self.quoted.pointer, str, values))  # it may name more nodes by now
 
     def with_purpose(self, purpose: Purpose) -> Step:
         """Return the same step with another purpose."""

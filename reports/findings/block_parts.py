@@ -10,12 +10,13 @@ from typing import NamedTuple
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase, words_in
 from ha_report.incidents.account.model import AccountLink, LinkRole
-from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Finding, Part, Topic
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import LabelledParts, parts_not_in_account, parts_not_in_state_lines, without_parts
 from reports.findings.repeated_messages import without_repeated_messages
 from reports.summary.answer_data import Block, Headline
 from reports.summary.summary_data import Summary
+from reports.text.formatting import list_text
 
 FIRST_CLUES = 3
 
@@ -64,7 +65,12 @@ def explanation_of(
         messages = (part.words for group in first for part in group.parts)
         quote = None if quote.words in messages else quote  # another log has the same line
     shown = {part for group in first for part in group.parts}
+    first = [group._replace(parts=tuple(map(_below_headline, group.parts))) for group in first]
     return Explanation(_untold_failure(block, events), quote, first, without_parts(whole, shown.__contains__))
+
+
+def _below_headline(part: Part) -> Part:
+    return part._replace(sentence=part.addition) if part.addition else part
 
 
 def quote_of(headline: Headline, report: Summary) -> Quote | None:
@@ -108,7 +114,18 @@ def related_headline(related: Finding, block: Block) -> str:
     """Return what failed and why, without a cause that the trouble before it has told."""
     if _has_cause_of_previous(related, block):
         return Phrase("{failure}, for the same reason", failure=related.gist.failure)
+    if _is_held_back_like_previous(related, block):
+        names = list_text(related.claim.outages)
+        return Phrase("the same reason applies to {names}", names=names)
     return full_headline(related)
+
+
+def _is_held_back_like_previous(related: Finding, block: Block) -> bool:
+    claim = related.claim
+    if claim.topic is not Topic.HELD_BACK or not claim.outages:
+        return False
+    reasons = [previous.claim.chosen_clauses for previous in _findings_before(related, block)[-1:]]
+    return related.basis.names_cause and claim.chosen_clauses in reasons
 
 
 def _has_cause_of_previous(related: Finding, block: Block) -> bool:
@@ -162,11 +179,22 @@ def _is_cited_by_part(quote: Quote | None, finding: Finding | None) -> bool:
     )
 
 
+def _is_told_message(words: str, block: Block) -> bool:
+    """Say whether the headline tells a message, or the cause is settled and a step quotes it."""
+    leading = block.headline.finding
+    if leading is None:
+        return False
+    in_steps = (step.quoted.words for step in block.steps if step.quoted)
+    is_in_step = leading.is_cause_settled and any(quoted in words for quoted in in_steps)
+    return is_in_step or words in leading.gist.told_messages
+
+
 def _is_idle(part: Part, block: Block, events: Sequence[AccountLink]) -> bool:
     """Say whether a part is told by something else in its block, or does not bear on the answer."""
+    if part.addition == "":
+        return True
     if part.words:
-        leading = block.headline.finding
-        return leading is not None and part.words in leading.gist.told_messages
+        return _is_told_message(part.words, block)
     if part.aspect is Aspect.CHANGED:
         lines = {source for link in events for source in link.statement.sources}
         return any((line.file, line.line) in lines for line in part.proof[:1])

@@ -36,6 +36,18 @@ def block_lines(
     yield from _related_trouble_lines(block, terminal)
 
 
+def shown_messages(block: Block, report: Summary, clue_count: int) -> set[str]:
+    """Return the messages of programs that a block prints."""
+    if block.headline.is_healthy:
+        return set()
+    explanation = explanation_of(block, report, clue_count, has_events=has_one_incident(report.answer))
+    said = (part for group in explanation.first if group.aspect is Aspect.SAID for part in group.parts)
+    related = worth_listing([each.finding for each in block.related_troubles])
+    messages: list[Quote | Part | None] = [explanation.quote, *said]
+    messages += (needed_quotation(finding, block) for finding in related)
+    return {message.words for message in messages if message and message.words}
+
+
 def _explanation_lines(groups: list[LabelledParts], quote: Quote | None, terminal: Terminal) -> Iterator[str]:
     """Yield the parts.  A program's message stands among them, and any other line of proof below them."""
     if quote and quote.part and not quote.is_told:

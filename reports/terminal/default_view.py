@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect
-from ha_report.results.step import Purpose
+from ha_report.results.step import Purpose, Step
 from reports.content.report_data import Report
 from reports.findings.block_order import divided_plan, has_one_incident, state_above_blocks
 from reports.findings.block_parts import new_events
@@ -20,7 +20,7 @@ from reports.incident_list.account_rows import event_rows
 from reports.summary.answer_data import Answer, StateLine
 from reports.summary.told_state import without_told_state
 from reports.summary.unread_files import notes_on_answer
-from reports.terminal.block_lines import block_lines, omitted_count_lines, worth_listing
+from reports.terminal.block_lines import block_lines, omitted_count_lines, shown_messages, worth_listing
 from reports.terminal.finding import state_lines
 from reports.terminal.incident_lines import event_lines
 from reports.terminal.step_lines import closing_lines, plan_lines
@@ -44,7 +44,7 @@ def lines(report: Report, terminal: Terminal, told: Sequence[StateLine] = ()) ->
     """Return the answer, if possible in MAX_LINES.  `status` has `told` a part of the state already."""
     head = _state_lines(report, terminal, told)
     report = report.in_local_time
-    plan = numbered(report.answer.plan)
+    plan = numbered(_plan_below_blocks(report))
     more = ["", *terminal.wrapped(report.answer.other_incidents or ""), *_note_lines(report, terminal)]
     printed: list[str] = []
     for selection in _selections(report, plan):
@@ -57,6 +57,13 @@ def lines(report: Report, terminal: Terminal, told: Sequence[StateLine] = ()) ->
         if len(printed) <= MAX_LINES:
             break
     return printed
+
+
+def _plan_below_blocks(report: Report) -> Iterator[Step]:
+    """Yield the steps, without the messages that their blocks quote even when they are shortest."""
+    for step in report.answer.plan:
+        blocks = [block for block in report.answer.blocks if step.quoted and step in block.steps]
+        yield step.below(shown_messages(blocks[0], report, _FEWEST_CLUES)) if blocks else step
 
 
 def diagnosis_lines(report: Report, terminal: Terminal) -> list[str]:

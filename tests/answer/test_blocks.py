@@ -15,7 +15,7 @@ from reports.findings.repeated_messages import without_repeated_messages
 from reports.summary.answer_data import Block
 from tests.incidents.pacemaker_lines import idle, result
 from tests.incidents.small_cluster import cluster, recovery
-from tests.support.all_cases import Diagnosed, each_case
+from tests.support.all_cases import Diagnosed, case_parameter, each_case
 from tests.support.outputs import full_screen, printed, screen, ticket, unwrapped
 
 LONG_REASON = (
@@ -143,3 +143,40 @@ def test_services_that_one_setting_holds_back_share_a_block(case):
 def test_a_later_failure_does_not_repeat_its_cause(case):
     assert screen(case).count("rejects the login") == 1
     assert "could not be promoted on node02, for the same reason" in screen(case)
+
+
+@pytest.mark.parametrize(
+    ("case", "fact", "pointer"),
+    [
+        case_parameter("field/live/recorded-workers-busy", "consider raising", "the program's advice above"),
+        case_parameter("field/services/named-cname-clash", "from master file", "node01 and node02, correct the error"),
+        case_parameter("field/services/squid-swap-dirs", "squid -z", "the program itself advises"),
+        case_parameter("field/live/blackhole-route", "add blackhole", "That change was made at 13:09:36"),
+        case_parameter("field/night/09-firewall", "baseline.nft", "That change was made at 22:53:37"),
+        case_parameter("field/live/health-red", "is red", "The attribute is #health-smart"),
+        case_parameter("field/live/no-capacity-left", "too little memory", "the same reason applies to vm_files"),
+        case_parameter("field/live/fence-map-swapped", "node02 went silent", "Fencing node03 hit node02"),
+        case_parameter("field/services/logrotate-signal", "each failure came", "17:46:05: the same failure"),
+    ],
+    indirect=["case"],
+)
+def test_a_fact_is_told_once_and_then_only_pointed_to(case, fact, pointer):
+    text = screen(case)
+    assert text.count(fact) == 1
+    assert pointer in text
+
+
+@each_case(["field/live/recorded-workers-busy"])
+def test_a_step_keeps_a_message_that_is_not_shown_above_it(case):
+    assert "consider raising" in case.report.answer.plan[0].below({"another message"}).sentence
+
+
+@each_case(["field/timeouts/node-paused"])
+def test_a_file_that_was_touched_long_before_a_loss_is_left_to_the_details(case):
+    assert "authkey" not in screen(case)
+    assert "authkey" in case.report.headline.cause
+
+
+@each_case(["field/machines/pgsql-socketdir"])
+def test_the_state_is_as_late_as_an_outage_that_only_the_cib_shows(case):
+    assert "as of 2026-12-26 17:52:47" in screen(case)

@@ -4,9 +4,10 @@ from collections.abc import Iterator
 from math import ceil
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import corosync_node_list
+from ha_report.cluster.config.lookups import collected_nodes, corosync_node_list
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, token_timeout, token_timeout_at
+from ha_report.common.phrases import format_time
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, journal, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
@@ -47,11 +48,27 @@ def previous_boot_steps(data: ClusterData, node: str, time_us: int) -> Iterator[
 
 
 def _previous_boot_search(data: ClusterData, node: str, time_us: int) -> Step:
+    if _was_out_of_reach(data, node):
+        sentence = Phrase(
+            'To find out what happened to {node}, run "ha-report status --from TIME" once it is up, with a TIME before'
+            " {time}. That reads its logs, too.",
+            node=node,
+            time=format_time(time_us),
+        )
+        return Step(sentence, kind=StepKind.SEARCH)
     return Step.search(
         Phrase("Find out what happened to {node}: power, hardware, kernel, hypervisor or network:", node=node),
         system.BOOT_HISTORY.on(node),
         journal(data, time_us).on(node),
     )
+
+
+def _was_out_of_reach(data: ClusterData, node: str) -> bool:
+    """Say whether a collection got nothing from a node that is down."""
+    was_asked = any(each.name == node for each in collected_nodes(data))
+    has_files = any(entry.node == node for entry in data.inputs)
+    is_missing = was_asked and not has_files
+    return is_missing and not is_node_up(data, node)
 
 
 def corosync_stop_steps(data: ClusterData, node: str | None, time_us: int | None) -> Iterator[Step]:

@@ -133,11 +133,18 @@ def unread_log_steps(data: ClusterData, resource: str, node: str | None, time_us
     is_unit = (agent_of(data, resource) or "").startswith("systemd:")
     has_journal = is_unit and has_log(data, node, time_us, "/journal.log")
     if has_daemon and not (has_journal or has_service_log(data, resource, node, time_us)):
-        yield own_log_step(resource, node, time_us)
+        yield own_log_step(data, resource, node, time_us)
 
 
-def own_log_step(resource: str, node: str | None, time_us: int | None) -> Step:
+def own_log_step(data: ClusterData, resource: str, node: str | None, time_us: int | None) -> Step:
     """Return the step for a failure on which the files have nothing from the service."""
+    if _discards_output(data, resource):
+        sentence = Phrase(
+            "The agent discards what {resource} prints. To see why it fails, name a file in its logfile parameter."
+            " That change restarts it if it is running.",
+            resource=resource,
+        )
+        return Step(sentence, kind=StepKind.SEARCH)
     sentence = Phrase(
         "Read what the {resource} service wrote to its own log on {node}{at}.",
         resource=resource,
@@ -145,6 +152,14 @@ def own_log_step(resource: str, node: str | None, time_us: int | None) -> Step:
         at=Phrase(" at {time}", time=format_time(time_us)) if time_us is not None else "",
     )
     return Step(sentence, kind=StepKind.SEARCH)
+
+
+def _discards_output(data: ClusterData, resource: str) -> bool:
+    """Say whether the agent "anything" sends all output of its program to /dev/null, as it does by default."""
+    parameters = parameters_of(data, resource)
+    if agent_type(agent_of(data, resource)) != "anything" or not parameters:
+        return False
+    return parameters.keys().isdisjoint(("logfile", "errlogfile"))
 
 
 def recorder_steps(data: ClusterData) -> Iterator[Step]:

@@ -10,7 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list, members_in, parents_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.changes import COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
+from ha_report.cluster.model.changes import CHANGED, COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
 from ha_report.cluster.model.core import base_name, has_name
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.nodes.node_network import base_interface_name, network_at
@@ -75,7 +75,24 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
         related = [change for change in related if told.isdisjoint(change.sources)]
     groups = grouped(related, attrgetter("kind", "effect", "subject", "name", "user", "command")).values()
     last = sorted(groups, key=lambda group: group[-1].time_us)[-_MAX_REPORTED:]
-    return finding._replace(parts=(*finding.parts, *(_change_part(data, group, end_us) for group in last)))
+    return finding._replace(parts=(*finding.parts, *_new_parts(data, finding, trouble, last, end_us)))
+
+
+def _new_parts(
+    data: ClusterData, finding: Finding, trouble: Trouble, groups: Sequence[Sequence[Change]], end_us: int
+) -> Iterator[Part]:
+    in_headline = {part.proof for part in finding.parts if part.addition}
+    for group in groups:
+        part = _change_part(data, group, end_us)
+        is_idle = trouble.kind is TroubleKind.LOST_NODE and _was_merely_touched(group[-1], end_us)
+        if part.proof not in in_headline:
+            yield part._replace(addition="") if is_idle else part
+
+
+def _was_merely_touched(change: Change, end_us: int) -> bool:
+    """Say whether only the inode of a file shows a change, and that was well before the trouble."""
+    is_of_inode = (change.kind, change.effect) == (FILE, CHANGED) and change.user is None
+    return is_of_inode and end_us - change.time_us > CAUSE_TO_EFFECT
 
 
 def _can_follow_change(finding: Finding, trouble: Trouble) -> bool:

@@ -31,7 +31,7 @@ from ha_report.knowledge.actions import Action, Verb
 from ha_report.logs.lines.message_form import LogLevel, clarity_at_level
 from ha_report.logs.lines.message_gist import advice_in
 from ha_report.results.finding import Basis, Finding
-from ha_report.results.step import Step, StepKind, Steps, commands_in
+from ha_report.results.step import QuotedMessage, Step, StepKind, Steps, commands_in
 
 _MAX_FILES = 3
 
@@ -111,7 +111,9 @@ def _usual_steps(data: ClusterData, decision: Decision, frame: FindingFrame, dra
     if is_collected or is_from_service or has_log(data, trouble.node, trouble.time_us):
         steps = tuple(step for step in steps if not _only_searches_log(step, trouble.resource))
     if is_from_service or any(lead.origin is MessageOrigin.SERVICE for lead in decision.leads):
-        steps = tuple(step for step in steps if step != own_log_step(trouble.resource, trouble.node, trouble.time_us))
+        steps = tuple(
+            step for step in steps if step != own_log_step(data, trouble.resource, trouble.node, trouble.time_us)
+        )
     elif trouble.failure and _gave_no_reason(decision):
         steps = _with_trace(data, trouble, trouble.failure, steps)
     reason = cause.quotation or decision.reason
@@ -119,7 +121,7 @@ def _usual_steps(data: ClusterData, decision: Decision, frame: FindingFrame, dra
         return steps
     if row is None:
         searches = set(diagnostic_steps(data, trouble.resource, trouble.node, trouble.time_us))
-        searches.add(own_log_step(trouble.resource, trouble.node, trouble.time_us))
+        searches.add(own_log_step(data, trouble.resource, trouble.node, trouble.time_us))
         return tuple(step for step in steps if step not in searches)
     if row.restates and reason.origin is MessageOrigin.SERVICE and not row.longer_timeout_may_help:
         return *frame.before, *frame.after
@@ -140,7 +142,7 @@ def _with_trace(data: ClusterData, trouble: Trouble, failure: Failure, steps: St
     if not (trace_of(data, failure) or has_log(data, trouble.node, trouble.time_us)):
         return steps
     trace = tuple(trace_steps(data, failure))
-    own_log = own_log_step(trouble.resource, trouble.node, trouble.time_us)
+    own_log = own_log_step(data, trouble.resource, trouble.node, trouble.time_us)
     if trace and own_log in steps:
         return tuple(new for step in steps for new in (trace if step == own_log else (step,)))
     only_retries = all(step.is_clean_up for step in steps)
@@ -192,15 +194,15 @@ def _program_advice_steps(decision: Decision) -> Steps:
     for line in filter(None, (decision.cause.quotation, *decision.leads, decision.reason)):
         if line.origin <= MessageOrigin.AGENT and (words := advice_in(line.hint) or advice_in(line.words)):
             node = trouble.node or Phrase("the node")
-            return (
-                Step(
-                    Phrase(
-                        'On {node}, the program itself advises: "{words}". Check that this applies before you follow it.',
-                        node=node,
-                        words=words,
-                    )
-                ),
+            sentence = Phrase(
+                'On {node}, the program itself advises: "{words}". Check that this applies before you follow it.',
+                node=node,
+                words=words,
             )
+            pointer = Phrase(
+                "On {node}, check whether the program's advice above applies. If so, follow it.", node=node
+            )
+            return (Step(sentence, quoted=QuotedMessage(words, pointer)),)
     return ()
 
 
@@ -223,7 +225,8 @@ def _correction_steps(data: ClusterData, trouble: Trouble, reason: ProgramMessag
         resource=trouble.resource or None,
         words=shortened(reason.words),
     )
-    return (Step(sentence),)
+    pointer = Phrase("On {node}, correct the error of {resource|the service} that is shown above.", **sentence.words)
+    return (Step(sentence, quoted=QuotedMessage(reason.words, pointer)),)
 
 
 def protected_config_files(data: ClusterData, trouble: Trouble) -> list[ConfigFile]:

@@ -46,13 +46,22 @@ class Obstacles(NamedTuple):
         """Return the lines that prove `reasons`."""
         return [Source(reason.file or self.file, reason.line) for reason in reasons if reason.line]
 
-    def parts(self, data: ClusterData, why: str = "") -> tuple[Part, ...]:
-        """Return a part with evidence for each reason that the clause `why` does not already give."""
+    def parts(self, data: ClusterData, why: str = "", told: Reason | None = None) -> tuple[Part, ...]:
+        """Return a part with evidence for each reason that the clause `why` does not already give.
+
+        The headline has the clause of the reason `told`.
+        """
         chain = merge_across_nodes((*self.links, *(link for root in self.roots for link in links_of(root))))
         causes = [link for link in chain if link.kind != CHANGE and link.text not in why][:_MAX_LINKS]
         changes = [link for link in chain if link.kind == CHANGE][:MAX_REASONS]
         return tuple(
-            Part(aspect, link.text + ".", quotes(data, self.sources([link])), is_trigger=link.kind == CHANGE)
+            Part(
+                aspect,
+                link.text + ".",
+                quotes(data, self.sources([link])),
+                is_trigger=link.kind == CHANGE,
+                addition=link.addition if link == told else None,
+            )
             for aspect, links in ((Aspect.CAUSE, causes), (Aspect.CHANGED, changes))
             for link in links
         )

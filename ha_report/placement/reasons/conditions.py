@@ -103,4 +103,4 @@ def _date_reason(condition: Element, *, is_now: bool) -> Reason:
         )
     clause = Phrase("a rule allows it only at other times ({times})", times=times)
     text = Phrase("The rule that allows it applies only at other times ({times})", times=times)
-    return Reason(kind, text, condition.line, clause=clause)
+    return Reason(kind, text, condition.line, clause=clause, addition="")

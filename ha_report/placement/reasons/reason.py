@@ -48,6 +48,7 @@ class Reason(NamedTuple):
     steps: Steps = ()  # its remedy, which replaces those of the reasons that it causes
     proof: tuple[Evidence, ...] = ()  # the lines that `text` quotes; masking needs them
     wanted: str | None = None  # a value of the attribute with which its rule would decide the other way
+    addition: str | None = None  # what `text` adds to `clause`, if that is little; empty: nothing
 
 
 class PlacementAnswer(NamedTuple):
@@ -114,8 +115,17 @@ def health_reason(resource: str, node: str, attribute: str | None, value: str | 
         "The health of {node} is {value} ({name})", node=node, value=value or "bad", name=attribute or "#health"
     )
     clause = Phrase("the health of {node} is {value}", node=node, value=value or "bad")
+    addition = Phrase("The attribute is {name}.", name=attribute) if attribute else None
     return Reason(
-        "health", text, line, resource=resource, node=node, name=attribute, value=value and str(value), clause=clause
+        "health",
+        text,
+        line,
+        resource=resource,
+        node=node,
+        name=attribute,
+        value=value and str(value),
+        clause=clause,
+        addition=addition,
     )
 
 

@@ -12,6 +12,8 @@ WORDS = {
     "field/live/fence-device-stopped": ("node02 cannot be fenced: st_halab is disabled", "no fence device for it"),
     "field/live/fence-wrong-password": ("credentials of the fence device", "Change the constraint"),
     "field/live/execd-killed": ("pacemaker-execd on node02 died with signal 9", "core file"),
+    "field/live/starts-then-dies": ("its logfile parameter", "wrote to its own log"),
+    "field/live/control-node-dies": ("status --from TIME", "/var/log/syslog"),
     "field/live/slow-recovery": ("raise its timeout", "wrote to its own log"),
     "field/live/certificate-expired": ("certificate has expired", "SSL_get_servername"),
     "field/live/nginx-bad-config": ("Correct line 3 of /etc/nginx/sites-enabled/shop.conf", "--constraints"),

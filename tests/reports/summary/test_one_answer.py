@@ -100,6 +100,11 @@ def steps_that_restore(finding):
 
 
 def is_on_screen(step, screen):
+    """A step may point to its message, provided that this stands above it."""
+    if step.quoted:
+        above, pointer, _ = screen.rpartition(without_marks(step.below({step.quoted.words}).sentence))
+        if pointer and without_marks(one_line(step.quoted.words)).lower() in above.lower():
+            return True
     texts = [command.text for command in step.commands] or [step.sentence]
     return all(without_marks(one_line(text)) in screen for text in texts)
 

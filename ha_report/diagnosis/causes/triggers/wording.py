@@ -100,12 +100,15 @@ def loss_clause(triggers: Sequence[Trigger]) -> str:
     return next((Phrase("; just before, {change}", change=change.sentence) for change in _changes(triggers)), "")
 
 
-def loss_parts(data: ClusterData, triggers: Sequence[Trigger]) -> Iterator[Part]:
-    """Yield what was changed before a loss, and what the log says after that."""
-    for change in _changes(triggers):
+def loss_parts(data: ClusterData, triggers: Sequence[Trigger], *, is_in_headline: bool = False) -> Iterator[Part]:
+    """Yield what was changed before a loss, and what the log says after that.  A headline has only the first change."""
+    for position, change in enumerate(_changes(triggers)):
         when = Phrase("at {time}", time=format_time(change.time_us))
         sentence = Phrase("{change} {when}", change=change.sentence, when=when)
-        yield Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(data, change.sources))
+        addition = Phrase("That change was made {when}.", when=when) if is_in_headline and position == 0 else None
+        yield Part(
+            Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(data, change.sources), addition=addition
+        )
     for line in filter(None, (trigger.later_line for trigger in triggers)):
         yield Part(Aspect.CAUSE, Phrase("After that change the log says: {line}.", line=without_header(line)), (line,))
 

@@ -61,8 +61,8 @@ from ha_report.history.waiting_resources import blocking_roots
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.placement.reasons.for_all_nodes import root_clauses
-from ha_report.placement.reasons.reason import links_of
+from ha_report.placement.reasons.for_all_nodes import merge_across_nodes, root_clauses
+from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.placement.reasons.without_cib import node_state_sentence
 from ha_report.results.finding import Claim, ClaimScope, Finding
 from ha_report.results.step import Step
@@ -114,7 +114,16 @@ def finding_on_obstacles(data: ClusterData, names: list[str], blocking: Obstacle
         blocking.remedy(data),
         confidence=confidence,
     )
-    return finding._replace(parts=blocking.parts(data, why))
+    return finding._replace(parts=blocking.parts(data, why, _only_reason_in_title(blocking)))
+
+
+def _main_roots(blocking: Obstacles) -> list[Reason]:
+    return [root for root in blocking.roots if not (is_node_state(root) or is_by_design(root))]
+
+
+def _only_reason_in_title(blocking: Obstacles) -> Reason | None:
+    reasons = merge_across_nodes(link for root in _main_roots(blocking) for link in links_of(root) if link.clause)
+    return reasons[0] if len(reasons) == 1 else None
 
 
 def _rests_on_assumed_score(data: ClusterData, blocking: Obstacles) -> bool:
@@ -125,10 +134,7 @@ def _rests_on_assumed_score(data: ClusterData, blocking: Obstacles) -> bool:
 
 def _reasons_clause(data: ClusterData, blocking: Obstacles) -> str:
     """Return the reasons as the end of a title."""
-    first, main_roots = (
-        blocking.roots[0],
-        [root for root in blocking.roots if not (is_node_state(root) or is_by_design(root))],
-    )
+    first, main_roots = blocking.roots[0], _main_roots(blocking)
     kinds = {root.kind for root in main_roots}
     if clauses := root_clauses(main_roots):
         why: str = listed(clauses) if len(listed(clauses)) <= _LONGEST_REASONS else clauses[0]

@@ -111,7 +111,10 @@ def _partition_finding(data: ClusterData, partition: Partition) -> Finding:
         references=("corosync.conf(5): interface, link_mode, token",),
     )
     finding = decided_finding(data, trouble, draft, *_partition_causes(data, trouble, partition, fact))
-    return finding._replace(parts=(*finding.parts, *fact_parts(data, links_of_split(data, partition))))
+    links = fact_parts(data, links_of_split(data, partition))
+    if len(stalls) == 1:  # a frozen host is silent on all its links
+        links = [part._replace(addition="") for part in links]
+    return finding._replace(parts=(*finding.parts, *links))
 
 
 def _partition_causes(data: ClusterData, trouble: Trouble, partition: Partition, fact: Fact) -> Iterator[Cause]:
@@ -127,7 +130,8 @@ def _partition_causes(data: ClusterData, trouble: Trouble, partition: Partition,
         return
     for cause in _network_causes(data, trouble, partition, fact, confidence, loss_clause(triggers)):
         steps = () if changes_firewall(triggers) and not cause.evidence else cause.fix
-        yield cause._replace(parts=tuple(loss_parts(data, triggers)), fix=(*loss_steps(triggers), *steps))
+        parts = tuple(loss_parts(data, triggers, is_in_headline=True))
+        yield cause._replace(parts=parts, fix=(*loss_steps(triggers), *steps))
 
 
 def _network_causes(
