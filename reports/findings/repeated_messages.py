@@ -27,4 +27,6 @@ def _passages(part: Part) -> set[tuple[str, ...]]:
     # A bystander's message is the last value of its sentence, after its time and its program.
     values = words_in([part.sentence]) if part.aspect is Aspect.SAID else []
     words = _WORD.findall(part.words or "".join(values[-1:]))
+    if part.words and 0 < len(words) < _PASSAGE_LENGTH:
+        return {(part.speaker or "", *words)}
     return {tuple(words[start : start + _PASSAGE_LENGTH]) for start in range(len(words) - _PASSAGE_LENGTH + 1)}

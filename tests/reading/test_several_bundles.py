@@ -70,7 +70,8 @@ def test_the_cause_is_that_of_its_time_and_the_steps_are_those_of_the_end(during
     both = printed("show", after, during)
     assert CAUSE in both
     assert "This is from the bundle of 2026-12-28 04:31:48" in both
-    assert "during/bundle/node02/paths.txt:3" in both
+    assert "during/bundle/node02/paths.txt:3" in printed("show", "--all", after, during)
+    assert both.count("Permission denied") == 1
     assert "$ chown" not in both
     assert re.search("To restore .* To fix", both)[0] in printed("show", after)
 
