@@ -107,7 +107,7 @@ HIDDEN = (
     "Will fail.*db-vip resolves to 192.168.200.50 on node01, but does not resolve",
     "Will fail.*will not work on node02.*listen on 192.168.100.101, which only node01 has",
     "Will fail.*tinyproxy cannot write to /var/log/tinyproxy/tinyproxy.log",
-    "Will fail.*tls.crt does not match the key",
+    "Will fail.*tls.crt and .*tls.key have different public keys",
     "Will fail.*rds cannot read /etc/rds/licence.key.*getfacl",
     "Will fail: If node01 is lost, rtsp runs.*ip_unprivileged_port_start",
     "Will fail.*/var/lib/rota is full",

@@ -39,7 +39,7 @@ STALE = {  # the units of spares.sh
     "port": ("will fail", "port 7001"),
     "setting": ("will fail", "ledger resolves to 192.0.2.9 on node01, but does not resolve on node02"),
     "folder": ("will fail", "app cannot write to /var/spool/folder"),
-    "pair": ("will fail", "/etc/pair/site.crt does not match the key /etc/pair/site.key"),
+    "pair": ("will fail", "/etc/pair/site.crt and /etc/pair/site.key have different public keys"),
     "tls": ("at risk", "/etc/tls/site.crt"),
 }
 

@@ -23,15 +23,10 @@ def remedy(folder, files):
     return "\n".join(line for finding in diagnosed(write(folder, files)) for line in finding.remedy)
 
 
-def test_a_replica_that_may_run_is_stopped_before_its_data_is_saved(tmp_path):
-    text = printed(write(tmp_path, PURGED("Master oak", "FAILED elm")))
-    assert text.index("node standby elm") < text.index("cp -aL") < text.index("node online elm")
-
-
-def test_a_stopped_replica_needs_no_standby(tmp_path):
-    text = printed(write(tmp_path, PURGED("Master oak", "Stopped")))
-    assert "cp -aL" in text
-    assert "standby" not in text
+@pytest.mark.parametrize("replica", ["FAILED elm", "Stopped"])
+def test_a_replica_is_kept_from_running_while_its_data_is_saved(tmp_path, replica):
+    text = printed(write(tmp_path, PURGED("Master oak", replica)))
+    assert text.index("node standby elm") < text.index("/var/lib/mysql.old") < text.index("node online elm")
 
 
 def test_a_primary_is_not_rebuilt(tmp_path):
@@ -41,7 +36,7 @@ def test_a_primary_is_not_rebuilt(tmp_path):
 @pytest.mark.parametrize("other", ["Master oak", "Stopped"])
 def test_redis_starts_empty_only_beside_a_primary(tmp_path, other):
     text = remedy(tmp_path, UNREADABLE(other, "Stopped"))
-    assert ("fresh copy from oak" in text) == (other == "Master oak")
+    assert ("move its data files aside" in text) == (other == "Master oak")
     assert ("redis-check-aof" in text) == (other == "Stopped")
 
 
