@@ -42,8 +42,11 @@ def unexplained_reset_steps(data: ClusterData, end: BootEnd) -> Iterator[Step]:
 
 
 def previous_boot_steps(data: ClusterData, node: str, time_us: int) -> Iterator[Step]:
-    """Yield the steps to read what a machine logged before it went down, unless the files have that."""
-    if not has_log(data, node, time_us, *SYSTEM_LOGS):
+    """Yield the steps to read what a machine logged before it went down; if the files have that, to look outside it."""
+    if has_log(data, node, time_us, *SYSTEM_LOGS):
+        sentence = Phrase("Check what the BMC or hypervisor of {node}, and its switches, recorded then.", node=node)
+        yield Step(sentence, kind=StepKind.SEARCH)
+    else:
         yield _previous_boot_search(data, node, time_us)
 
 
