@@ -60,7 +60,7 @@ ROOTS = {
     "finds eth1 down": (measured("ethmonitor", below("ethmonitor-eth1"), {"ethmonitor-eth1": 0}, interface="eth1"), "Bring eth1"),
     "/srv or / has less than 1G free": (measured("SysInfo", "", RED, disks="/srv", min_disk_free="1G"), "df -h"),
     "probe last reported": (cib(agent("SysInfo", min_disk_free="1G"), "", everywhere(**RED), node_health_strategy="only-green"), "--delete"),
-    "ready is 0": (cib(APP, below("ready"), everywhere(ready=0)), "Give ready the value"),
+    "ready is 0": (cib(APP, below("ready"), everywhere(ready=0)), "would accept ready=1"),
     "start=2020-01-01": (cib(APP, rule(EXPIRED)), "delete guard"),
     "in standby": (with_ticket('granted="true" standby="true"'), "--activate"),
     "to no site": (with_ticket('granted="false" owner="-1"'), "booth grant site"),

@@ -96,8 +96,8 @@ def test_only_a_rule_that_stops_the_pings_is_blamed(tmp_path, rules, blocks):
     [
         ("4.10", 'value="4.9"', "Set type=version"),
         ("10", 'value="9" type="string"', "Set type=integer"),
-        ("4.8", 'value="4.9"', "Give level the value"),
-        ("4.10", 'value="4.9" type="number"', "Give level the value"),
+        ("4.8", 'value="4.9"', "would accept level=4.9"),
+        ("4.10", 'value="4.9" type="number"', "would accept level=4.9"),
     ],
 )
 def test_the_type_of_a_comparison_is_named_where_it_decides(tmp_path, value, comparison, step):

@@ -78,12 +78,13 @@ def test_a_kill_command_is_the_cause_only_if_it_names_a_process_of_the_service(t
     assert ("kill -STOP" in finding.title) is basis.names_cause
 
 
-def test_the_terminal_shows_the_end_of_a_long_quotation_in_its_headline(tmp_path):
+def test_the_terminal_quotes_a_long_message_whole_and_once(tmp_path):
     opener(tmp_path)(
         failed_start(f"ledgerd[7]: {'while opening the books: ' * 6}ledger is corrupt", EXITED.format("1/FAILURE"))
     )
     shown = " ".join(CliRunner().invoke(show, [str(tmp_path)]).output.split())
-    assert "ledger is corrupt (unconfirmed)" in shown
+    assert shown.count(f"{'while opening the books: ' * 6}ledger is corrupt") == 1
+    assert "(unconfirmed)" in shown
 
 
 @pytest.mark.parametrize(("written", "is_named"), [(1795399510, True), (1, False)])

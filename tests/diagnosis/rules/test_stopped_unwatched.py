@@ -16,8 +16,8 @@ START = logged("10:02:40", "systemd[1]: Started db.service - Cluster Controlled 
     [
         ("group", "maintenance=true", "pcs resource meta g maintenance=false"),
         ("group", "is-managed=false", "pcs resource manage g"),
-        ("defaults", "maintenance=true", "rsc_defaults maintenance=false"),
-        ("defaults", "is-managed=false", "rsc_defaults is-managed=true"),
+        ("defaults", "maintenance=true", 'name="maintenance" value="false"'),
+        ("defaults", "is-managed=false", 'name="is-managed" value="true"'),
         ("cluster", "maintenance-mode=true", "maintenance-mode=false"),
     ],
 )
