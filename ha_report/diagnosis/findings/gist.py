@@ -23,6 +23,8 @@ def gist_of_failures(data: ClusterData, failures: list[Failure], decision: Decis
         return Gist(with_fencing(data, failures, cause.headline))
     if cause.basis.names_cause and clause:
         *effects, root = cause.chain or (clause,)
+        if begins_with_pronoun(root) and not effects:  # it makes no sense without the operation
+            return Gist(with_fencing(data, failures, framed(failures, clause, None)))
         alone = with_reason(failures[0].resource, root) if begins_with_pronoun(root) else capitalised(root)
         return Gist(
             with_fencing(data, failures, alone),

@@ -12,7 +12,7 @@ pytestmark = pytest.mark.bulk
 CAUSES = {
     "healthy-standby": ("recorded no failure", "mika put node01 in standby"),
     "redis-crash": ("cache failed", "crashed with SIGSEGV"),
-    "nginx-typo": ("web could not start", 'unknown directive "client_max_bodysize"'),
+    "nginx-typo": ("web failed to start", 'unknown directive "client_max_bodysize"'),
     "stop-hangs-on-lock": ("orders could not stop on node02", "taking the export lock"),
     "power-loss": ("node01 went silent", "lost power"),
     "port-taken-by-debug-server": ("orders could not start on node01", "port 8080 is already in use by python3"),
