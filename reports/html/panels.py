@@ -132,8 +132,11 @@ def _split_off_reason(explanation: Explanation) -> tuple[str | None, Explanation
     if not explanation.first or explanation.first[0].aspect not in (Aspect.CAUSE, Aspect.MEANING):
         return None, explanation
     cause, *clues = explanation.first
-    further = [cause._replace(parts=cause.parts[1:])] if cause.parts[1:] else []
-    return cause.parts[0].sentence, explanation._replace(first=[*further, *clues])
+    first, *further = cause.parts
+    if len(further) > 1:
+        return first.sentence, explanation._replace(first=[cause._replace(parts=tuple(further)), *clues])
+    # A single further sentence, such as that another node has the same fault, would not stand alone.
+    return Phrase.joined(part.sentence for part in cause.parts), explanation._replace(first=clues)
 
 
 def _with_clues_to_fault(explanation: Explanation, block: Block, view: Report) -> Explanation:

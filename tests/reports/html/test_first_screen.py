@@ -185,3 +185,8 @@ def test_a_report_on_a_past_outage_still_says_that_the_service_is_down_now(outag
     [block] = outage.answer.blocks
     past = block._replace(state=block.state._replace(kind="plain", label="Was down"), services=())
     assert top_bar(outage.answer._replace(blocks=(past,))).alerts == [block.state]
+
+
+@each_case(["field/night/04-wrong-key"])
+def test_a_remark_on_another_node_follows_the_sentence_that_it_refers_to(case):
+    assert "different public keys. The same is true of node01." in "".join(verdict_of(case.report).itertext())
