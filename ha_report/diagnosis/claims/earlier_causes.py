@@ -105,6 +105,7 @@ def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: 
         steps=finding.steps,
         checks=finding.checks,
         evidence=cited(earlier.evidence),
+        gist=cited(earlier.gist),
         parts=(*map(cited, parts), *(part for part in finding.parts if part.aspect in _CONSEQUENCES)),
         claim=finding.claim._replace(depth=earlier.claim.depth, reasoning=reasoning),
     )
