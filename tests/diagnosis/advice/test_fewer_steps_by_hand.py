@@ -95,6 +95,6 @@ def test_the_address_that_was_probably_meant_is_named_but_cannot_be_pasted(case)
 def test_a_system_log_is_to_be_read_only_if_the_files_lack_it(case):
     failure = failures(case.data)[-1]
     for node, is_needed in ((failure.node, False), ("node09", True)):
-        assert any(previous_boot_steps(case.data, node, failure.time_us)) == is_needed
+        assert any(step.commands for step in previous_boot_steps(case.data, node, failure.time_us)) == is_needed
         assert any(corosync_stop_steps(case.data, node, failure.time_us)) == is_needed
         assert any(commands_in(stall_steps(case.data, node, 9, failure.time_us))) == is_needed
