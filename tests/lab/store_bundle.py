@@ -6,7 +6,13 @@ from pathlib import Path
 from tests.lab.truth.forms import MANIFEST
 from tests.lab.truth.store import manifest_of, without_status_changes, write_archive
 
-OF_THE_HOST = {"disks.txt", "sysinfo.txt", "sysstats.txt", "cores.txt"}
+OF_THE_HOST = {"sysinfo.txt", "sysstats.txt", "cores.txt"}
+
+
+def usage_of_own_volumes(disks: bytes) -> bytes:
+    """Keep the output of df, without the host's block devices."""
+    usage = disks.partition(b"$ cat /proc/mounts")[0]
+    return b"".join(line for line in usage.splitlines(keepends=True) if not line.startswith(b"/dev/"))
 
 
 def store(folder: Path, archive: Path) -> None:
@@ -15,6 +21,8 @@ def store(folder: Path, archive: Path) -> None:
     for name, content in files.items():
         if name.endswith("/pacemaker.log"):
             files[name] = "".join(without_status_changes(content.decode().splitlines(keepends=True))).encode()
+        elif name.endswith("/disks.txt"):
+            files[name] = usage_of_own_volumes(content)
     files[MANIFEST] = manifest_of(files, (folder / MANIFEST).read_bytes())
     write_archive(files, {name: (folder / name).stat().st_mtime for name in files}, archive)
 
