@@ -41,7 +41,7 @@ def test_so_is_that_of_status(case):
     assert_same_screen(case.data, Question(asked_us=case.data.window_us[1]), case.findings)
 
 
-@sampled_cases(WHOLE_PERIODS)
+@each_case(WHOLE_PERIODS, in_sweeps=lambda name: not name.startswith("field/night/"))
 def test_so_is_that_of_a_chosen_incident(case):
     for incident in incidents_of(case.data)[1::4]:
         assert_same_screen(case.data, Question(incident), findings_of(case.data, incident))

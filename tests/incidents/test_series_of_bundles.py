@@ -18,7 +18,7 @@ from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Basis, Topic
 from tests.support.paths import SHARED
 
-pytestmark = [pytest.mark.field, pytest.mark.cases]
+pytestmark = [pytest.mark.field, pytest.mark.cases, pytest.mark.long]
 
 SLACK = 5 * SECOND
 HOLDS = (FactKind.BANNED, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.HELD)

@@ -121,7 +121,7 @@ def test_the_package_jsonschema_judges_files_the_same():
             assert (is_valid(content), not any(schema_violations(content))) == (expected, expected)
 
 
-@pytest.mark.parametrize("speed", [False, pytest.param(True, marks=pytest.mark.long)])
+@pytest.mark.parametrize("speed", [False, pytest.param(True, marks=pytest.mark.sweeps)])
 def test_the_built_in_files_have_no_mistakes(speed):
     results = [
         check(SymptomFile(str(DATA / name), (DATA / name).read_bytes()), speed=speed) for name in symptom_files()

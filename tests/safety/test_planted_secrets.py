@@ -138,7 +138,7 @@ def without_places(rows):
 
 
 @pytest.mark.corpus
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_masking_third_party_bundles_keeps_what_the_diagnosis_needs(tmp_path):
     for case in outside_cases("corpus/dev"):
         done = CliRunner().invoke(

@@ -57,7 +57,7 @@ def test_a_failure_in_a_busy_syslog_is_not_compared_with_all_lines_of_other_prog
     assert faster_than_linear(work("few", 2), work("many", 8), least=20_000) == {}
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_lost_nodes_partitions_and_outages_are_not_compared_each_with_all(tmp_path, monkeypatch):
     monkeypatch.setattr(
         equal_failures, "MAX_SHORT_SERIES", 1000

@@ -7,6 +7,7 @@ from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
 from tests.scaling.line_counts import faster_than_linear, lines_run
 from tests.support.cluster_data import data_of
+from tests.support.sample import in_turns
 
 pytestmark = pytest.mark.bulk
 
@@ -36,17 +37,19 @@ def status(folder, seconds, state="FAILED red", result="monitor_10000 on red 'er
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    ("state", "result"),
-    [
-        ("FAILED red", "monitor_10000 on red 'error' (1)"),
-        ("FAILED red (blocked)", "stop_0 on red 'error' (1)"),
-        ("Stopped", "start_0 on red 'not installed' (5)"),
-        ("Started blue", "monitor_10000 on red 'not running' (7)"),
-    ],
+    "failure",
+    in_turns(
+        [
+            ("FAILED red", "monitor_10000 on red 'error' (1)"),
+            ("FAILED red (blocked)", "stop_0 on red 'error' (1)"),
+            ("Stopped", "start_0 on red 'not installed' (5)"),
+            ("Started blue", "monitor_10000 on red 'not running' (7)"),
+        ]
+    ),
 )
-def test_failed_resources_are_not_compared_each_with_all(state, result, tmp_path):
+def test_failed_resources_are_not_compared_each_with_all(failure, tmp_path):
     def work(count):
-        folder = status(tmp_path / str(count), [0] * count, state, result)
+        folder = status(tmp_path / str(count), [0] * count, *failure)
         with lines_run() as counts:
             assert CliRunner().invoke(main, ["show", str(folder)]).exit_code == 0
             assert CliRunner().invoke(main, ["analyze", "-q", "-o", f"{folder}.out", str(folder)]).exit_code == 0

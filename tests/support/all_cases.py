@@ -51,9 +51,10 @@ def staged(*names):
     return each_case(f"incidents/{name}" for name in names)
 
 
-def each_case(names):
+def each_case(names, in_sweeps=lambda _name: False):
     """Parametrize a test with the fixture `case`."""
-    return pytest.mark.parametrize("case", [case_parameter(name) for name in names], indirect=True)
+    parameters = [case_parameter(name, marks=[pytest.mark.sweeps] if in_sweeps(name) else []) for name in names]
+    return pytest.mark.parametrize("case", parameters, indirect=True)
 
 
 @cache

@@ -43,15 +43,20 @@ def kind_of(name):
 def turns_of(sizes):
     """Return the turn of each case, given its size.
 
-    The cases of a kind are dealt out in order of size, so that all samples take about as long.  Each sample has a tenth
+    The cases of a kind are dealt out from the smallest up, so the first sample is the quickest.  Each sample has a tenth
     of each kind, and at least one case.
     """
     kinds = defaultdict(list)
     for name in sorted(sizes, key=lambda name: (sizes[name], name)):
         kinds[kind_of(name)].append(name)
     turns = {}
-    for kind, names in kinds.items():
+    for names in kinds.values():
         period = min(len(names), ONE_IN)
-        first = checksum(kind)  # or one sample would get the largest case of many kinds
-        turns |= {name: Turn(place % period, period) for place, name in enumerate(names, first)}
+        turns |= {name: Turn(place % period, period) for place, name in enumerate(names)}
     return turns
+
+
+def in_turns(values):
+    """Return the parameters of a costly test, of which each sample takes a tenth, and at least one."""
+    period = min(len(values), ONE_IN)
+    return [pytest.param(value, marks=Turn(place % period, period).mark) for place, value in enumerate(values)]

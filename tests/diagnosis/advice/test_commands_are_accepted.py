@@ -19,6 +19,7 @@ from tests.diagnosis.advice.all_commands import (
 from tests.diagnosis.advice.clusters import CALLS, CIB, VERSIONS, data_with
 from tests.diagnosis.advice.safe_commands import BESIDE_THE_CLUSTER, UNSAFE_SETTING
 from tests.support.paths import ROOT
+from tests.support.sample import in_turns
 
 OPTIONS = ROOT / "tests/data/pacemaker_options.txt"
 INSTALLED = "2.1.5"
@@ -142,7 +143,7 @@ class TestTheInstalledTools:
         assert {command: answer for command, answer in refused.items() if answer} == {}
 
     @pytest.mark.long
-    @pytest.mark.parametrize("shell", ["crmsh", "pcs"])
+    @pytest.mark.parametrize("shell", in_turns(["pcs", "crmsh"]))
     def test_run_the_commands_of_the_shells(self, run, cib, shell):
         """The commands of one piece of advice follow each other, as people paste them."""
         program = ["crm"] if shell == "crmsh" else ["pcs", "-f", str(cib)]

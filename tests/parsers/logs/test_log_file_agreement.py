@@ -18,6 +18,7 @@ from parsers.recognise import is_binary
 from tests.parsers.logs.slow_reader import ANCHORS, Slow, matches_of, read_candidates
 from tests.support.outside import outside_cases
 from tests.support.paths import ROOT
+from tests.support.sample import in_turns
 
 pytestmark = pytest.mark.bulk
 
@@ -112,7 +113,7 @@ def test_both_readers_agree_on_the_rule_cases():
 
 
 @pytest.mark.lab
-@pytest.mark.parametrize("number", range(16))
+@pytest.mark.parametrize("number", in_turns(range(16)))
 @pytest.mark.long
 def test_both_readers_agree_on_lab_logs(number):
     for case in outside_cases("lab")[number::16]:

@@ -82,7 +82,7 @@ def test_each_aspect_is_written_as_one_that_all_releases_know():
 
 
 @pytest.mark.long
-@each_case(SAMPLE)
+@each_case(SAMPLE, in_sweeps=lambda name: name.startswith("field/whole/"))  # they have thousands of events
 def test_the_outputs_are_valid_for_each_release(case):
     if case.data:
         summary = build_summary(case.data, case.findings, version="0")
