@@ -16,10 +16,16 @@ fail() {
     exit 69  # REFUSED of installation.py
 }
 
+# Sets program to this node's ha-report.  pipx and uv install it in root's home, $1, which the PATH of ssh and sudo lacks.
+find_program() {
+    [ -x "$program" ] || program=$(command -v ha-report) || program=$1/.local/bin/ha-report
+    [ -x "$program" ] || fail "ha-report is not installed, or not on root's PATH"
+}
+
 install_watch() {
     umask 022
     [ "$(id -u)" = 0 ] || fail 'only root may install it'
-    [ -x "$program" ] || program=$(command -v ha-report) || fail 'ha-report is not installed'
+    find_program ~root
     "$program" watch --help </dev/null >/dev/null 2>&1 || fail "$program has no watch: it is too old"
     if [ "$options" ]; then
         refusal=$(eval "\"\$program\" watch gather $options" </dev/null 2>&1) || fail "${refusal#Error: }"
@@ -75,7 +81,7 @@ start_setting() {
 
 install_recorder() {
     umask 022
-    [ -x "$program" ] || program=$(command -v ha-report) || fail 'ha-report is not installed'
+    find_program ~root
     "$program" watch record --help </dev/null >/dev/null 2>&1 || fail "$program has no recorder: it is too old"
     [ -d /run/systemd/system ] || fail "there is no systemd; have your init system run this as root: $program watch record"
     printf '%s\n%s\n' "$unit_text" "$(start_setting "$program")" >"$unit_file" || exit

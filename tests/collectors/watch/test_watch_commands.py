@@ -90,3 +90,14 @@ def test_recording_without_pressure_figures_is_said_to_miss_things(monkeypatch, 
 def test_the_recorder_is_started_by_a_program_that_selinux_lets_systemd_execute(program, setting):
     command = ["sh", "-c", '. "$0"; start_setting "$1"', installation.HERE / "node.sh", program]
     assert subprocess.run(command, capture_output=True, text=True, check=True).stdout == f"{setting}\n"
+
+
+def test_a_node_finds_the_program_where_pipx_installs_it(tmp_path):
+    script = '. "$0"; PATH=$1; program=$1/only-on-the-workstation; find_program "$1"; echo "$program"'
+    command = ["sh", "-c", script, installation.HERE / "node.sh", tmp_path]
+    assert subprocess.run(command, capture_output=True, check=False).returncode == installation.REFUSED
+
+    program = tmp_path / ".local/bin/ha-report"
+    program.parent.mkdir(parents=True)
+    program.touch(0o755)
+    assert subprocess.check_output(command, text=True) == f"{program}\n"
