@@ -39,7 +39,7 @@ find_paths_of_failures() {
     local used_path relative_name relative_to
     failed_output | latest_paths
     errors_of_services | latest_paths
-    last_errors_of_units | latest_paths
+    remembered paths_of_unit_errors  # the dearest part, which a second item may reach before the first has the whole
     # While it was healthy, a service may have logged its working directories.
     [ ! -s "$work/service_logs.txt" ] || latest_paths <"$work/service_logs.txt" | while IFS= read -r used_path; do
         printf '?%s\n' "${used_path%/*}"
@@ -50,6 +50,8 @@ find_paths_of_failures() {
             parameter_paths | while IFS= read -r relative_to; do printf '?%s\n' "${relative_to%/}${relative_name#.}"; done
         done
 }
+
+paths_of_unit_errors() { last_errors_of_units | latest_paths; }
 
 # Prints the last errors and stack frames in the journals of the failed units.
 last_errors_of_units() {
@@ -68,10 +70,19 @@ errors_of_services() {
             <"$work/service_logs.txt" | tail -n 300
 }
 
+# Prints the lines that begin with a slash, the last first.  awk drops the repeats, which are most of a log's paths.
+latest_absolute() {
+    if have awk; then
+        awk '/^\// { line[++n] = $0 } END { for (; n; n--) if (!seen[line[n]]++) print line[n] }'
+    else
+        matching '^/' | tac
+    fi
+}
+
 latest_paths() {
     local latest_seen latest_path latest_top
     note_scale
-    path_words '' | matching '^/' | tac | paths_of_words '' | {
+    path_words '' | latest_absolute | paths_of_words '' | {
         note_mounts
         latest_seen=' '
         while IFS= read -r latest_path; do

@@ -98,9 +98,10 @@ for_each_agent() {
 
 # Prints text with the paths without which the agent $1 $2 $3 cannot start its service.
 required_by_agent() {
+    local required_line
     printf '%s\n' "$agent_file"
     case $1 in systemd | service) ;; *) return 0 ;; esac
-    unit_needs "$3" ExecStart | cut -d ';' -f 1
+    unit_needs "$3" ExecStart | while IFS= read -r required_line; do printf '%s\n' "${required_line%%;*}"; done
     unit_prerequisites "$3"
 }
 

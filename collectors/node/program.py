@@ -30,6 +30,7 @@ SCRIPTS = (
     "remembered.sh",
     "paths.sh",
     "path_statuses.sh",
+    "status_batches.sh",
     "failures.sh",
     "changes.sh",
     "units.sh",

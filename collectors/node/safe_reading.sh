@@ -172,7 +172,9 @@ choose_rights() {
 # Sets groups_noted: the groups of the user $1, which are kept until those of another are needed.
 # Also sets groups_user.
 note_groups() {
-    groups_user=$1 groups_noted=$(id -G "$1" | tr ' ' ,)
+    local noted_group
+    groups_user=$1 groups_noted=''
+    for noted_group in $(exec id -G "$1"); do groups_noted=${groups_noted:+$groups_noted,}$noted_group; done
     case $groups_noted in '' | *[!0-9,]*) groups_noted=65534 ;; esac
 } 2>/dev/null
 

@@ -7,7 +7,7 @@
 #
 # A comment becomes an empty line, so that the line N of a file appears N lines below its name.
 
-: "${service_config:=failed}" "${work=}" "${agent_file=}" "${account=}" "${link=}" "${scale:=1}"
+: "${service_config:=failed}" "${work=}" "${agent_file=}" "${account=}" "${link=}" "${newline=}" "${scale:=1}"
 
 max_configurations=100  # files
 deepest_include=5
@@ -348,13 +348,12 @@ service_configurations() {
     all_configurations | tee "$work/configurations.${lane-}" && mv "$work/configurations.${lane-}" "$work/configurations"
 }
 
-# Sets services, newline and max_configurations.
+# Sets services and max_configurations.
 all_configurations() {
     local no_text config_seen config_count config_path config_top
     case $service_config in none) return 0 ;; failed) note_examined_services ;; *) services=$(services_named '*' | with_defaults) ;; esac
     [ -n "$services" ] || return 0
-    newline='
-' no_text=$(printf '\001\002\003\004\005\006\007\010\016\017\020\021\022\023\024\025\026\027\030\031\032') config_seen='' config_count=0
+    no_text=$(printf '\001\002\003\004\005\006\007\010\016\017\020\021\022\023\024\025\026\027\030\031\032') config_seen='' config_count=0
     note_mounts
     note_scale
     max_configurations=$((max_configurations * scale))

@@ -134,10 +134,11 @@ services_among() {
             among_class=${resource_class-} ;;
         *'</primitive>'* | *'</template>'*) among_class= ;;
         *'<nvpair '*)
+            [ -n "$among_class" ] || continue
             attribute name "$among_line"
             among_name=$value
             attribute value "$among_line"
-            [ -z "$among_class" ] || printf 'parameter %s %s\n' "$among_name" "$value" ;;
+            printf 'parameter %s %s\n' "$among_name" "$value" ;;
         esac
     done
 }

@@ -25,9 +25,7 @@ def node(tmp_path):
 def programs_alone(folder, kind):
     """Return a folder with the programs of coreutils or of busybox, and no others."""
     folder.mkdir()
-    listed = (
-        "cat head tail tac tr wc sort cut stat id env date readlink sha256sum tee mv timeout chroot true test".split()
-    )
+    listed = "cat head tail tac tr wc sort cut stat id env date dd readlink sha256sum tee mv timeout chroot true test".split()
     for name in listed if kind == "coreutils" else [*listed, "grep"]:
         (folder / name).symlink_to(
             shutil.which(name if kind == "coreutils" else "busybox", path="/usr/bin:/bin:/usr/sbin")
