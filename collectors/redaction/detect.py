@@ -15,7 +15,7 @@ from collectors.redaction import value_syntax
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
 from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.patterns.sudo_commands import SUDO_ARGUMENTS
-from ha_report.common.literal_search import Match, literal_finder
+from ha_report.common.literal_search import Match, group_finder, literal_finder
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import MASKED
 from ha_report.files.secret_names import is_harmless_word, is_secret_name, is_secret_value
@@ -91,10 +91,10 @@ class SecretFinder:
     def find(self, text: bytes) -> list[Secret]:
         """Return the secrets of `text` in order."""
         all_secrets: list[Secret] = []
-        for rows, find in _searches():
+        for rows, matches in zip(_row_groups(), _search()(text), strict=True):
             tried_until: dict[SecretPattern, int] = {}
             examined_until = 0  # end of the last examined name, which may contain several literals
-            for number, begin, end in find(text):
+            for number, begin, end in matches:
                 _, patterns, is_name_part = rows[number]
                 if patterns:
                     all_secrets += _pattern_secrets(text, begin, patterns, tried_until)
@@ -125,8 +125,8 @@ class SecretFinder:
 
     def candidate_offsets(self, text: bytes) -> Iterator[int]:
         """Yield the offsets that `find` would examine, in any order; a text without any has no secret."""
-        for _, find in _searches():
-            yield from (begin for _, begin, _ in find(text) if not is_harmless_key(text, begin))
+        for matches in _search()(text):
+            yield from (begin for _, begin, _ in matches if not is_harmless_key(text, begin))
         if self._custom_names:
             yield from (match.start() for match in self._custom_names.finditer(text))
 
@@ -151,16 +151,21 @@ def is_harmless_key(text: bytes, begin: int) -> bool:
 
 
 @cache
-def _searches() -> Sequence[tuple[list[_Row], Callable[[bytes], Iterable[Match]]]]:
-    """Return the rows in groups, each with the search for its literals.
+def _search() -> Callable[[bytes], Iterable[Iterable[Match]]]:
+    return group_finder([[literal for literal, _, _ in rows] for rows in _row_groups()])
+
+
+@cache
+def _row_groups() -> list[list[_Row]]:
+    """Return the rows in the groups whose literals are searched for together.
 
     Searches are fastest with similar prefixes; one short literal can make a search ten times slower.
     """
-    searches = []
+    groups = []
     for _, group in groupby(search_rows(), lambda row: _prefix_length(row[0])):
         while rows := list(islice(group, LITERALS_PER_SEARCH)):
-            searches.append((rows, literal_finder([literal for literal, _, _ in rows])))
-    return searches
+            groups.append(rows)
+    return groups
 
 
 @cache
