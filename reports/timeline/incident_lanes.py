@@ -65,8 +65,10 @@ def cut_to(lane: Lane, period: Period) -> Lane:
             continue
         if bars and _continues(bar, bars[-1]):
             bars[-1] = bars[-1]._replace(end=bar.end)
-        else:
+        elif bar.is_dc or bar.evidence:
             bars.append(bar._replace(is_dc=False, evidence=None))
+        else:
+            bars.append(bar)
     return lane._replace(bars=tuple(bars), marks=())
 
 

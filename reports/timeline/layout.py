@@ -96,6 +96,9 @@ class BarLabel(NamedTuple):
     phone_x: str = ""  # percent: where the short text is on a phone, if this one does not fit there
 
 
+_NO_LABEL = BarLabel("")
+
+
 class ShownMark(NamedTuple):
     """A mark, and how it is drawn."""
 
@@ -177,12 +180,15 @@ class TimelineLayout(NamedTuple):
     def bar_label(self, bar: Bar, long: str, short: str, mark_extents: Sequence[tuple[float, int, int]]) -> BarLabel:
         """Return which text of a bar fits between the marks of its lane; `mark_extents` are their positions."""
         if bar.tracks > 2:  # noqa: PLR2004 -- a third of the height is too low for text
-            return BarLabel("")
+            return _NO_LABEL
         if bar.begin == bar.end:
             return BarLabel("short", self.x_attribute(bar.begin), SNAPSHOT_WIDTH // 2, fits_phone=True)
+        share = (bar.end - bar.begin) / (self.timeline.end - self.timeline.begin)
+        if share * self.width <= CHARACTER_WIDTH:  # as most bars of a long history are
+            return _NO_LABEL
         begin, end = (min(max(edge, 0), 100) * self.width / 100 for edge in self._edges(bar))
-        if end - begin <= width_of("x"):  # as most bars of a long history are
-            return BarLabel("")
+        if end - begin <= width_of("x"):
+            return _NO_LABEL
         spans = free_spans(begin, end, mark_extents)
         for name, text in (("long", long), ("short", short)):
             free = _first_span_with_room(spans, text, 1)
@@ -202,7 +208,7 @@ class TimelineLayout(NamedTuple):
                     _first_span_with_room([free], text, self.width / PHONE_WIDTH) is not None,
                     other,
                 )
-        return BarLabel("")
+        return _NO_LABEL
 
     def shown_marks(self, lane: Lane) -> list[ShownMark]:
         """Return the marks of a lane as they are drawn on a common screen, where some hide others."""

@@ -7,7 +7,7 @@ timeline_words.html.j2.
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from functools import cached_property
 from typing import NamedTuple
 
@@ -73,6 +73,15 @@ def connections(nodes: Sequence[Lane], resources: Sequence[Lane]) -> dict[int, l
     return parts
 
 
+class _BarWords(NamedTuple):
+    """The texts of a bar, which do not depend on the scale."""
+
+    text: str
+    short: str
+    title: str
+    attributes: str
+
+
 @dataclass(eq=False, repr=False)
 class SvgWriter:
     """Writes what a lane contains; everything is escaped."""
@@ -84,6 +93,8 @@ class SvgWriter:
     folder: str = ""  # the common folder of all files, which the page omits
     excerpt_of: Timeline | None = None  # the whole timeline, if `layout` shows only a part of it
     _sentences: dict[tuple[object, ...], str] = field(default_factory=dict)  # with placeholders for the words of a mark
+    _lengths: dict[timedelta, str] = field(default_factory=dict)
+    _bar_words: dict[tuple[object, ...], _BarWords] = field(default_factory=dict)
 
     def for_excerpt(self, layout: TimelineLayout) -> "SvgWriter":
         """Return a writer for a part of the timeline.  It leaves the length of an outage to the state above it."""
@@ -91,12 +102,12 @@ class SvgWriter:
 
     def bars(
         self, name: str, bars: Iterable[Bar], mark_extents: Sequence[tuple[float, int, int]], state_macro: SentenceMacro
-    ) -> Iterator[Markup]:
-        """Yield the bars of the lane `name`, with text where the marks at `mark_extents` leave room."""
+    ) -> Markup:
+        """Return the bars of the lane `name`, with text where the marks at `mark_extents` leave room."""
         bars, subject = list(bars), self.printed(name)
         height = self.layout.height(bars)
-        for bar in bars:
-            yield Markup(self._bar_element(subject, bar, mark_extents, height, state_macro))  # noqa: S704 -- each part of it is escaped
+        elements = (self._bar_element(subject, bar, mark_extents, height, state_macro) for bar in bars)
+        return Markup("".join(elements))  # noqa: S704 -- each part of it is escaped
 
     def marks(self, marks: Iterable[ShownMark], middle: int, sentence: SentenceMacro) -> Iterator[Markup]:
         """Yield the marks of a lane, `middle` pixels below its top."""
@@ -111,37 +122,51 @@ class SvgWriter:
         height: int,
         state_macro: SentenceMacro,
     ) -> str:
-        layout, in_one_snapshot = self.layout, bar.begin == bar.end
-        is_over = bar.end < (self.excerpt_of or layout.timeline).end
-        text, short = self._bar_labels(bar, state_macro)
-        length = text if bar.state == "down" and bar.facts else self.printed(bar_length_text(bar.begin, bar.end))
-        if self.excerpt_of and bar.state == "down":
-            text = short
-        box, label = layout.box(bar, height), layout.bar_label(bar, text, short, mark_extents)
-        roomy = "roomy" if label.fits_phone else ""
-        dc_class = "dc" if bar.is_dc else ""
-        classes = filter(None, ("bar", bar.state, dc_class, roomy))
-        if in_one_snapshot:
-            time = clock_text(bar.begin, self.day)
-        else:
-            time = f"{span_text(bar.begin, bar.end, self.day)} ({length})"
+        layout, words = self.layout, self._words_of(bar, state_macro)
+        text = words.short if self.excerpt_of and bar.state == "down" else words.text
+        box, label = layout.box(bar, height), layout.bar_label(bar, text, words.short, mark_extents)
+        roomy = " roomy" if label.fits_phone else ""
+        dc_class = " dc" if bar.is_dc else ""
         frame = f'x="{box.x}" width="{box.width}" y="{box.y}" height="{box.height}"'
         hatch = f'<rect {frame} fill="url(#{HATCHINGS[bar.state]})"/>' if bar.state in HATCHINGS else ""
-        worded_state = "down-since" if bar.state == "down" and not is_over else bar.state
-        words = state_macro(worded_state, bar.is_dc, bar.node, bar.quantity)
-        tracks = bar.tracks if bar.tracks > 1 else ""
-        rows = layout.row_ids([bar.evidence]) if bar.evidence else ""
+        tracks = _data_attribute("tracks", bar.tracks) if bar.tracks > 1 else ""
+        rows = _data_attribute("rows", layout.row_ids([bar.evidence])) if bar.evidence else ""
         description = self._desc_element([bar.evidence]) if bar.evidence else ""
         return (
-            f'<g class="{" ".join(classes)}"{_data_attribute("text", text)}{_data_attribute("short", short)}'
-            f"{_data_attribute('node', self._node_of(bar))}"
-            f' data-a="{layout.offset(bar.begin)}" data-b="{layout.offset(bar.end)}"'
-            f"{_data_attribute('tracks', tracks)}"
-            f"{_data_attribute('rows', rows)}"
-            f"><title>{subject}: {str(words).strip()}, {time}</title>"
+            f'<g class="bar {bar.state}{dc_class}{roomy}"{_data_attribute("text", text)}{words.attributes}'
+            f' data-a="{layout.offset(bar.begin)}" data-b="{layout.offset(bar.end)}"{tracks}{rows}'
+            f"><title>{subject}: {words.title}</title>"
             f'{description}<rect class="body" {frame}/>{hatch}'
-            f"{_bar_text(label, box, text, short)}</g>\n"
+            f"{_bar_text(label, box, text, words.short)}</g>\n"
         )
+
+    def _words_of(self, bar: Bar, state_macro: SentenceMacro) -> _BarWords:
+        """Return the words of a bar, which the timeline and all its excerpts share."""
+        times = bar.begin, bar.end, bar.begin.tzinfo
+        key = times, bar.state, bar.node, bar.is_dc, bar.quantity, bar.facts, id(bar.outage)
+        words = self._bar_words.get(key)
+        if words is None:
+            words = self._bar_words[key] = self._new_words(bar, state_macro)
+        return words
+
+    def _new_words(self, bar: Bar, state_macro: SentenceMacro) -> _BarWords:
+        text, short = self._bar_labels(bar, state_macro)
+        if bar.begin == bar.end:  # only one snapshot shows it
+            time = clock_text(bar.begin, self.day)
+        else:
+            length = text if bar.state == "down" and bar.facts else self._length_of(bar)
+            time = f"{span_text(bar.begin, bar.end, self.day)} ({length})"
+        is_over = bar.end < (self.excerpt_of or self.layout.timeline).end
+        worded_state = "down-since" if bar.state == "down" and not is_over else bar.state
+        state = str(state_macro(worded_state, bar.is_dc, bar.node, bar.quantity)).strip()
+        attributes = _data_attribute("short", short) + _data_attribute("node", self._node_of(bar))
+        return _BarWords(text, short, f"{state}, {time}", attributes)
+
+    def _length_of(self, bar: Bar) -> str:
+        length = bar.end - bar.begin
+        if length not in self._lengths:
+            self._lengths[length] = self.printed(bar_length_text(bar.begin, bar.end))
+        return self._lengths[length]
 
     def _outage_texts(self, bar: Bar, state_macro: SentenceMacro) -> tuple[str, str]:
         """Return the long and the short label of an outage's bar."""
