@@ -4,7 +4,6 @@ A result in a node's history has an MD5 sum of the parameters that the operation
 Source: Pacemaker's lib/pengine/pe_digest.c and lib/common/digest.c.
 """
 
-import hashlib
 from collections.abc import Mapping
 
 from ha_report.cluster.config.cib_tree import Element
@@ -92,5 +91,7 @@ def _timeout_ms(cluster: ClusterModel, operation: Element | None, rule_input: Ru
 
 
 def _digest(parameters: Mapping[str, str]) -> str:
+    import hashlib  # noqa: PLC0415 - it loads OpenSSL
+
     pairs = "".join(f' {name}="{parameters[name].translate(ATTRIBUTE_ESCAPES)}"' for name in sorted(parameters))
     return hashlib.md5(f" <parameters{pairs}/>\n".encode(), usedforsecurity=False).hexdigest()
