@@ -15,6 +15,7 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Verb
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.rehearsal.edits import affects_placement, with_side_effects
+from ha_report.placement.rehearsal.possible_stops import possible_stops
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
 from ha_report.placement.settings import resource_named
 from ha_report.plan.starting_state import is_in_motion, starting_state
@@ -61,11 +62,25 @@ def _is_void(state: SettledCluster, step: Step) -> bool:
 
 def _with_possible_interruptions(data: ClusterData, step: Step, before: SettledCluster) -> Step:
     after = before.after_each(with_side_effects(step.actions))
-    stopped = interrupted_resources(data, before, after) if after else []
-    interrupted = _running_among(data, stopped, before)
-    if not interrupted:
+    if after is None:
         return step
-    resources = listed(collapse_groups(data, interrupted))
+    interrupted = _running_among(data, interrupted_resources(data, before, after), before)
+    return _with_risk_to(data, step, [*interrupted, *_resources_at_risk(data, before, after)])
+
+
+def _resources_at_risk(data: ClusterData, before: SettledCluster, after: SettledCluster) -> list[str]:
+    """Return the running resources that the rehearsal leaves alone, although the cluster may stop them."""
+    stops = (each for each in possible_stops(before, after) if _interrupts(before, after, each))
+    names = dict.fromkeys(each.resource for each in stops)
+    services = _running_among(data, [name for name in names if service_of(data, name)], before)
+    resources = filter(None, (resource_named(after.cluster, name) for name in names))
+    return [*services, *(each.outermost.id for each in resources if each.is_container)]
+
+
+def _with_risk_to(data: ClusterData, step: Step, names: Sequence[str]) -> Step:
+    if not names:
+        return step
+    resources = listed(collapse_groups(data, dict.fromkeys(names)))
     return _as_interrupting(step, Phrase("This may interrupt {resources}.", resources=resources))
 
 
@@ -113,7 +128,10 @@ def _with_outcome(data: ClusterData, step: Step, before: SettledCluster, after: 
     if not transitions:
         return _with_possible_interruptions(data, step, before)
     sentences = [*_sentences(transitions)]
-    if interrupted := interrupted_resources(data, before, after):
+    interrupted, at_risk = interrupted_resources(data, before, after), _resources_at_risk(data, before, after)
+    if not set(at_risk).issubset(interrupted):
+        step = _with_risk_to(data, step, [*interrupted, *at_risk])
+    elif interrupted:
         warning = Phrase("This interrupts {resources}.", resources=listed(collapse_groups(data, interrupted)))
         step = _as_interrupting(step, warning)
     elif _is_whole_story(data, step, before, after):

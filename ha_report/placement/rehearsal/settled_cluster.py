@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
 from functools import partial
 from itertools import pairwise
 from typing import NamedTuple
@@ -57,6 +57,11 @@ class SettledCluster(NamedTuple):
         """Say whether a primitive runs, with a promoted instance if it is promotable."""
         resource, nodes = resource_named(self.cluster, name), self.places.get(name, {})
         return any(nodes.values()) if resource and resource.top.promotable else bool(nodes)
+
+    def next_operations(self, restarting: Collection[Resource]) -> list[Operation]:
+        """Return what the cluster would do if it waited for no node, and had to restart some resources."""
+        tasks = _tasks(self.result, restarting)
+        return [Operation(task, base_name(resource.id), node.name) for task, resource, node in tasks]
 
     def after(self, actions: Iterable[Action]) -> SettledCluster | None:
         """Return the state after actions: this one if they change nothing, and None if that cannot be told."""
@@ -138,14 +143,15 @@ def _rescheduled(cluster: ClusterModel, root: Element) -> SchedulerResult:
 def places_in(cluster: ClusterModel) -> Places:
     """Return where the primitives are known to run."""
     places: Places = defaultdict(dict)
-    for resource in _primitives(*cluster.resources):
+    for resource in primitives_of(*cluster.resources):
         for node in resource.active_on:
             if node.online and not node.unclean and not (resource.failed and not resource.managed):
                 places[base_name(resource.id)][node.name] = resource.role == Role.PROMOTED
     return dict(places)
 
 
-def _primitives(*resources: Resource) -> list[Resource]:
+def primitives_of(*resources: Resource) -> list[Resource]:
+    """Return the primitives in resources, with each instance of a clone."""
     return [part for top in resources for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
 
 
@@ -156,11 +162,12 @@ def _waits_for_node(cluster: ClusterModel) -> bool:
     return (has_fencing and any(lost)) or any(node.pending for node in cluster.nodes)
 
 
-def _tasks(result: SchedulerResult) -> Iterator[tuple[str, Resource, Node]]:
+def _tasks(result: SchedulerResult, restarting: Collection[Resource] = ()) -> Iterator[tuple[str, Resource, Node]]:
     """Yield the operations of one transition, the stops first."""
-    managed = [each for each in _primitives(*result.cluster.resources) if each.managed]
+    managed = [each for each in primitives_of(*result.cluster.resources) if each.managed]
     targets = {each: each.assigned_to for each in managed if each.assigned_to and result.blocks.will_run(each)}
     starting = {each for each, node in targets.items() if each.failed or each.active_on != [node]}
+    starting.update(restarting)
     promoted = [each for each in targets if result.blocks.will_be_promoted(each)]
     starting |= _restarted_dependents(result.cluster, targets, starting, promoted)
     for resource in managed:
@@ -198,13 +205,13 @@ def _restarted_dependents(
 def _restarting_pairs(order: Order) -> Iterator[tuple[Resource, Resource]]:
     if order.then_action != "start" or not order.symmetrical or order.required_count:
         return
-    for first in _primitives(*order.first):
+    for first in primitives_of(*order.first):
         is_instance = first.top.kind == ResourceKind.CLONE
         is_further_instance = is_instance and order.first_action == "start" and not first.active_on
         if is_further_instance and order.then.kind < ResourceKind.CLONE and first.top.nodes(current=True):
             continue
         is_local = is_instance and is_true(order.then.meta.get("interleave"))
-        for then in _primitives(order.then):
+        for then in primitives_of(order.then):
             if not is_local or first.assigned_to is then.assigned_to:
                 yield first, then
 

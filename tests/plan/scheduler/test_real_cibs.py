@@ -8,13 +8,8 @@ from tests.plan.scheduler.real_cibs import cibs_in, settled_cluster, verdict_on,
 pytestmark = [pytest.mark.commands, pytest.mark.sweeps]
 SHARES = 4  # so that several processes can work on them
 KNOWN_DIFFERENCES = {
-    # The container's definition has changed while it was unmanaged, so it restarts.  The rehearsal does not model that.
-    "bundle-probe-order-2": "silent",
-    "bundle-probe-order-3": "silent",
     # The configuration is invalid on purpose, so crmsh commits no change at all.
     "colocation-influence": "refused",
-    # Nothing is predicted while a node is joining.  A member of a stopped group runs out of order, and is stopped.
-    "probe-pending-node": "silent",
 }
 
 
