@@ -1,9 +1,12 @@
 """Without a CIB, the planner chooses ways as it does with one.  It promises less, and never does more harm."""
 
+from pathlib import PurePath
+
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.knowledge.actions import MILD_EFFECTS, Verb
+from ha_report.placement.cib_at_time import scheduler_inputs
 from ha_report.plan.outcomes import interrupted_resources
 from ha_report.plan.starting_state import starting_state
 from ha_report.results.step import Purpose, commands_in
@@ -22,14 +25,21 @@ def plan_of(data):
     return build_summary(data, findings_of(data), version="0").answer.plan
 
 
-def plan_without_cibs(case):
+def plan_without(case, *patterns):
     with case.copy() as folder:
         unpack_archives(folder)
-        for path in {*folder.rglob("*cib*"), *folder.rglob("pe-*")}:
+        for path in {path for pattern in patterns for path in folder.rglob(pattern)}:
             if path.is_file():
                 path.unlink()
         with case.read(folder) as fewer:
             return plan_of(fewer.data) if fewer.data else ()
+
+
+def plan_before_late_inputs(case):
+    """The scheduler may run again during a collection.  Without its inputs, the files end in an earlier state."""
+    times = [each.time_us for each in case.data.snapshots if each.format != "cib" and each.time_us]
+    late = [PurePath(file).name for time_us, file in scheduler_inputs(case.data) if times and time_us > max(times)]
+    return plan_without(case, *late) if late else ()
 
 
 def is_new(command, known):
@@ -41,7 +51,8 @@ def is_new(command, known):
 
 def gained_harm(case, plan):
     """Yield the commands that the whole bundle's plan lacks, and that do harm by their label or in a rehearsal on its CIB."""
-    known = {action for command in commands_in(case.report.answer.plan) for action in command.actions}
+    with_cibs = *case.report.answer.plan, *plan_before_late_inputs(case)
+    known = {action for command in commands_in(with_cibs) for action in command.actions}
     state = starting_state(case.data)
     for step in plan:
         after = state and (state.after_each(step.actions) or state)
@@ -58,7 +69,7 @@ def test_without_its_cibs_a_plan_gains_no_command_that_interrupts_or_destroys(ca
     for mark in marks_for(case.name, KNOWN):
         request.applymarker(mark)
     if case.data and case.data.cibs:
-        assert [*gained_harm(case, plan_without_cibs(case))] == []
+        assert [*gained_harm(case, plan_without(case, "*cib*", "pe-*"))] == []
 
 
 @each_case([FIX_OR_STANDBY])
