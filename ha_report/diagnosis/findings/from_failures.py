@@ -191,7 +191,7 @@ def _investigate_failures(
     conclude: Callable[[list[Failure]], Cause],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]],
 ) -> Iterator[Finding]:
-    offer = conclude(failures)
+    offer = _with_clean_up(data, failures, conclude(failures))
     draft = _draft(data, failures, draft_for(offer), consequences_of(failures))
     supported = with_support(offer, draft)
     decisions = [decide(data, from_failures.trouble_of_failure(data, failure), supported) for failure in failures]
@@ -201,7 +201,7 @@ def _investigate_failures(
         if group_failures == failures:
             group_offer, group_draft = offer, draft
         else:
-            group_offer = conclude(group_failures)
+            group_offer = _with_clean_up(data, group_failures, conclude(group_failures))
             group_draft = _draft(data, group_failures, draft_for(group_offer), consequences_of(group_failures))
         best = min(group, key=lambda decision: (precedence_of(decision.cause), rank_of(decision.cause.confidence)))
         if len(failures) > 1:  # the same choice, with steps for all nodes
@@ -234,17 +234,28 @@ def _finding_of(
     return _with_consequences(data, [*earlier, *failures], finding, also_on)
 
 
-def finding_from(data: ClusterData, failures: list[Failure], offer: Cause, earlier: Sequence[Failure] = ()) -> Finding:
+def finding_from(
+    data: ClusterData, failures: list[Failure], offer: Cause, earlier: Sequence[Failure] = (), *, cleans_up: bool = True
+) -> Finding:
     """Return one finding for failures that a rule has found to have one cause, so that the first stands for all.
 
-    `earlier` failures have the same cause, but are not in the title.
+    `earlier` failures have the same cause, but are not in the title.  Without `cleans_up`, no clean-up follows the offer's fix.
     """
+    if cleans_up:
+        offer = _with_clean_up(data, failures, offer)
     draft = _draft(data, [*earlier, *failures], draft_for(offer))
     nodes = listed(failure.node or Phrase("the node") for failure in failures)
     decision = decide(
         data, from_failures.trouble_of_failure(data, failures[0]), with_support(offer, draft), nodes=nodes
     )
     return _finding_of(data, failures, draft, decision, [decision], earlier)
+
+
+def _with_clean_up(data: ClusterData, failures: list[Failure], offer: Cause) -> Cause:
+    """End a rule's repair with the clean-up of its failures, unless the rule needs a special one."""
+    if offer.fix and offer.fix[-1].is_clean_up:
+        return offer
+    return offer._replace(fix=(*offer.fix, *cleanup_steps(data, failures)))
 
 
 def _frame(data: ClusterData, failures: list[Failure], cause: Cause) -> FindingFrame:

@@ -99,7 +99,7 @@ def _with_failures(data: ClusterData, database: HanaDatabase, sites: Sequence[Ha
         if _follows_from_state(data, failure, site)
     ]
     if failures:
-        return finding_from(data, failures, state._replace(details=state.details or _NEEDS_SYNC))
+        return finding_from(data, failures, state._replace(details=state.details or _NEEDS_SYNC), cleans_up=False)
     # Why a secondary failed matters more than the SFAIL that followed.
     is_stopped_secondary = sites[0].role == SECONDARY and not sites[0].runs
     is_consequence = is_stopped_secondary and any(

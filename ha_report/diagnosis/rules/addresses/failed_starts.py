@@ -30,7 +30,7 @@ from ha_report.diagnosis.causes.address_attempts import (
 from ha_report.diagnosis.causes.shared_fixes import merged_steps
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.findings.from_cause import decided_finding
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import finding_from, findings_on, related_failures
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.probes.can_start import start_faults
 from ha_report.diagnosis.probes.inquiry import Fault
@@ -121,7 +121,7 @@ def _no_route_offer(data: ClusterData, failures: list[Failure]) -> Cause:
     attempts = [attempt_of(data, failure) for failure in failures]
     first = attempts[0]
     if cause := unfit_parameter_cause(data, first):
-        return cause._replace(fix=(*cause.fix, *cleanup_steps(data, failures)))
+        return cause
     resource, nodes = first.failure.resource, listed(attempt.node for attempt in attempts)
     segment = segment_of(data, first.address, first.parameters)
     segment = segment or Phrase("{address}'s network segment", address=first.address or resource)
@@ -164,7 +164,7 @@ def _no_route_offer(data: ClusterData, failures: list[Failure]) -> Cause:
         details=Phrase.joined(_no_route_cause(data, attempts)),
         parts=parts,
         evidence=quotes(data, sources),
-        fix=(*fixes, *cleanup_steps(data, failures)),
+        fix=tuple(fixes),
         verify=_no_route_verify_steps([failure.node for failure in failures], first.searched_route),
         references=(
             "findif.sh of resource-agents: nic and netmask come from `ip route list match ADDRESS scope link`",
@@ -269,7 +269,7 @@ def _possible_no_route_finding(data: ClusterData, attempts: list[Attempt]) -> Fi
         references=("findif.sh of resource-agents: the same failure is rc 1 before 4.17 and rc 5 from then on",),
         headline=title,
     )
-    return finding_from(data, failures, conclusion)
+    return finding_from(data, failures, conclusion, cleans_up=False)
 
 
 def _predicted_failure_findings(data: ClusterData) -> Iterator[Finding]:
@@ -360,7 +360,7 @@ def _no_nic_finding(data: ClusterData, attempts: list[Attempt]) -> Finding:
         clause=problem,
         parts=parts,
         evidence=quotes(data, sources),
-        fix=(*fix, *cleanup_steps(data, failures)),
+        fix=tuple(fix),
         verify=(check,) if failed_monitors else (),  # the other steps remove nic
         references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
     )

@@ -26,7 +26,7 @@ from ha_report.diagnosis.advice import locate, networking, set_parameter, status
 from ha_report.diagnosis.advice.nodes import remove_stray_address
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decided_finding
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
+from ha_report.diagnosis.findings.from_failures import finding_from, related_failures
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
@@ -107,7 +107,7 @@ def _shared_address_conclusion(
         clause=Phrase("{others} is configured with the same address {address}", others=others, address=address),
         details=Phrase.joined([*(_removal_sentence(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
         evidence=quotes(data, (*stops, *_ip_sources(resources), *(source for _, source in _holders(data, address)))),
-        fix=(*_change_address_steps(data, resources), *cleanup_steps(data, failures)),
+        fix=tuple(_change_address_steps(data, resources)),
         verify=(*_verify_steps(address), status_check(data)),
         references=(_REFERENCE,),
     )
@@ -229,7 +229,6 @@ def _collision_finding(data: ClusterData, failures: list[Failure]) -> Finding:
                 Phrase("Find the other host by its MAC address, and remove the IP address there:"),
                 *_commands_to_find_holder(data, first, address),
             ),
-            *cleanup_steps(data, failures),
         ),
         references=("IPaddr2: run_arping; duplicate address detection of IPv6",),
     )

@@ -23,7 +23,7 @@ from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import finding_from, findings_on, related_failures
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, open_fencing
 from ha_report.diagnosis.messages.symptom_search import symptom_for
@@ -77,7 +77,7 @@ def broken_device_findings(data: ClusterData, covered: Collection[int]) -> Itera
         data, lambda failure: failure.is_fence_device and id(failure) not in covered, whole=True
     ):
         if related[0].timed_out and (stop := corosync_stop_before(data, related[0])):
-            yield finding_from(data, related, _lost_fencer_cause(data, related, stop))
+            yield finding_from(data, related, _lost_fencer_cause(data, related, stop), cleans_up=False)
         elif cause := own_link_cause(data, related):
             yield finding_from(data, related, cause)
         else:
@@ -137,7 +137,6 @@ def _broken_device_cause(data: ClusterData, failures: list[Failure]) -> Cause:
         remedy += device_repair_steps(data, first.resource)
     if first.timed_out and not first.agent:
         remedy += _sbd_disk_steps(data, first)
-    remedy += cleanup_steps(data, failures)
     return Cause(
         kind=CauseKind.RULE,
         basis=Basis.QUOTED if words else Basis.NONE,

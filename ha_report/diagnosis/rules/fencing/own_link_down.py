@@ -8,7 +8,6 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
-from ha_report.diagnosis.findings.from_failures import cleanup_steps
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.history.operations.model import Failure
@@ -40,7 +39,7 @@ def own_link_cause(data: ClusterData, failures: list[Failure]) -> Cause | None:
         confidence=LIKELY,
         clause=Phrase("it got no answer while {node} had lost a network link", node=first.node),
         evidence=(*quotes(data, unanswered[:1]), *_dead_link_lines(data, first)),
-        fix=(Step(sentence, (networking.INTERFACES.on(first.node),)), *cleanup_steps(data, failures)),
+        fix=(Step(sentence, (networking.INTERFACES.on(first.node),)),),
     )
 
 

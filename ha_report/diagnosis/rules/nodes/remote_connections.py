@@ -12,7 +12,7 @@ from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons
 from ha_report.diagnosis.cause import Cause, CauseKind
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
+from ha_report.diagnosis.findings.from_failures import finding_from, related_failures
 from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.history.nodes.departures import departures
@@ -79,7 +79,6 @@ def _conclusion(data: ClusterData, group: list[Failure]) -> Cause:
                 cluster_daemons.REMOTE_PORT,
                 cluster_daemons.REMOTE_KEY,
             ).by_default_on(node),
-            *cleanup_steps(data, group),
         ),
         claim=Claim(resources=tuple(hosted_resources)),
         headline=title,

@@ -26,7 +26,7 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.address_attempts import attempt_of
 from ha_report.diagnosis.causes.preceding_events import failures_caused_by_disconnection
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.agent_setup_steps import (
     correction_steps,
@@ -137,7 +137,6 @@ def _not_executable_cause(data: ClusterData, failures: list[Failure]) -> Cause:
                 system.AGENT_FILE.fill(path=path),
                 system.AGENT_INTERPRETER.fill(path=path),
             ).by_default_on(failure.node for failure in failures if failure.node),
-            *cleanup_steps(data, failures),
         ),
         verify=(
             Step.run(
@@ -217,7 +216,7 @@ def _not_installed_cause(data: ClusterData, failures: list[Failure]) -> Cause:
         details=cause,
         parts=tuple(parts),
         evidence=quotes(data, tuple(event for event in lines if _MISSING_PROGRAM.search(agent_message(event)))[:2]),
-        fix=(*remedy, *cleanup_steps(data, failures)),
+        fix=tuple(remedy),
         verify=(validation_check(data, first.resource), status_check(data)),
         references=("OCF resource agent API: 5, OCF_ERR_INSTALLED, is a hard error on that node",),
     )

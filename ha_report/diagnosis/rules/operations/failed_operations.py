@@ -17,7 +17,6 @@ from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_failures import (
     cleanup_commands,
-    cleanup_steps,
     finding_from,
     findings_on,
     related_failures,
@@ -161,7 +160,6 @@ def _wrong_role_cause(data: ClusterData, failures: list[Failure]) -> Cause:
                 ),
                 reprobe_command(data, first.resource),
             ).with_purpose(Purpose.PREVENT),
-            *cleanup_steps(data, failures),
         ),
         references=("OCF resource agent API: 8, running promoted",),
     )
@@ -242,7 +240,7 @@ def _conclusion(data: ClusterData, failures: list[Failure], *, is_last_resort: b
         remedy += silent_result_steps(data, first, meaning)
     else:
         remedy += _next_steps(data, first, reason)
-    remedy += [*steps_for_data(data, first), *cleanup_steps(data, failures)]
+    remedy += steps_for_data(data, first)
     verify: Steps = ()
     reference = "OCF resource agent API: return codes"
     if first.operation == "stop":

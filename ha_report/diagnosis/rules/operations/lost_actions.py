@@ -9,7 +9,6 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, system
 from ha_report.diagnosis.cause import Cause, CauseKind
-from ha_report.diagnosis.findings.from_failures import cleanup_steps
 from ha_report.history.operations.lost_results import NO_CALL, reports_of_loss
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
@@ -44,6 +43,6 @@ def lost_action_cause(data: ClusterData, failures: list[Failure]) -> Cause | Non
         clause=Phrase("no result reached the DC in time"),
         details=Phrase("The DC gave the action up as lost, and recorded the failure itself."),
         evidence=quotes(data, reports[-_MAX_REPORTS:]),
-        fix=(*steps, *cleanup_steps(data, failures)),
+        fix=tuple(steps),
         references=("Pacemaker Explained: cluster-delay",),
     )

@@ -24,7 +24,7 @@ from ha_report.diagnosis.advice import diagnostic_steps, kernel_log, services, s
 from ha_report.diagnosis.advice.command_template import CommandTemplate
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.cause import Cause, CauseKind
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import finding_from, findings_on, related_failures
 from ha_report.diagnosis.messages.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
@@ -118,7 +118,7 @@ def _killed_agent_cause(data: ClusterData, failures: list[Failure], killed: Sequ
         clause=clause,
         details=Phrase.joined([_NO_RESULT_SENTENCE, *(_oom_sentence(event) for event in oom_kills)]),
         evidence=quotes(data, (*killed, *oom_kills)),
-        fix=(*_steps_to_find_killer(data, failures, oom_kills), *cleanup_steps(data, failures)),
+        fix=tuple(_steps_to_find_killer(data, failures, oom_kills)),
         references=("Pacemaker: a signal that ends an agent counts as an answer of 1 (error)",),
         open_question=WHAT_LED_TO_IT,
     )
@@ -179,10 +179,7 @@ def _silent_agent_cause(data: ClusterData, failures: list[Failure]) -> Cause:
         clause=silent_agent_clause(runs[0], return_code_text(first)),
         details=silent_agent_sentence(runs[0]),
         evidence=quotes(data, runs),
-        fix=(
-            *diagnostic_steps(data, first.resource, first.node, first.time_us),
-            *cleanup_steps(data, failures),
-        ),
+        fix=tuple(diagnostic_steps(data, first.resource, first.node, first.time_us)),
         references=("OCF resource agent API: 1, OCF_ERR_GENERIC, tells nothing but that it failed",),
     )
 

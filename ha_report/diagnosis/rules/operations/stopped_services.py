@@ -23,7 +23,7 @@ from ha_report.diagnosis.cause import WHO_STOPPED_IT, WHY_IT_CRASHED, Cause, Cau
 from ha_report.diagnosis.causes.address_attempts import attempt_of, start_without_nic
 from ha_report.diagnosis.causes.triggers.wording import triggering_change_part
 from ha_report.diagnosis.findings.from_cause import quotation_part
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import finding_from, findings_on, related_failures
 from ha_report.diagnosis.messages.service_endings import shutdown_request_line
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.on_trouble import evidence_on, evidence_on_failure
@@ -146,7 +146,6 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
                 ),
                 networking.KEEP_SECONDARIES,
             ).with_purpose(Purpose.PREVENT),
-            *cleanup_steps(data, failures),
         ),
         verify=(
             Step.run(
@@ -167,7 +166,7 @@ def _with_removal_by_hand(data: ClusterData, failures: list[Failure], conclusion
         basis=Basis.CONFIRMED,
         details="",
         parts=(triggering_change_part(data, commands[0]),),
-        fix=(*_manual_stop_steps(data, failures), *cleanup_steps(data, failures)),
+        fix=tuple(_manual_stop_steps(data, failures)),
     )
 
 
@@ -246,7 +245,6 @@ def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         fix=(
             *steps,
             *steps_for_data(data, first),
-            *cleanup_steps(data, failures),
         ),
         references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
         open_question=_open_question(data, trouble, termination),

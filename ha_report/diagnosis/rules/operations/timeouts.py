@@ -16,7 +16,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, set_timeout, watch_operations
 from ha_report.diagnosis.advice.logs_and_checks import has_log, recorder_steps
 from ha_report.diagnosis.cause import Cause, CauseKind
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
+from ha_report.diagnosis.findings.from_failures import findings_on, related_failures
 from ha_report.diagnosis.messages.deciding_line import (
     has_given_up,
     is_stuck,
@@ -109,7 +109,6 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     has_said_why = has_given_up(data, trouble) or evidence_on_failure(data, first).stated_wait is not None
     if not (needs_time or has_said_why):
         remedy += recorder_steps(data)
-    remedy += cleanup_steps(data, failures)
     verify: Steps = ()
     if needs_time:
         verify = (
