@@ -113,7 +113,7 @@ class TextWalker:
             return self._walk_strings(values, text_kind)
         if not _may_hold_text(kind):
             return values
-        if kind is Phrase and self._walk_column(words := words_in(values), TextKind.OTHER) is words:
+        if kind is Phrase and self._walk_column(words := words_in(_each_once(values)), TextKind.OTHER) is words:
             return values
         if issubclass(kind, str):
             return _original_if_unchanged(values, [self._walk_str_subclass(value, text_kind) for value in values])
@@ -176,13 +176,14 @@ class TextWalker:
         """Process records; a repeated record gets one shared replacement, since pages refer to findings by identity."""
         if all(map(self._replaced_rows.__contains__, map(id, rows))):
             return [*map(self._replaced_rows.__getitem__, map(id, rows))]
-        old = _columns_of(kind, rows)
-        new = self._walk_columns(kind, rows, old)
+        distinct = _each_once(rows)
+        old = _columns_of(kind, distinct)
+        new = self._walk_columns(kind, distinct, old)
         changed = [map(is_not, old[name], new[name]) for name in old if new[name] is not old[name]]
         if not changed:
             return rows
         flags = [*map(any, zip(*changed, strict=True))]
-        originals, values = [*compress(rows, flags)], compress(zip(*new.values(), strict=True), flags)
+        originals, values = [*compress(distinct, flags)], compress(zip(*new.values(), strict=True), flags)
         if issubclass(kind, tuple):
             rebuilt: Iterable[Any] = map(partial(tuple.__new__, kind), values)
         else:
@@ -245,6 +246,11 @@ class TextWalker:
 def encoded(text: str) -> bytes:
     """Encode a text as UTF-8, including lone surrogates; the redaction patterns work on bytes."""
     return text.encode("utf-8", "surrogatepass")
+
+
+def _each_once(values: Sequence[T]) -> list[T]:
+    """Drop repeats of the same object: the tabs of many incidents may share one large finding."""
+    return [*dict(zip(map(id, values), values, strict=True)).values()]
 
 
 def _columns_of(kind: Any, rows: Sequence[Any]) -> dict[str, Sequence[Any]]:

@@ -180,7 +180,9 @@ def without_void(steps: Iterable[Step]) -> Steps:
     """Drop the steps and alternatives that have none of the commands that they introduce."""
     kept = []
     for step in steps:
-        if choices := [choice for choice in (step, *step.alternatives) if not choice.is_void]:
+        if not (step.alternatives or step.is_void):
+            kept.append(step)
+        elif choices := [choice for choice in (step, *step.alternatives) if not choice.is_void]:
             first, *others = choices
             kept.append(replace(first.in_place_of(step), alternatives=tuple(others)))
     return tuple(kept)

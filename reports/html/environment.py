@@ -110,7 +110,13 @@ def printable(value: Any, say: Language = ENGLISH) -> Any:
 
 def escaped(value: Any, say: Language = ENGLISH) -> Markup:
     """Return a value translated and escaped, for code that writes HTML without a template."""
-    return escape(printable(value, say))
+    text = printable(value, say)
+    return _escaped_string(text) if type(text) is str else escape(text)
+
+
+@lru_cache(maxsize=1024)  # a page repeats a few names thousands of times
+def _escaped_string(text: str) -> Markup:
+    return escape(text)
 
 
 def _gettext_functions(say: Language) -> dict[str, Callable[..., Markup]]:
@@ -123,7 +129,13 @@ def _gettext_functions(say: Language) -> dict[str, Callable[..., Markup]]:
     def translation(message: str) -> Markup:
         return Markup(say.gettext(message))  # noqa: S704 -- a message of the templates
 
+    @cache
+    def without_words(message: str) -> Markup:
+        return translation(message) % {}
+
     def gettext(message: str, /, **words: Any) -> Markup:
+        if not words:
+            return without_words(message)
         return translation(message) % {name: printable(word, say) for name, word in words.items()}
 
     def ngettext(singular: str, plural: str, num: int, /, **words: Any) -> Markup:

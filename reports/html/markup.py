@@ -20,6 +20,7 @@ from reports.text.language import ENGLISH, Language
 
 # Replaces a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
 _TIME_PLACEHOLDER = lazy_compile("\ue000(\\d{1,6})\ue001")
+_MINUTE_OF_CLOCK = lazy_compile(r":\d\d:")
 _OPTION = lazy_compile(r"(?<= )--?[A-Za-z]{1,15}")
 _CARRIAGE_RETURN = Markup('<samp class="cr"><samp>␍</samp></samp>')
 
@@ -132,6 +133,8 @@ def _any_of_pattern(words: tuple[str, ...]) -> re.Pattern[str]:
 
 def with_time_elements(text: str, markup: Callable[[str], Markup]) -> Markup:
     """Return `markup(text)` with each time wrapped in a <time> element."""
+    if isinstance(text, str) and not _MINUTE_OF_CLOCK.search(text):
+        return markup(text)
     times: list[TimeWord] = []
 
     def placeholder(word: str) -> str:

@@ -40,8 +40,9 @@ def rail_of(report: Report, panels: Sequence[Panel]) -> Rail | None:
     lasting = {row.panel.block.incident for row in down} - by_number.keys()
     entries, left_out = [entry for entry in report.incidents if entry.number not in lasting], 0
     for latest, earlier in reversed(incident_series(entries)):
-        texts = services_text(latest, _MOST_NAMES), downtime_text(latest, compact=True)
-        others += (RailRow(panel, *texts, len(earlier)) for panel in by_number.get(latest.number, ()))
         if latest.number not in by_number:
             left_out += 1 + len(earlier)
+            continue
+        texts = services_text(latest, _MOST_NAMES), downtime_text(latest, compact=True)
+        others += (RailRow(panel, *texts, len(earlier)) for panel in by_number[latest.number])
     return Rail(down, others, len(entries), left_out)

@@ -9,6 +9,7 @@ character before it, and an opening bracket with what follows it (JIS X 4051, a 
 import re
 import textwrap
 from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
 from typing import NamedTuple
 from unicodedata import east_asian_width
 
@@ -49,7 +50,7 @@ class Terminal(NamedTuple):
         plain = one_line(self.say.text(text))
         if later is None:
             later = first
-        lines = wrapped(plain, self.width, first, later, cuts_words=cuts_words)
+        lines = _wrapped_once(plain, self.width, first, later, cuts_words=cuts_words)
         return [self.paint(line, style) for line in lines]
 
     def heading(self, title: str) -> tuple[str, str]:
@@ -88,6 +89,10 @@ def wrapped(text: str, width: int, first: str, later: str, *, cuts_words: bool =
         if not (unit.isspace() and lines[-1] in (first, later)):
             lines[-1] += unit
     return [line.rstrip() for line in lines if line.strip()]
+
+
+# The default screen is laid out again and again, until it is short enough.
+_wrapped_once = lru_cache(maxsize=1024)(wrapped)
 
 
 def _unbreakable_units(text: str, most: int) -> Iterator[str]:

@@ -338,6 +338,8 @@ def first_row(rows: str) -> str:
     return next((row for row in rows.split() if row != "-"), "timeline")
 
 
-def evidence_text(evidence: Iterable[Evidence]) -> str:
-    """Return a line for each log line: its file and number, a tab, its text."""
-    return "\n".join(f"{one_line(line.file)}:{line.line}\t{one_line(line.text)}" for line in evidence)
+def evidence_text(evidence: Iterable[Evidence], folder: str = "") -> str:
+    """Return a line for each log line: its file without `folder`, its number, a tab, its text."""
+    return "\n".join(
+        f"{one_line(line.file.removeprefix(folder))}:{line.line}\t{one_line(line.text)}" for line in evidence
+    )

@@ -80,9 +80,9 @@ def _outage_bar(fact: Fact, state: str, timeline: Timeline) -> Bar | None:
 def _uncovered(bars: Sequence[Bar], cover: Bar) -> Iterator[Bar]:
     for bar in bars:
         if bar.begin < cover.begin:
-            yield bar._replace(end=min(bar.end, cover.begin))
+            yield bar if bar.end <= cover.begin else bar._replace(end=cover.begin)
         if bar.end > cover.end:
-            yield bar._replace(begin=max(bar.begin, cover.end))
+            yield bar if bar.begin >= cover.end else bar._replace(begin=cover.end)
 
 
 def _with_doubts(bars: Sequence[Bar], begin: datetime) -> Iterator[Bar]:

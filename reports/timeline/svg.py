@@ -246,8 +246,7 @@ class SvgWriter:
         )
 
     def _desc_element(self, evidence: Sequence[Evidence]) -> str:
-        lines = [line._replace(file=line.file.removeprefix(self.folder)) for line in evidence]
-        return f"<desc{self.in_english}>{escape(evidence_text(lines))}</desc>\n"
+        return f"<desc{self.in_english}>{escape(evidence_text(evidence, self.folder))}</desc>\n"
 
 
 def _data_attribute(name: str, value: object) -> str:

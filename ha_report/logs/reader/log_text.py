@@ -144,7 +144,8 @@ class MessageParser:
         if plain := _PLAIN_LINE.match(line):
             return LineFields(line[plain.end() :].rstrip(), plain["host"], plain["program"])
         fields = self.fields_of(line[:MAX_QUOTE_LENGTH])
-        return fields._replace(message=after_header(line, fields))
+        message = after_header(line, fields)
+        return fields if message == fields.message else fields._replace(message=message)
 
     def _node_of(self, log: LineTimes, host: str | None) -> str | None:
         if host in log.node_of_host:
