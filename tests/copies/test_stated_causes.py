@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
-from tests.copies.replicated_clusters import STARTS, cluster, data_status, output
+from tests.copies.replicated_clusters import CRASH, STARTS, cluster, data_status, output
 from tests.support.timed_logs import CONTROLLER, line, logs, started
 
 CIB = """<cib><configuration><nodes><node id="1" uname="node01"/><node id="2" uname="node02"/></nodes><resources>
@@ -131,3 +131,25 @@ def test_a_missing_slot_is_created_on_the_primary_and_the_standby_is_awaited(tmp
     text = output(tmp_path, files, "show")
     assert text.index("replication_slot($$spare$$)") < text.index("Wait until node02 is streaming")
     assert "pg_basebackup" not in text
+
+
+SENT_TO_STANDBY = {
+    "requested starting point 0/7000 is ahead of the WAL flush position of this server 0/6000": "its data is ahead",
+    "requested WAL segment 0007 has already been removed": "this standby needs",
+    'replication slot "elm" does not exist': "this standby needs",
+}
+
+
+@pytest.mark.parametrize("error", SENT_TO_STANDBY)
+@pytest.mark.parametrize(("node", "is_standby"), [("node01", False), ("node02", True)])
+def test_an_error_that_both_sides_log_describes_only_the_standby(tmp_path, error, node, is_standby):
+    files = cluster("pgsql", log=STARTS)
+    files[f"{node}/service_logs.txt"] = own_log("/var/log/postgresql/db.log", f"ERROR:  {error}", range(1700, 1801, 5))
+    assert (SENT_TO_STANDBY[error] in output(tmp_path, files, "show", "--all")) == is_standby
+
+
+@pytest.mark.parametrize("error", SENT_TO_STANDBY)
+def test_a_primary_does_not_fail_of_its_standby_s_fault(tmp_path, error):
+    files = cluster("pgsql", "Stopped Unpromoted", log=[*STARTS, *CRASH])
+    files["node01/service_logs.txt"] = own_log("/var/log/postgresql/db.log", f"ERROR:  {error}", [598])
+    assert SENT_TO_STANDBY[error] not in output(tmp_path, files, "show", "--all")

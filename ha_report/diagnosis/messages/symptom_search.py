@@ -19,7 +19,7 @@ from ha_report.diagnosis.messages.deciding_line import (
 from ha_report.diagnosis.messages.outranked_warnings import outranked_warnings
 from ha_report.diagnosis.messages.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.messages.program_messages import messages_of
-from ha_report.diagnosis.messages.replica_symptoms import replica_symptom
+from ha_report.diagnosis.messages.replica_symptoms import is_about_its_standby, replica_symptom
 from ha_report.diagnosis.messages.service_endings import signal_cause, was_ended_from_outside
 from ha_report.diagnosis.symptom_match import (
     FoundSymptom,
@@ -183,6 +183,7 @@ def _service_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None
         return None
     unrelated = irrelevant_messages(data, trouble)
     lines = [line for line in lines if without_varying_numbers(line.words) not in unrelated]
+    lines = [line for line in lines if not is_about_its_standby(data, trouble, line)]
     symptom_match = _symptom_in_lines(data, trouble, lines)
     if symptom_match is None or symptom_match.symptom.breadth != BREADTH_ALL_AGENTS:
         return symptom_match
