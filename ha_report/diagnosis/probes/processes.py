@@ -12,6 +12,7 @@ from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system
+from ha_report.diagnosis.messages.service_endings import signal_cause
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.evidence.voice import voice_of
 from ha_report.history.nodes.lock_holders import held_locks
@@ -72,11 +73,14 @@ def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], failed_us: int) -> Source | None:
-    """Return a line that the service wrote under one of some process IDs, or in which systemd names one as the unit's."""
+    """Return a line that the service wrote under one of some process IDs, or that names one as its own."""
     voice = voice_of(inquiry.data, inquiry.trouble)
     if not (numbers := "|".join(pids)):
         return None
     pattern = re.compile(rf"\[(?:{numbers})\]: |(?:process|PID:?) (?:{numbers})\b")
+    signal = signal_cause(inquiry.data, inquiry.trouble)
+    if signal and signal.message and pattern.search(signal.message.words):
+        return signal.message.source
     messages = inquiry.evidence.logged(TimeRange(failed_us - LONGEST_JOB, failed_us), pattern.search)
     source = next((message.source for message in messages if voice.wrote(message)), None)
     return source or _line_of_last_start(inquiry, voice.unit, pattern)
