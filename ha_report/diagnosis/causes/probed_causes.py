@@ -22,7 +22,6 @@ from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
 from ha_report.diagnosis.probes.addresses import address_faults
 from ha_report.diagnosis.probes.can_start import start_faults
-from ha_report.diagnosis.probes.file_systems import space_faults
 from ha_report.diagnosis.probes.inquiry import (
     UNIT_RUN_FAULT,
     UNIT_SETTING_FAULT,
@@ -112,6 +111,7 @@ def _cause_of(node: str, said: Sequence[ProgramMessage], fault: Fault, others: M
 def _find_faults(inquiry: Inquiry) -> list[Fault]:
     if not (inquiry.has_valid_facts and inquiry.data.facts):
         return best_faults(logged_faults(inquiry))
+    from ha_report.diagnosis.probes.failed_tasks import traced_space_faults
     from ha_report.diagnosis.probes.path_faults import path_faults
     from ha_report.diagnosis.probes.ports import connection_faults, port_faults
     from ha_report.diagnosis.probes.processes import lock_faults
@@ -119,7 +119,7 @@ def _find_faults(inquiry: Inquiry) -> list[Fault]:
     finders = (
         misspelt_parameter_faults,
         software_faults,
-        space_faults,
+        traced_space_faults,
         path_faults,
         stale_value_faults,
         port_faults,

@@ -1,6 +1,5 @@
 """The probe of file systems: one that is full, and what fills it; one that is mounted read-only or noexec, or not at all."""
 
-import posixpath
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 
@@ -13,24 +12,19 @@ from ha_report.cluster.nodes.node_lookups import mount_of
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, provider_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import needs_of
-from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import LONG_JOB
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
+from ha_report.copies.postgresql_layout import layout_of
 from ha_report.diagnosis.advice import repairs, set_parameter, system
-from ha_report.diagnosis.cause import MessageOrigin, ProgramMessage
-from ha_report.diagnosis.messages.program_messages import messages_in
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
-from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.logs.lines.collected_sections import collected_sections
 from ha_report.logs.lines.named_things import Error
 from ha_report.results.step import Step
 
 _FULL_PERCENT = 100
 NEARLY_FULL_PERCENT = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root
-_FILE = lazy_compile(r"(?<![\w./-])[\w./-]{1,200}/[\w.-]+")
 _USAGE = lazy_compile(r"(\d{1,15})\t(/.*)")
-_FAILED_TASK = lazy_compile(r"(?i)\b((?:archiv|purg|rotat|prun|clean|upload|ship)[\w-]*(?: \w+)?) failed")
 
 
 def probe_file_system(inquiry: Inquiry, path: str) -> ProbeResult:
@@ -56,7 +50,8 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
     disks = disks_of(inquiry)
     if all(disk.used_percent < NEARLY_FULL_PERCENT for disk in disks):
         return
-    paths = [(confidence, path) for confidence, text in inquiry.texts(Error.NO_SPACE) for path in text.paths]
+    paths = [*_linked_directories(inquiry)]
+    paths += [(confidence, path) for confidence, text in inquiry.texts(Error.NO_SPACE) for path in text.paths]
     needs = needs_of(inquiry.data, inquiry.node, inquiry.resource).paths("writes", "names", "made")
     written = {need.path for need in needs if not has_fixed_content(need.path)}
     paths += [(POSSIBLE, path) for path in sorted(written)]
@@ -74,8 +69,15 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
             continue  # it only reads that
         if fault := probe_file_system(inquiry, path).fault_with(confidence):
             disk = max((disk for disk in disks if disk.mount == fault.culprit), key=lambda disk: disk.used_percent)
-            fault = _with_largest_directory(inquiry, disk, fault._replace(is_new=path in written))
-            yield _with_failed_cleanup_task(inquiry, fault)
+            yield _with_largest_directory(inquiry, disk, fault._replace(is_new=path in written))
+
+
+def _linked_directories(inquiry: Inquiry) -> Iterator[tuple[Confidence, str]]:
+    """Yield the targets of the links in a data directory through which a message names a file, as in pg_wal/NAME."""
+    if layout := layout_of(inquiry.data, inquiry.resource, inquiry.node):
+        links = layout.log_links | layout.tablespaces
+        for confidence, text in inquiry.texts(Error.NO_SPACE):
+            yield from ((confidence, target) for name, target in links.items() if f"{name}/" in text.words)
 
 
 def _with_largest_directory(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
@@ -90,36 +92,6 @@ def _with_largest_directory(inquiry: Inquiry, disk: FileSystem, fault: Fault) ->
     size, path, line = max(large, key=lambda entry: len(entry[1]))
     fact = Phrase("{path} holds {percent} % of what is stored there.", path=path, percent=str(100 * size // total))
     return fault._replace(culprit=path, parts=(*fault.parts, inquiry.fact(fact, Source(line.file, line.line))))
-
-
-def _with_failed_cleanup_task(inquiry: Inquiry, fault: Fault) -> Fault:
-    """Return a fault with the task that failed to move files out of the directory in which the service ran out of space."""
-    failed_task = next(_failed_tasks(inquiry), None)
-    if failed_task is None:
-        return fault
-    task, folder, line = failed_task
-    words = {"task": task, "folder": folder, "node": inquiry.node, "mount": fault.culprit}
-    fact = inquiry.fact(Phrase("Before that, it logged: {words}.", words=line.words), line.source)
-    fix = (
-        Step(Phrase("On {node}, make its {task} work again. Do not delete files in {folder} by hand.", **words)),
-        Step(Phrase("Enlarge the file system of {mount} on {node}, so that it can start and catch up.", **words)),
-    )
-    title = Phrase("{mount} is full, after its {task} failed", **words)
-    return fault._replace(title=title, parts=(*fault.parts, fact), fix=fix)
-
-
-def _failed_tasks(inquiry: Inquiry) -> Iterator[tuple[str, str, ProgramMessage]]:
-    texts = (message.words for message in inquiry.messages if Error.NO_SPACE in message.errors)
-    folders = sorted({posixpath.dirname(path) for text in texts for path in _FILE.findall(text)})
-    if not folders or (end_us := inquiry.trouble.time_us) is None:
-        return
-    for line in messages_in(inquiry.data, inquiry.trouble, inquiry.node, TimeRange(end_us - LONG_JOB, end_us)):
-        if (
-            line.origin is MessageOrigin.SERVICE
-            and "o space" not in line.words
-            and (task := _FAILED_TASK.search(line.words))
-        ):
-            yield from ((task[1], folder, line) for folder in folders if f"{folder}/" in line.words)
 
 
 def _no_space_fault(inquiry: Inquiry, disk: FileSystem) -> Fault:

@@ -7,7 +7,7 @@ from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.service_names import service_names
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import SIGN_TO_FAILURE
+from ha_report.cluster.time_tolerances import SETTLED, SIGN_TO_FAILURE
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import microseconds
@@ -20,7 +20,7 @@ from ha_report.history.nodes.fence_agent_messages import agent_or_device_of
 from ha_report.history.operations.failed_and_healthy_periods import new_lines_of_agent, period_of
 from ha_report.history.operations.failed_fence_devices import fence_agent_messages_of
 from ha_report.history.operations.model import Failure
-from ha_report.history.run_intervals import run_intervals_of
+from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.results.command import Blank
 
 UNKNOWN_FENCE_AGENT = "stonith:fence_unknown"
@@ -70,7 +70,13 @@ def _is_ongoing(data: ClusterData, failure: Failure) -> bool:
 
 @per_cluster
 def _last_starts(data: ClusterData, resource: str) -> dict[str | None, int]:
-    return {interval.node: interval.begin_us for interval in run_intervals_of(data, resource)}
+    return {run.node: run.begin_us for run in run_intervals_of(data, resource) if not _only_precedes_stop(run)}
+
+
+def _only_precedes_stop(run: RunInterval) -> bool:
+    """Say whether a run is only the time between a demotion and a stop.  Agents also demote a server that is dead."""
+    is_brief = run.end_us is not None and run.end_us - run.begin_us < SETTLED
+    return run.first.operation == "demote" and is_brief
 
 
 def trouble_of_fencing(
