@@ -3,6 +3,8 @@
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
+from ha_report.copies.agent_tables import PGSQL
 from ha_report.files.bundle_format import DATABASE_LAYOUT_FILE, DATABASES_FILE
 from ha_report.history.nodes.database_samples import first_sample
 
@@ -41,3 +43,19 @@ def can_be_rewound(data: ClusterData, resource: str, node: str, primary: str) ->
         return False
     is_prepared = own.text("logs_hints") == "yes" and own.number("version") >= _REWIND_RECOVERS
     return is_prepared and first_sample(data, resource, primary, DATABASES_FILE).text("allows_rewind") == "true"
+
+
+def settings_files(data: ClusterData, resource: str) -> list[str]:
+    """Return the files in a data directory that people change, also by ALTER SYSTEM; none for another service."""
+    if agent_type(agent_of(data, resource)) not in ("pgsql", "pgsqlms"):
+        return []
+    parameters = parameters_of(data, resource) or {}
+    directory = parameters.get("datadir") or parameters.get("pgdata") or PGSQL.default_directory
+    return [f"{directory.rstrip('/')}/{name}" for name in ("postgresql.conf", "postgresql.auto.conf", "pg_hba.conf")]
+
+
+def agent_directories(data: ClusterData, resource: str) -> list[str]:
+    """Return where the pgsql agent writes its own files.  It sets the owner and mode there in every operation."""
+    if agent_type(agent_of(data, resource)) != "pgsql":
+        return []
+    return [(parameters_of(data, resource) or {}).get("tmpdir") or "/var/lib/pgsql/tmp"]

@@ -18,6 +18,7 @@ from ha_report.evidence.statements import (
     reports_crash,
     without_redis_header,
 )
+from ha_report.knowledge.base import is_harmless
 from ha_report.logs.lines.message_form import is_complaint
 from ha_report.logs.lines.message_gist import is_stack_frame
 from ha_report.logs.reader.message import LogMessage
@@ -38,6 +39,9 @@ def clue_of(message: LogMessage) -> Clue:
     """Return a message in one line, without the frames of a stack trace."""
     texts = _END_OF_REPORT.split(without_redis_header(message.text), maxsplit=1)[0].split("\n")
     kept = [0, *(index for index in range(1, len(texts)) if not _is_frame(texts[index - 1], texts[index]))]
+    if harmless := {index for index in kept[1:] if is_harmless(texts[index])}:  # a helper's output has no header
+        kept = [index for index in kept if index not in harmless]
+        message = message._replace(text="\n".join(texts[index] for index in kept))
     del kept[_MAX_LINES // 2 : -_MAX_LINES // 2]
     pieces = []
     for index in kept:

@@ -33,6 +33,7 @@ from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import RECENT_PAST, TROUBLE_ONSET
 from ha_report.common.times import SECOND, TimeWord, instant, microseconds
 from ha_report.common.translation import Phrase
+from ha_report.copies.postgresql_layout import agent_directories, settings_files
 from ha_report.evidence.clues import ranked
 from ha_report.evidence.done import since_last_start
 from ha_report.evidence.troubles.model import Trouble
@@ -167,6 +168,10 @@ class _Comparison:
     def _changed_us(self, own: PathStatus) -> int | None:
         """Return when a path changed since the last good start, unless the service's own writing explains that."""
         if own.changed_us is None or not self.since_us < own.changed_us <= self.until_us or is_volatile(own.path):
+            return None
+        if own.path in settings_files(self.data, self.trouble.resource):
+            return own.changed_us
+        if is_below(own.path, *agent_directories(self.data, self.trouble.resource)):
             return None
         is_written = own.changed_us == own.modified_us
         is_data = (

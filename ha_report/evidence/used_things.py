@@ -11,6 +11,7 @@ from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_by_resource, needs_of
 from ha_report.cluster.service_names import matches_program_name
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.copies.postgresql_layout import settings_files
 from ha_report.evidence.voice import Voice
 from ha_report.files.needed_paths import PATH_KINDS, with_parents
 from ha_report.logs.reader.merged_logs import nodes_of
@@ -72,7 +73,7 @@ def _configured_things(data: ClusterData, voice: Voice) -> tuple[frozenset[str],
     values = [value for name, value in (parameters_of(data, voice.resource) or {}).items() if name != "cidr_netmask"]
     agent = _AGENT_WITHOUT_PROGRAM.match(agent_type(voice.agent) or "")
     programs = frozenset({agent[0].lower()}) if agent else voice.names
-    paths = set(_PATH.findall(" ".join(values)))
+    paths = {*_PATH.findall(" ".join(values)), *settings_files(data, voice.resource)}
     names = {voice.resource, *(() if agent else voice.names), *filter(None, [voice.unit]), *values}
     for node in nodes_of(data):
         needs = needs_of(data, node, voice.resource)
