@@ -11,10 +11,18 @@ from ha_report.cluster.model.changes import FILE, NODE_KINDS, Change
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, RECENT_PAST, SERVICE_STARTUP, TROUBLE_ONSET
+from ha_report.cluster.time_tolerances import (
+    CAUSE_TO_EFFECT,
+    RECENT_PAST,
+    REPLICATION_REPORTED,
+    SERVICE_STARTUP,
+    TROUBLE_ONSET,
+)
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
+from ha_report.copies.model import CopyState
+from ha_report.copies.states import copy_at
 from ha_report.evidence.bystanders import bystanders_of
 from ha_report.evidence.clues import ranked
 from ha_report.evidence.harmless_changes import is_harmless_timing
@@ -55,7 +63,7 @@ def done_before(
     messages: Sequence[LogMessage],
 ) -> tuple[Clue, ...]:
     """Return what was done on the node or to the cluster.  What names the service counts since its last good start."""
-    changed = [_clue_of(data, period, used, change) for change in changes]
+    changed = [_clue_of(data, trouble, period, used, change) for change in changes]
     cited = {line for clue in changed for line in clue.proof}
     jobs = [clue for clue in _jobs(data, trouble, period, used, messages) if cited.isdisjoint(clue.proof)]
     last_of_each = {clue.text: clue for clue in sorted((*changed, *jobs), key=attrgetter("time"))}
@@ -87,7 +95,8 @@ def concerning(
 ) -> Iterator[Change]:
     """Yield the changes that name something which the service uses, and the recent ones that may bear on it."""
     for change in changes[-_MAX_CHANGES:]:
-        if not _can_concern(change, trouble) or is_harmless_timing(data, trouble, change):
+        can_concern = _can_concern(change, trouble) or _is_done_on_primary(data, trouble, change)
+        if not can_concern or is_harmless_timing(data, trouble, change):
             continue
         is_about_it = used.is_named_in(_words_of(change))
         if not is_about_it and trouble.resource and _is_of_other_failure(data, _words_of(change), period):
@@ -97,11 +106,13 @@ def concerning(
             yield change
 
 
-def _clue_of(data: ClusterData, period: TimeRange, used: UsedThings, change: Change) -> Clue:
+def _clue_of(data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, change: Change) -> Clue:
     is_on_node_in_period = change.kind in NODE_KINDS and change.time_us >= period.begin_us
     is_minor = not (is_on_node_in_period or used.is_named_in(_words_of(change)))
     proof = tuple(map(data.quotes.evidence, change.sources[:2]))
-    return Clue(change.what, proof, instant(change.time_us), is_minor=is_minor, is_by_person=change.user is not None)
+    is_on_peer = change.kind in NODE_KINDS and change.node != trouble.node
+    text = change.sentence if is_on_peer else change.what
+    return Clue(text, proof, instant(change.time_us), is_minor=is_minor, is_by_person=change.user is not None)
 
 
 def _words_of(change: Change) -> str:
@@ -121,6 +132,16 @@ def _can_concern(change: Change, trouble: Trouble) -> bool:
         return change.node == trouble.node and (change.kind != FILE or change.user is not None)
     is_request_to_run = change.name == "meta target-role"  # the occasion of an operation, which the story tells
     return not is_request_to_run and (not change.resources or trouble.resource in change.resources)
+
+
+def _is_done_on_primary(data: ClusterData, trouble: Trouble, change: Change) -> bool:
+    """Say whether a person changed the node that a replica has stopped following, shortly before."""
+    if trouble.kind is not TroubleKind.REPLICATION or trouble.time_us is None:
+        return False
+    is_recent_work = change.user is not None and change.time_us >= trouble.time_us - REPLICATION_REPORTED
+    if not is_recent_work or change.kind not in NODE_KINDS:
+        return False
+    return copy_at(data, trouble.resource, change.node or "", trouble.time_us).state is CopyState.PRIMARY
 
 
 def _jobs(

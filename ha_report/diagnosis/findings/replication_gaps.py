@@ -19,6 +19,7 @@ from ha_report.copies.states import copy_proof
 from ha_report.diagnosis.advice.replicas import show_replication
 from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.diagnosis.cause import Cause, CauseKind
+from ha_report.diagnosis.causes.blocked_replication import blocking_cause
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.evidence.troubles.from_replicas import trouble_of_gap
@@ -66,6 +67,9 @@ def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
         ),
     )
     offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
+    if gap.end_us is None and (blocked := blocking_cause(data, gap)):
+        draft = draft._replace(steps=(*saving, *blocked.fix))
+        offer = blocked._replace(clause=with_reason(clause, blocked.clause), fix=())
     frame = FindingFrame(lambda why: with_reason(clause, why), before=saving)
     return decided_finding(data, trouble_of_gap(data, gap), draft, offer, frame=frame)
 
