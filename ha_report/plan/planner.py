@@ -27,6 +27,7 @@ from ha_report.plan.procedures import (
     started_nodes,
 )
 from ha_report.plan.redundancy import with_redundancy
+from ha_report.plan.rejected_settings import with_settings_corrected
 from ha_report.plan.restoration import Restoration
 from ha_report.plan.starting_state import down_services
 from ha_report.plan.steps_from_account import fence_race_steps, steps_after_moves, undoing_steps, with_undoing
@@ -61,7 +62,7 @@ def plan_of(
     if account and not any(step.purpose is Purpose.RESTORE for step in steps):  # that is more urgent
         steps = [*steps_after_losses(warnings), *steps]
     plan = with_primaries_unlocked(data, each_once(data, (*protecting_steps(data), *steps)))
-    plan = advice.for_this_cluster(data, with_redundancy(data, plan, findings))
+    plan = advice.for_this_cluster(data, with_settings_corrected(data, with_redundancy(data, plan, findings)))
     changes = (command.action for command in commands_in(plan) if not command.action.only_reads)
     if any(map(affects_placement, changes)):
         plan = tuple(without_locked_starts(data, with_outcomes(data, plan)))
