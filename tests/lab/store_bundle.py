@@ -6,7 +6,7 @@ from pathlib import Path
 from tests.lab.truth.forms import MANIFEST
 from tests.lab.truth.store import manifest_of, without_status_changes, write_archive
 
-OF_THE_HOST = {"sysinfo.txt", "sysstats.txt", "cores.txt"}
+OF_THE_HOST = {"sysinfo.txt", "cores.txt"}
 
 
 def usage_of_own_volumes(disks: bytes) -> bytes:
@@ -23,6 +23,8 @@ def store(folder: Path, archive: Path) -> None:
             files[name] = "".join(without_status_changes(content.decode().splitlines(keepends=True))).encode()
         elif name.endswith("/disks.txt"):
             files[name] = usage_of_own_volumes(content)
+        elif name.endswith("/sysstats.txt"):
+            files[name] = content.partition(b"$ top ")[0]  # the node's own processes
     files[MANIFEST] = manifest_of(files, (folder / MANIFEST).read_bytes())
     write_archive(files, {name: (folder / name).stat().st_mtime for name in files}, archive)
 

@@ -25,7 +25,9 @@ def sampled_faults(look: DatabaseLook, peers: Mapping[str, DatabaseLook]) -> Ite
         if line := look.lasting(name).get(value):
             yield UnnoticedFault(ailment, (line,))
     if _stays_full(look):
-        yield UnnoticedFault(Ailment.NO_SLOTS, look.last.proof("connections", "result"))
+        yield UnnoticedFault(
+            Ailment.NO_SLOTS, look.last.proof("connections", "result"), value=look.last.number("connections")
+        )
     yield from _stuck_processes(look)
     if "master" in look.lasting("role"):
         yield from _refused_writes(look)

@@ -33,6 +33,6 @@ class UnnoticedFault(NamedTuple):
     proof: tuple[Evidence, ...]
     culprit: str = ""  # a program, a mount point, a setting or a node
     pids: tuple[str, ...] = ()  # of the suspended processes behind it
-    value: int = 0  # the memory in use, or the standby's setting
+    value: int = 0  # the memory or the connections in use, or the standby's setting
     limit: int = 0  # maxmemory, or the primary's setting
     time_us: int | None = None  # when it began

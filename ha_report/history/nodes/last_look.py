@@ -11,6 +11,7 @@ from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.safe_regex import lazy_compile
 
 _MAX_LINES = 20_000
+_MAX_ANCESTORS = 20
 _PS_HEADER = lazy_compile(r"^\s*(?:USER\s+)?PID\s.*(?:COMMAND|CMD)\s*$")
 # A row of ps as the collector calls it.  The command follows the start and the processor time.
 _PS_ROW = lazy_compile(
@@ -102,6 +103,21 @@ def with_descendants(data: ClusterData, node: str, pids: Iterable[int]) -> list[
         seen.update(child.pid for child in children)
         family += children
     return family
+
+
+def common_ancestor(data: ClusterData, node: str, pids: Iterable[int]) -> ListedProcess | None:
+    """Return the nearest process, other than init, that is or has started each of these."""
+    first, *others = [_lineage(data, node, pid) for pid in set(pids)] or [{}]
+    return next((process for pid, process in first.items() if all(pid in other for other in others)), None)
+
+
+def _lineage(data: ClusterData, node: str, pid: int) -> dict[int, ListedProcess]:
+    lineage = {}
+    for _ in range(_MAX_ANCESTORS):
+        if pid == 1 or (process := _processes(data, node).get(pid)) is None:
+            break
+        lineage[pid], pid = process, process.parent
+    return lineage
 
 
 def processes_of(data: ClusterData, resource: str, node: str) -> list[ListedProcess]:

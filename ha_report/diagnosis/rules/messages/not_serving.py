@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import outermost_resource
-from ha_report.common.phrases import listed
+from ha_report.common.phrases import listed, shortened
 from ha_report.common.reasons import with_reason
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
@@ -16,19 +16,30 @@ from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.resources import restart
 from ha_report.diagnosis.cause import Cause
-from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.causes.complaint_causes import confirmed_cause, failed_save
+from ha_report.diagnosis.causes.triggers.model import Complaint
+from ha_report.diagnosis.causes.triggers.search import triggers_of
+from ha_report.diagnosis.causes.triggers.wording import complaint_part
+from ha_report.diagnosis.findings.from_cause import decided_finding, quotation_part
 from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.messages.program_messages import statements_of
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.evidence.unnoticed.all_faults import stops_clients, unnoticed_faults
+from ha_report.evidence.unnoticed.clients import Client, main_client
 from ha_report.evidence.unnoticed.model import Ailment, UnnoticedFault
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.command import Command
-from ha_report.results.finding import WHAT_LED_TO_IT, Claim, Finding, StateAtEnd
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part, StateAtEnd
 from ha_report.results.step import Step, StepKind
 
 _MEGABYTE = 1 << 20
 _HEADROOM = 1.25  # of a new maxmemory, over what is in use
+_END_IDLE_SESSIONS = (
+    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE client_addr = $${}$$"
+    " AND state LIKE $$idle in transaction%$$ AND state_change < now() - interval $$10 s$$"
+)
 
 
 @rule("service-not-serving")
@@ -131,7 +142,17 @@ def _out_of_memory(instance: _Instance) -> Cause:
 def _cannot_save(instance: _Instance) -> Cause:
     title = Phrase("{resource} on {node} refuses writes: it cannot save its data", **instance.words)
     sentence = Phrase("Make the data directory of {resource} on {node} writable, with room to spare:", **instance.words)
-    return _cause(title, Step.run(sentence, instance.command(databases.REDIS_FILES)), is_known=False)
+    step = Step.run(sentence, instance.command(databases.REDIS_FILES))
+    data, resource, node, _ = instance
+    if (error := failed_save(data, resource, node)) is None:
+        return _cause(title, step, is_known=False)
+    trouble = trouble_of_state(TroubleKind.MESSAGE, resource=resource, node=node, time_us=error.time_us)
+    said = quotation_part(data, trouble, statements_of(error)[0])
+    changes = [complaint_part(data, trigger, trouble) for trigger in triggers_of(data, Complaint(trouble, error))]
+    if (fault := confirmed_cause(data, resource, node, error)) is None:
+        return _cause(title, step, is_known=False)._replace(parts=(said, *changes))
+    title = Phrase("{title}, because {why}", title=title, why=fault.clause)
+    return _cause(title, *fault.fix)._replace(basis=Basis.CONFIRMED, parts=(said, *fault.parts, *changes))
 
 
 def _no_replica(instance: _Instance) -> Cause:
@@ -161,10 +182,36 @@ def _not_ready(instance: _Instance) -> Cause:
 
 def _no_slots(instance: _Instance) -> Cause:
     title = Phrase("{resource} on {node} has no connection slot left for clients", **instance.words)
+    if client := main_client(instance.data, instance.resource, instance.node, instance.fault.value):
+        return _held_slots(instance, title, client)
     sentence = Phrase(
         "Find the client that holds most connections to {node}, and make it close some:", **instance.words
     )
     return _cause(title, Step.run(sentence, instance.command(databases.CONNECTIONS)), is_known=False)
+
+
+def _held_slots(instance: _Instance, title: str, client: Client) -> Cause:
+    words = {"client": client.node or client.address, "count": client.connections, "total": client.total}
+    title = with_reason(
+        title, Phrase("{address} holds {count} of its {total} TCP connections", address=client.address, **words)
+    )
+    parts = []
+    steps = [Step(Phrase("On {client}, make the application close the connections that it does not need.", **words))]
+    if process := client.process:
+        sentence = Phrase(
+            "On {client}, they belong to {command} (pid {pid}) or its child processes.",
+            command=shortened(process.command),
+            pid=str(process.pid),
+            **words,
+        )
+        parts.append(Part(Aspect.CAUSE, sentence, (process.line,)))
+    if idle := client.idle_transactions:
+        sentence = Phrase("Sessions of that client that are idle in a transaction: {count}.", count=len(idle))
+        parts.append(Part(Aspect.CAUSE, sentence, (idle[0].line,)))
+        ending = instance.command(databases.CHANGE_POSTGRESQL, statement=_END_IDLE_SESSIONS.format(client.address))
+        sentence = Phrase("If that cannot wait, end its idle transactions. Their uncommitted changes are rolled back:")
+        steps.append(Step.run(sentence, ending))
+    return _cause(title, *steps)._replace(parts=tuple(parts), evidence=(client.line,))
 
 
 def _silent(instance: _Instance) -> Cause:

@@ -4,16 +4,14 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import agent_of
 from ha_report.common.phrases import listed
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import GALERA
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.replicated import replicated_resources
-from ha_report.diagnosis.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.probed_causes import probed_causes
-from ha_report.diagnosis.causes.row_causes import row_cause
+from ha_report.diagnosis.cause import Cause
+from ha_report.diagnosis.causes.complaint_causes import confirmed_cause, failed_save, stated_cause
 from ha_report.diagnosis.causes.triggers.model import Complaint
 from ha_report.diagnosis.causes.triggers.search import triggers_of
 from ha_report.diagnosis.causes.triggers.wording import complaint_part
@@ -21,18 +19,15 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.lasting_complaints import still_paused_sentence
 from ha_report.diagnosis.findings.state_clauses import running_clause
-from ha_report.diagnosis.messages.program_messages import statements_of
-from ha_report.diagnosis.messages.replica_symptoms import stated_symptom
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.symptom_match import error_class_symptom
 from ha_report.evidence.clues import clue_of
 from ha_report.evidence.lasting_pauses import lasting_pause
 from ha_report.evidence.repeated_errors import repeated_error
 from ha_report.evidence.troubles.from_states import trouble_of_state
-from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.evidence.unnoticed.all_faults import unnoticed_faults
 from ha_report.evidence.unnoticed.model import Ailment
-from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.message_form import clause_of
@@ -40,7 +35,7 @@ from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
 from ha_report.results.finding import Basis, Claim, Finding, StateAtEnd
-from ha_report.results.step import Step, StepKind, Steps
+from ha_report.results.step import Step, StepKind
 
 _CANNOT_WRITE = ("agent-no-space", "agent-read-only")
 
@@ -53,10 +48,15 @@ def service_repeats_error(data: ClusterData, findings: Sequence[Finding]) -> Ite
     # The errors of a broken replication belong to the finding on it.
     explained = {finding.resource for finding in findings if finding.claim.at_end.lacks_redundancy}
     explained &= {gap.resource for gap in lasting_gaps(data)}
+    errors = []
     for run in all_run_intervals(data):
         if run.end_us is not None or run.resource in explained or _has_known_fault(data, run):
             continue
         if repeats := repeated_error(data, run, partial(_is_fault, data, run)):
+            errors.append((run, repeats))
+    for run, repeats in errors:
+        of_peers = (each[-1] for peer, each in errors if peer.resource == run.resource)
+        if not any(_passes_on(error, repeats[-1]) for error in of_peers):
             yield _finding(data, run, repeats, *_causes(data, run, repeats))
 
 
@@ -78,9 +78,17 @@ def service_paused(data: ClusterData) -> Iterator[Finding]:
             yield finding._replace(steps=tuple(_steps_to_end_jobs(data, run, pause)) or finding.steps)
 
 
+def _passes_on(error: LogMessage, original: LogMessage) -> bool:
+    """Say whether a server's error only wraps one that another has sent to it, as a standby does with its primary's."""
+    words, sent = (" ".join(clause_of(each.text.partition("\n")[0]).split()) for each in (error, original))
+    return words != sent and words.endswith(f": {sent}")
+
+
 def _has_known_fault(data: ClusterData, run: RunInterval) -> bool:
     """Say whether its errors only follow from what another rule reports."""
     fault = unnoticed_faults(data).get((run.resource, run.node))
+    if fault and fault.ailment is Ailment.CANNOT_SAVE:
+        return failed_save(data, run.resource, run.node) is not None
     return fault is not None and fault.ailment in (Ailment.COMMITS_WAIT, Ailment.NO_SLOTS, Ailment.SETTING_TOO_LOW)
 
 
@@ -104,39 +112,23 @@ def _complaint(run: RunInterval, first: LogMessage) -> Complaint:
 def _is_fault(data: ClusterData, run: RunInterval, message: LogMessage) -> bool:
     """Say whether a message is one that no healthy service keeps logging."""
     of_class = error_class_symptom(message.text)
-    return (of_class is not None and of_class.id in _CANNOT_WRITE) or _stated_cause(data, run, message) is not None
-
-
-def _stated_cause(data: ClusterData, run: RunInterval, message: LogMessage) -> Cause | None:
-    if run.resource not in replicated_resources(data):
-        return None
-    trouble = Trouble(TroubleKind.REPLICATION, run.resource, run.node, agent=agent_of(data, run.resource))
-    if (found := stated_symptom(data, trouble, [message])) is None:
-        return None
-    return row_cause(data, trouble, found, Cause(CauseKind.RULE, Basis.NONE, "possible", ""), None)[0]
+    cannot_write = of_class is not None and of_class.id in _CANNOT_WRITE
+    return cannot_write or stated_cause(data, run.resource, run.node, message) is not None
 
 
 def _causes(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage]) -> Iterator[Cause]:
     """Offer the words and steps of the message's row, if it has one, and the message itself."""
     state = running_clause(data, [run.resource], [run.node])
     count = Phrase("The error appears at least {count} times, and continues to the end of the log.", count=len(repeats))
-    row = _stated_cause(data, run, repeats[-1])
+    row = stated_cause(data, run.resource, run.node, repeats[-1])
     if row and row.basis.names_cause:
         clause = Phrase("{state}, but {why}", state=state, why=row.clause)
+        fault = confirmed_cause(data, run.resource, run.node, repeats[-1])
         yield state_cause(clause, LIKELY, Phrase.joined([row.details, count]), basis=row.basis)._replace(
-            fix=_repair(data, run, repeats[-1]) or row.fix
+            fix=fault.fix if fault and fault.fix else row.fix
         )
     clause = Phrase("{state}, but keeps logging: {words}", state=state, words=clause_of(clue_of(repeats[0]).text))
     yield inferred_cause(clause, LIKELY, count, basis=Basis.QUOTED)
-
-
-def _repair(data: ClusterData, run: RunInterval, error: LogMessage) -> Steps:
-    """Return the steps for a broken object that the error names, if a probe confirms it."""
-    agent = agent_of(data, run.resource)
-    names = voice_of_resource(data, run.resource).names
-    trouble = Trouble(TroubleKind.REPLICATION, run.resource, run.node, agent=agent, speakers=names, lasts=True)
-    faults = probed_causes(data, trouble, tuple(statements_of(error)[:1]))
-    return next((fault.fix for fault in faults if fault.basis is Basis.CONFIRMED), ())
 
 
 def _finding(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage], *causes: Cause) -> Finding:
