@@ -19,6 +19,24 @@ for link in pg_wal pg_xlog pg_tblspc/*; do
     [ ! -h "$link" ] || (cd -P "$link" && [ -O . ] && printf "link %s %s\n" "$link" "$PWD") || exit
 done'
 
+# Likewise, if a recipe has saved the data, and no server has run on its replacement.  A directory that the saved data
+# still uses is never named.
+# shellcheck disable=SC2016
+postgresql_unfinished='cd -P "$1" && [ -O . ] && [ ! -e postmaster.opts ] && read -r version <"$PWD.old/PG_VERSION" || exit
+printf "directory %s\nversion %d\nmount_point %s\nunfinished yes\n" "$PWD" "${version%%.*}" "$(stat -c %m .)"
+note() (cd -P "$2" && [ -O . ] && printf "link %s %s\n" "$1" "$PWD")
+new=$PWD
+cd "$new.old" || exit
+for link in pg_wal pg_xlog; do
+    [ ! -h "$link" ] || continue
+    if [ -h "$new/$link" ]; then note "$link" "$new/$link"; else note "$link" "$link.link"; fi
+done
+for link in pg_tblspc/*; do
+    saved=$(readlink "$link")
+    case $saved in *.old-???) note "$link" "${saved%.old-???}" ;; esac
+done
+exit 0'
+
 # Likewise, for the directory $1 of the pgsql agent.
 # shellcheck disable=SC2016
 postgresql_lock='cd "$1" && if [ -f PGSQL.lock ]; then echo locked yes; else echo locked no; fi'
@@ -28,7 +46,8 @@ layout_of_postgresql() (
     case $(value_in "$database_settings" 'agent ocf heartbeat') in pgsql | pgsqlms) ;; *) exit 0 ;; esac
     owner=$(database_parameter pgdba "$(database_parameter system_user postgres)")
     folder=$(database_parameter datadir "$(database_parameter pgdata /var/lib/pgsql/data)")
-    links=$(run_client "$owner" PGPASSWORD '' /bin/sh -c "$postgresql_links" sh "$folder") || exit 0
+    links=$(run_client "$owner" PGPASSWORD '' /bin/sh -c "$postgresql_unfinished" sh "$folder") ||
+        links=$(run_client "$owner" PGPASSWORD '' /bin/sh -c "$postgresql_links" sh "$folder") || exit 0
     printf '==> %s\n%s\n' "$1" "$links" | head -n 200
     run_client "$owner" PGPASSWORD '' /bin/sh -c "$postgresql_lock" sh "$(database_parameter tmpdir /var/lib/pgsql/tmp)" |
         matching '^locked '

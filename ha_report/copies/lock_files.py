@@ -17,6 +17,8 @@ from ha_report.files.bundle_format import DATABASE_LAYOUT_FILE
 from ha_report.history.final_resources import final_resources
 from ha_report.history.nodes.database_samples import first_sample
 
+LOCK_SYMPTOM = "pgsql-lock-file"
+
 
 def lock_file(data: ClusterData, resource: str) -> str:
     """Return the path of the lock file."""
@@ -40,6 +42,12 @@ def collected_lock(data: ClusterData, resource: str, node: str) -> bool | None:
         return answer == "yes"
     status = status_of(data, node, lock_file(data, resource))
     return status.exists if status else None
+
+
+def is_lock_removed(data: ClusterData, resource: str, node: str) -> bool:
+    """Say whether the collector found no lock file on a node where the server has yet to start."""
+    is_running = node in final_resources(data).location(resource).running
+    return not is_running and collected_lock(data, resource, node) is False
 
 
 def _has_left_lock(data: ClusterData, resource: str, node: str) -> bool:

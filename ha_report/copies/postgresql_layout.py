@@ -19,6 +19,7 @@ class Layout(NamedTuple):
     is_mount_point: bool
     log_links: dict[str, str]
     tablespaces: dict[str, str]
+    is_unfinished: bool  # its data is saved beside it, and no server has run on what replaces that
 
 
 def layout_of(data: ClusterData, resource: str, node: str) -> Layout | None:
@@ -33,13 +34,16 @@ def layout_of(data: ClusterData, resource: str, node: str) -> Layout | None:
         is_mount_point=sample.text("mount_point") == sample.text("directory"),
         log_links={name: target for name, target in links.items() if name in _LOG_DIRECTORIES},
         tablespaces={name: target for name, target in links.items() if name.startswith("pg_tblspc/")},
+        is_unfinished=sample.text("unfinished") == "yes",
     )
 
 
 def can_be_rewound(data: ClusterData, resource: str, node: str, primary: str) -> bool:
     """Say whether all that pg_rewind(1) requires is known to hold, and a failed rewind is simple to replace by a copy."""
     own, layout = first_sample(data, resource, node, DATABASE_LAYOUT_FILE), layout_of(data, resource, node)
-    if layout is None or layout.is_mount_point or layout.tablespaces:
+    if layout is None or layout.is_unfinished:
+        return False
+    if layout.is_mount_point or layout.tablespaces:
         return False
     is_prepared = own.text("logs_hints") == "yes" and own.number("version") >= _REWIND_RECOVERS
     return is_prepared and first_sample(data, resource, primary, DATABASES_FILE).text("allows_rewind") == "true"

@@ -1,10 +1,14 @@
 """Chooses the copy from which another is to be restored."""
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
+from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.copies.agent_tables import GALERA
+from ha_report.copies.copy_runs import runs_during
 from ha_report.copies.model import CURRENT, CopyState
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.states import copy_at, only_current_copy
+from ha_report.copies.states import copy_at, copy_history, latest_primary, only_current_copy
+from ha_report.facts.model import FactKind
 from ha_report.history.final_resources import final_resources
 
 
@@ -17,6 +21,27 @@ def source_for(data: ClusterData, resource: str, node: str) -> str | None:
         return min(promoted) if table.is_multi_primary or len(promoted) == 1 else None
     current = only_current_copy(data, resource)
     return None if current == node else current
+
+
+def awaited_primary(data: ClusterData, resource: str, node: str) -> str | None:
+    """Return the last primary, if none is promoted, and the agent could promote a node's stale copy once that starts."""
+    table, last = replicated_resources(data)[resource], latest_primary(data, resource)
+    if table.refuses_stale or table.is_multi_primary:
+        return None
+    if final_resources(data).promoted_nodes(resource) or has_server(data, resource, node):
+        return None
+    return last if last != node and _was_left_behind(data, resource, node) else None
+
+
+def _was_left_behind(data: ClusterData, resource: str, node: str) -> bool:
+    """Say whether a stopped replica was last known not to follow, or a primary went on without it."""
+    described = [copy for copy in copy_history(data, resource).get(node, ()) if copy.readings]
+    if described and described[-1].counts_as_broken:
+        return True
+    always = START_OF_TIME, END_OF_TIME
+    own_ends = (run.span[1] for run in runs_during(data, resource, always, FactKind.RAN) if run.node == node)
+    stopped_us = max(own_ends, default=END_OF_TIME)
+    return any(each.span[1] - SETTLED > stopped_us for each in runs_during(data, resource, always, FactKind.PROMOTED))
 
 
 def has_server(data: ClusterData, resource: str, node: str) -> bool:

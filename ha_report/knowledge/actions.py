@@ -29,6 +29,7 @@ class Means(Enum):
 
     FOLLOW = "follow"  # it runs, and reconnects once the cause is repaired
     START = "start"
+    LATE_START = "late-start"  # only after the primary, as its agent would promote older data
     REWIND = "rewind"  # the changes that only it has are discarded
     COPY = "copy"
 

@@ -12,6 +12,8 @@ A command has a template, its `effect` unless it only reads, what it `changes` u
 in `on` the value that names its machine unless that is `node`.  `cluster` stands for commands that depend on the
 version of Pacemaker.  Steps and commands apply only `when` a value is set, or `unless` it is.
 
+A wait has a test in `until` in place of a template, and in `awaited` the words for its message when the time is up.
+
 Pasted lines run whether or not those before them failed.  So a step can have a test in `only_if`, which runs on `node`.
 The step's changes to that node then follow the test in one line, as does each command that ends the hold.
 """
@@ -95,7 +97,11 @@ def _step(name: str, rows: Table, parts: Table) -> RecipeStep:
 def _command(entry: Table, parts: Table) -> RecipeCommand:
     effect = entry.get("effect", "reads")
     action = READ if effect == "reads" else Action(Verb.CHANGE_MACHINE, name=entry.get("changes", "{directory}"))
-    shell = Shell(with_parts(entry["command"], parts), effect, action, side_effect=entry.get("side_effect"))
+    if "until" in entry:
+        template = with_parts("{WAIT}", parts | {"UNTIL": entry["until"], "AWAITED": entry["awaited"]})
+    else:
+        template = with_parts(entry["command"], parts)
+    shell = Shell(template, effect, action, side_effect=entry.get("side_effect"))
     return RecipeCommand(shell, entry.get("on", "node"), _condition(entry))
 
 

@@ -4,18 +4,22 @@ A copy that needs new data is held back before any step could start it.  The res
 once the service is back and the causes are repaired.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
+from ha_report.cluster.config.lookups import clone_of
+from ha_report.common.translation import Phrase
 from ha_report.copies.directories import erasure_of
 from ha_report.copies.lock_files import is_locked
+from ha_report.copies.postgresql_layout import layout_of
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.sources import has_server, source_for
+from ha_report.copies.sources import awaited_primary, has_server, source_for
 from ha_report.copies.states import copy_at, copy_history
 from ha_report.diagnosis import advice
-from ha_report.diagnosis.advice.recipes import is_in_standby, recipe_agent, steps_to_rejoin
+from ha_report.diagnosis.advice.recipe_values import is_in_standby
+from ha_report.diagnosis.advice.recipes import bundle_around, recipe_agent, steps_to_rejoin
 from ha_report.diagnosis.advice.save_copies import lets_rejoin
 from ha_report.facts.of_failures import failure_ids
 from ha_report.history.last_state import cluster_nodes, is_node_up
@@ -23,8 +27,9 @@ from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.actions import Action, Means, Verb
 from ha_report.knowledge.recipes import recipe_for
+from ha_report.plan.holds import ban_removal, sparing_hold
 from ha_report.results.finding import Finding
-from ha_report.results.step import Purpose, Rejoin, Step, StepKind, Steps, without_void
+from ha_report.results.step import Purpose, Rejoin, Step, StepKind, Steps, commands_in, without_void
 
 _URGENT = (Purpose.PROTECT, Purpose.RESTORE, Purpose.REJOIN)
 
@@ -34,9 +39,30 @@ def with_redundancy(data: ClusterData, steps: Steps, findings: Sequence[Finding]
     for resource in replicated_resources(data) if steps else ():
         if agent := recipe_agent(data, resource):
             for node in sorted({*cluster_nodes(data), *copy_history(data, resource)}):
-                if source_for(data, resource, node):
+                if source_for(data, resource, node) or awaited_primary(data, resource, node):
                     steps = _Replica(data, resource, node, agent, findings).added_to(steps)
+        elif bundle := bundle_around(data, resource):
+            steps = _with_limit_stated(steps, resource, bundle, findings)
     return steps
+
+
+def _with_limit_stated(steps: Steps, resource: str, bundle: str, findings: Sequence[Finding]) -> Steps:
+    """Say that there is no recipe, after the steps for a broken copy in a container."""
+    lasting = (each for each in findings if each.resource == resource and each.claim.over_us is None)
+    broken = (each for each in lasting if each.claim.failures or each.claim.at_end.lacks_redundancy)
+    told = {step.sentence for step in steps}
+    nodes = [each.node for each in broken if each.node and any(step.sentence in told for step in each.steps)]
+    if not nodes:
+        return steps
+    sentence = Phrase(
+        "ha-report has no procedure to rebuild a copy of {resource}, as it runs in the containers of {bundle}. If a"
+        " copy does not rejoin, save its data and follow your platform's procedure.",
+        resource=resource,
+        bundle=bundle,
+    )
+    end = sum(step.purpose is not Purpose.PREVENT for step in steps)
+    limit = replace(Step.caution(sentence), purpose=Purpose.REJOIN, rejoin=Rejoin(resource, nodes[0], Means.COPY))
+    return *steps[:end], limit, *steps[end:]
 
 
 class _Replica:
@@ -59,15 +85,16 @@ class _Replica:
             return steps
         if not has_server(self._data, self._resource, self._node):
             steps = self._with_causes_repaired(steps)
-        if rejoin.means.replaces_data:
-            return self._with_new_data(steps, recipe)
+        if rejoin.means.replaces_data or rejoin.means is Means.LATE_START:
+            return self._with_copy_held(steps, recipe)
         if any(step.sentence == recipe[-1].sentence for step in steps):
             return steps
         if rejoin.means is Means.START and self._has_failure() and not any(map(self._clears_failure, steps)):
             clean_up = advice.clean_up_step(advice.cleanup(self._data, self._resource, self._node))
             recipe = replace(clean_up, rejoin=rejoin), *recipe
         end = self._end_of_repairs(steps)
-        return *steps[:end], *(step.with_purpose(Purpose.REJOIN) for step in recipe), *steps[end:]
+        added = (step.with_purpose(Purpose.REJOIN) for step in recipe)
+        return *self._with_standby_adopted(steps[:end], rejoin), *added, *steps[end:]
 
     def _need(self, steps: Steps) -> Rejoin | None:
         """Return the least that suffices, given what the findings ask for and the state of the copy."""
@@ -85,11 +112,22 @@ class _Replica:
             )
             is_repaired = copy_at(*place).counts_as_broken and any(map(self._may_repair, steps))
             return Means.FOLLOW if is_restarted or is_repaired else None
+        if self._could_overtake_primary(steps):
+            return Means.LATE_START
         if not self._is_to_return(steps):
             return None
         if self._damage or self._is_erased():
             return Means.COPY
         return Means.REWIND if is_locked(*place) else Means.START
+
+    def _could_overtake_primary(self, steps: Steps) -> bool:
+        """Say whether the plan restores the last primary, and lets this stale copy compete with it."""
+        primary = awaited_primary(self._data, self._resource, self._node)
+        if primary is None or not self._is_to_return(steps):
+            return False
+        restoring = [step for step in steps if step.purpose is Purpose.RESTORE]
+        starts_primary = any(lets_rejoin(self._data, each, self._resource, primary) for each in commands_in(restoring))
+        return starts_primary and any(map(self._may_start, steps))
 
     def _may_repair(self, step: Step) -> bool:
         """Say whether a step can make a running copy follow.  Without one, the wait for that would never end."""
@@ -122,15 +160,17 @@ class _Replica:
         is_repair = step.kind is StepKind.TASK and step.purpose not in (Purpose.PROTECT, Purpose.PREVENT)
         return is_repair and all(command.nodes == (self._node,) for command in step.commands)
 
-    def _with_new_data(self, steps: Steps, recipe: Steps) -> Steps:
+    def _with_copy_held(self, steps: Steps, recipe: Steps) -> Steps:
         taken_over = {action for step in recipe for action in step.actions if action.resumes}
         taken_over.discard(Action(Verb.START_NODE, node=self._node))
         if any(action.verb is Verb.BAN for action in recipe[0].actions):  # other services need not wait for the node
             taken_over.discard(self._end_of_standby)
         others = [step for step in steps if not self._is_replaced(step, taken_over)]
-        end = self._end_of_repairs(others)
         hold, *rest = (step.with_purpose(Purpose.REJOIN) for step in recipe)
-        before = others[:end]
+        for action in hold.actions:
+            others = [*sparing_hold(self._data, others, action)]
+        end = self._end_of_repairs(others)
+        before = self._with_standby_adopted(others[:end], hold.rejoin)
         done = {action for step in before if self._brings_node_back(step) for action in step.actions}
         if any(map(self._clears_failure, before)):
             done.add(Action(Verb.CLEAR_FAILURES, self._resource, self._node))
@@ -139,17 +179,19 @@ class _Replica:
         )
         return *self._with_hold(before, hold), *remaining, *others[end:]
 
-    def _with_hold(self, steps: Sequence[Step], hold: Step) -> Iterator[Step]:
-        """Put the hold before the first step that could start the copy, and again after one that lifts it."""
-        is_held = False
-        for step in steps:
-            if not is_held and self._may_start(step):
-                yield replace(hold.in_place_of(step), rejoin=step.rejoin)
-                is_held = True
-            yield step
-            is_held = is_held and not any(map(self._lifts_ban, step.actions))
-        if not is_held:
-            yield hold
+    def _with_standby_adopted(self, steps: Sequence[Step], rejoin: Rejoin | None) -> Steps:
+        """Make the end of the node's standby a part of the recipe, if it comes last and no service waits for it."""
+        for last in steps[-1:]:
+            if last.purpose is Purpose.REPAIR and last.actions == (self._end_of_standby,):
+                return *steps[:-1], replace(last, purpose=Purpose.REJOIN, rejoin=rejoin)
+        return tuple(steps)
+
+    def _with_hold(self, steps: Sequence[Step], hold: Step) -> Steps:
+        """Put the hold before the first step that could start the copy."""
+        for index, step in enumerate(steps):
+            if self._may_start(step):
+                return *steps[:index], replace(hold.in_place_of(step), rejoin=step.rejoin), *steps[index:]
+        return *steps, hold
 
     def _is_replaced(self, step: Step, taken_over: set[Action]) -> bool:
         """Say whether the recipe does the work of a step, or makes it needless."""
@@ -170,6 +212,8 @@ class _Replica:
 
     def _is_erased(self) -> bool:
         """Say whether the data is gone, and the server does not fetch it by itself."""
+        if (layout := layout_of(self._data, self._resource, self._node)) and layout.is_unfinished:
+            return True
         erasure = erasure_of(self._data, self._resource, self._node)
         needs_files = bool(replicated_resources(self._data)[self._resource].essential_file)
         return needs_files and bool(erasure and erasure.is_missing)
@@ -182,7 +226,8 @@ class _Replica:
 
     def _is_about_resource(self, step: Step) -> bool:
         names = {step.subject, *(action.resource for action in step.actions)}
-        return step.purpose is not Purpose.PREVENT and not self._names.isdisjoint(names)
+        is_named = not self._names.isdisjoint(names) or any(map(self._lifts_ban, step.actions))
+        return is_named and step.purpose is not Purpose.PREVENT
 
     def _brings_node_back(self, step: Step) -> bool:
         return any(action.resumes and (action.resource, action.node) == (None, self._node) for action in step.actions)
@@ -194,7 +239,9 @@ class _Replica:
         return any(action.verb is Verb.CLEAR_FAILURES and self._covers(action) for action in step.actions)
 
     def _lifts_ban(self, action: Action) -> bool:
-        return action.verb is Verb.CLEAR_BANS and self._covers(action)
+        if action.verb is Verb.CLEAR_BANS:
+            return self._covers(action)
+        return action == ban_removal(clone_of(self._data, self._resource), self._node)
 
     def _is_own(self, action: Action) -> bool:
         return action.resource in self._names and action.node == self._node

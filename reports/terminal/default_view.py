@@ -99,7 +99,8 @@ def _body_lines(report: Report, terminal: Terminal, plan: Sequence[RemedyStep], 
 
 def _selections(report: Report, plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
     """Yield shorter and shorter selections.  Steps are dropped from the end, as each may rely on those before it."""
-    if report.headline.is_healthy:  # its steps only end what somebody has set on purpose
+    has_recipe = any(step.rejoin for step in report.answer.plan)
+    if report.headline.is_healthy and not has_recipe:  # its steps only end what somebody has set on purpose
         yield _Selection(step_count=sum(step.purpose is Purpose.PROTECT for step in plan))
         return
     needed_count = _needed_step_count(plan)

@@ -1,10 +1,11 @@
 """A recipe is pasted whole, so each line runs even if one before it has failed.  The databases' tools are imitated."""
 
+import os
 import subprocess
 
 import pytest
 
-from ha_report.diagnosis.advice.recipe_values import RecipeValues
+from ha_report.diagnosis.advice.recipe_values import RecipeValues, flags
 from ha_report.diagnosis.advice.recipes import filled_recipe
 from ha_report.knowledge.actions import Means
 from ha_report.knowledge.recipes import recipe_for
@@ -15,21 +16,26 @@ from tests.support.timed_logs import logs
 STAND_INS = """
 runuser() { shift 3; "$@"; }
 pgrep() { return 1; }
+cd() { :; }
+timeout() { [ "$1" != -k ] || shift 2; shift; "$@"; }
 psql() { :; }
 chown() { :; }
-crm_resource() { case $* in *--clear*) touch released ;; esac; }
+role=Promoted
+crm_resource() { case $* in *--clear*) touch released ;; *--locate) echo "on: node02 $role" ;; *) echo "$4" ;; esac; }
+crm_attribute() { echo '10.0.0.2|log.1|4'; }
 begin_backup() { [ -z "$(ls 'the data')" ] && echo pg_basebackup >'the data/backup_label'; }
 replace() { echo new >'the data/rows.rdb'; }
 pg_basebackup() { begin_backup && replace && mkdir 'the data/global' && touch 'the data/global/pg_control'; }
 pg_rewind() { replace; echo primary >'the data/own.conf'; }
 ssh() { :; }
-mbstream() { replace; echo 0-1-7 >'the data/xtrabackup_binlog_info'; }
+mbstream() { replace; printf 'log.3\\t99\\t0-1-7\\n' >'the data/xtrabackup_binlog_info'; }
 mariabackup() { :; }
 mariadbd() { :; }
-mysql() { echo "$*" >statements; }
+mysql() { cat >statements; }
 sleep() { command sleep 0.01; }
 """
 FAULTS = {
+    "no primary": "role=",
     "no room": "df() { echo disk 9 8 1; }",
     "still running": "pgrep() { :; }",
     "no pgrep": "pgrep() { return 127; }",
@@ -38,20 +44,32 @@ FAULTS = {
 TRIED = [("pgsql", Means.COPY), ("pgsql", Means.REWIND), ("redis", Means.COPY), ("galera", Means.COPY)]
 
 
-def paste(folder, agent, means, fault=""):
+def commands_of(folder, agent, means, **further):
+    values = {"resource": "db", "node": "node01", "primary": "node02", "connection": "host=node02"}
+    values |= {"directory": str(folder / "the data"), "parent": str(folder), "lock": "lock", "pgdba": folder.owner()}
+    values |= {"has_directory": "yes", "clone": "db-clone", "promoted_pattern": ": node02 Promoted"}
+    values |= {"server": "mariadbd", "backup_tool": "mariabackup", "stream_tool": "mbstream", "pid_name": "pid"}
+    values |= flags(uses_gtid=agent == "mariadb")
+    (folder / "in").mkdir(exist_ok=True)
+    with logs(folder / "in", cluster(agent, "Stopped Promoted")) as data:
+        return [*commands_in(filled_recipe(data, recipe_for(agent), means, RecipeValues(values | further)))]
+
+
+def run(folder, *lines):
+    script = "\n".join([STAND_INS, *lines])
+    return subprocess.run(["sh", "-c", script], cwd=folder, check=False, timeout=60, capture_output=True, text=True)
+
+
+def paste(folder, agent, means, fault="", **further):
     """Run all that changes something, with the alternatives, and return the data directory."""
     directory = folder / "the data"
-    directory.mkdir()
-    for file in (directory / "rows.rdb", directory / "own.conf", directory / "backup_label", folder / "lock"):
-        file.write_text("old\n" * 1000)
-    values = {"resource": "db", "node": "node01", "primary": "node02", "connection": "host=node02"}
-    values |= {"directory": str(directory), "parent": str(folder), "lock": "lock", "pgdba": folder.owner()}
-    values |= {"has_directory": "yes", "is_mariadb": "yes"}
-    (folder / "in").mkdir()
-    with logs(folder / "in", cluster(agent, "Stopped Promoted")) as data:
-        steps = filled_recipe(data, recipe_for(agent), means, RecipeValues(values))
-    changes = [each.text.removeprefix("# ") for each in commands_in(steps) if each.effect != "reads"]
-    subprocess.run(["sh", "-c", "\n".join([STAND_INS, fault, *changes])], cwd=folder, check=False, timeout=60)
+    if not directory.exists():
+        directory.mkdir()
+        for name in ("copied", "rows.rdb", "own.conf", "backup_label", "../lock"):
+            (directory / name).write_text("old\n" * 1000)
+        os.utime(directory / "copied", (0, 0))
+    changes = (each for each in commands_of(folder, agent, means, **further) if each.effect != "reads")
+    run(folder, fault, *(each.text.removeprefix("# ") for each in changes))
     return directory
 
 
@@ -88,7 +106,43 @@ def test_a_rewind_or_the_copy_in_its_place_keeps_the_settings_and_unlocks(tmp_pa
 
 
 @pytest.mark.parametrize("fault", ["", *FAULTS.values(), "mariabackup() { false; }", "mbstream() { :; }"])
-def test_mariadb_deletes_the_binary_logs_only_of_a_complete_copy(tmp_path, fault):
-    paste(tmp_path, "mariadb", Means.COPY, fault)
+@pytest.mark.parametrize(
+    ("agent", "position"), [("mariadb", "pos = '0-1-7'"), ("mysql", "FILE='log.3', MASTER_LOG_POS=99")]
+)
+def test_only_a_complete_copy_of_mysql_gets_a_position_and_rejoins(tmp_path, agent, position, fault):
+    paste(tmp_path, agent, Means.COPY, fault)
     assert any("old" in file.read_text() for file in tmp_path.glob("the data*/rows.rdb"))
-    assert (tmp_path / "statements").exists() is (fault == "")
+    assert [position in file.read_text() for file in tmp_path.glob("statements")] == ([] if fault else [True])
+    assert (tmp_path / "released").exists() is (fault == "")
+
+
+@pytest.mark.parametrize(
+    ("means", "remains", "values"),
+    [(Means.COPY, ":", {}), (Means.REWIND, "begin_backup", {}), (Means.COPY, "begin_backup", {"is_unfinished": "yes"})],
+)
+def test_a_second_attempt_leaves_the_saved_data_where_it_is(tmp_path, means, remains, values):
+    paste(tmp_path, "pgsql", means, f"pg_rewind() {{ false; }}; pg_basebackup() {{ {remains}; false; }}")
+    directory = paste(tmp_path, "pgsql", means, **values)
+    assert "old" in (tmp_path / "the data.old/rows.rdb").read_text()
+    assert "old" in (directory / "own.conf").read_text()
+    assert (tmp_path / "released").exists()
+
+
+@pytest.mark.parametrize("agent", ["pgsql", "redis", "galera", "mysql"])
+def test_each_wait_ends_with_one_line(tmp_path, agent):
+    broken = "seq() { echo 1 2; }; timeout() { echo no >&2; echo socket >&2; }; pgrep() { echo 7; }"
+    waits = [
+        each for each in commands_of(tmp_path, agent, Means.COPY) if each.effect == "reads" and "sleep" in each.text
+    ]
+    results = [run(tmp_path, broken, each.text) for each in waits]
+    assert [(each.returncode, each.stdout.count("\n"), each.stderr) for each in results] == [(1, 1, "")] * 3
+    assert results[0].stdout.startswith("Timed out waiting for")
+    assert results[0].stdout.endswith("no socket\n")
+
+
+@pytest.mark.parametrize("fault", ["", FAULTS["no room"], "dd() { false; }", "mktemp() { false; }"])
+def test_drbd_discards_nothing_without_an_image_of_each_disk(tmp_path, fault):
+    tools = """mktemp() { echo .; }; blockdev() { echo 9; }; dd() { touch "${2#of=}"; }
+    drbdadm() { case $1 in sh-ll-dev) echo /a/disk /b/disk ;; connect) ls _* >discarded ;; esac; }"""
+    paste(tmp_path, "drbd", Means.REWIND, f"{tools}\n{fault}", drbd_resource="r0")
+    assert [file.read_text() for file in tmp_path.glob("discarded")] == ([] if fault else ["_a_disk\n_b_disk\n"])

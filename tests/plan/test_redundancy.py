@@ -24,6 +24,7 @@ LOCKED = ["# ha-report: paths", f"-rw-r-----\tuid=0(root)\tgid=0(root)\t1\t1\t0\
 TAKEOVER = [*STARTS, *CRASH, result(606, "promote", "db", "node02")]
 SECOND_CRASH = [result(900, "monitor", "db", "node02", outcome="not running"), result(904, "stop", "db", "node02")]
 LAYOUT = ["# ha-report: database-layout", "==> db", "directory /srv/db", "version 15", "link pg_wal /the log"]
+PROMOTED = "crm_resource() { echo 'resource db-clone is running on: node02 Master'; }"
 ALLOWS_REWIND = ["# ha-report: databases", "==> db postgresql", "allows_rewind true", "result answered"]
 
 
@@ -125,6 +126,20 @@ def test_a_recipe_is_valid_shell_and_commented_out_unless_the_lab_runs_it(tmp_pa
     assert ("has not been tested" in steps[0].sentence) is (agent not in SITES)
 
 
+@pytest.mark.parametrize(
+    ("parameters", "parts"),
+    [
+        ("", ["If this shows MariaDB", "xtrabackup --backup", "--pid-file=/var/lib/mysql/mysqld.pid"]),
+        ("binary=/usr/bin/mariadbd-safe pid=/run/db.pid", ["mariabackup --backup", "db_REPL_INFO", "/mysql/db.pid"]),
+        (" ".join(f"replication_master_ssl_{kind}=/{kind}" for kind in ("ca", "cert", "key")), ['SSL_CA="/ca"']),
+    ],
+)
+def test_the_copy_for_the_mysql_agent_follows_its_parameters(tmp_path, parameters, parts):
+    steps = recipe(tmp_path, cluster("mysql", "Stopped Promoted", parameters=parameters), Means.COPY)
+    assert all(step.commands for step in steps)
+    assert_in_order(" ".join(lines_of(steps)), *parts)
+
+
 def test_a_recipe_counts_as_tried_only_with_a_scenario_of_the_lab():
     assert {agent for agent in RECIPE_FILES if recipe_for(agent).is_tried} == set(SITES)
 
@@ -150,9 +165,10 @@ def test_the_old_and_the_new_copy_each_keep_their_own_log(tmp_path, is_collected
     )"""
     (tmp_path / "in").mkdir()
     changes = (each.text for each in commands_in(recipe(tmp_path / "in", files)) if each.changes_machine)
-    subprocess.run(["sh", "-ec", "\n".join([stand_ins, *changes])], check=True)
+    subprocess.run(["sh", "-ec", "\n".join([PROMOTED, stand_ins, *changes])], check=True)
     assert (data / "pg_wal").resolve() == log
     assert (data / "own.conf").exists()
+    assert (tmp_path / "the data.old/pg_wal.link").is_symlink() is is_collected
     assert [each.name for each in log.iterdir()] == ["new segment"]
     assert [each.name for each in (tmp_path / "the data.old/pg_wal").iterdir()] == ["old segment"]
 
@@ -162,7 +178,7 @@ def test_the_data_of_a_running_server_is_not_moved(tmp_path):
     steps = recipe(
         tmp_path, cluster("pgsql", parameters=f"pgdata={data} pgdba={tmp_path.owner()}", roles="Stopped Promoted")
     )
-    move = next(each.text for each in commands_in(steps) if each.changes_machine)
+    move = next(f"{PROMOTED}; {each.text}" for each in commands_in(steps) if each.changes_machine)
     data.mkdir()
     (tmp_path / "postgres").symlink_to("/bin/sh")
     with subprocess.Popen([tmp_path / "postgres"], stdin=subprocess.PIPE) as server:

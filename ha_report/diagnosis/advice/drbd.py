@@ -42,14 +42,14 @@ def steps_to_reconnect(data: ClusterData, device: str) -> Iterator[Step]:
     statuses, resource = drbd_statuses(data)[device], cluster_resource_of(data, device)
     victim = copy_to_discard(data, device)
     yield Step.run(
-        Phrase("Do not force a node to become primary. Compare all nodes, and back up the current data:"),
+        Phrase("Do not force a node to become primary. Compare all nodes:"),
         show_drbd(device).on(Place.EACH_NODE),
     )
     if victim is None and are_all_copies_known(statuses):
         yield Step(
             Phrase(
-                "These states do not show whose data to keep. Decide that, and have the cluster demote the other side."
-                " Then follow the manual split brain recovery in the DRBD User's Guide."
+                "These states do not show whose data to keep. Decide that, back up both sides, and have the cluster"
+                " demote the other one. Then follow the manual split brain recovery in the DRBD User's Guide."
             )
         )
     elif victim is None or (resource and victim.node in present_state(data).promoted_nodes(resource.id)):

@@ -5,14 +5,18 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import clone_of
 from ha_report.copies.directories import data_directory, is_directory_gone
-from ha_report.copies.lock_files import is_locked, lock_file
+from ha_report.copies.lock_files import collected_lock, is_locked, lock_file
 from ha_report.copies.postgresql_layout import Layout, layout_of
 from ha_report.diagnosis.advice.database_clients import client_values
+from ha_report.diagnosis.advice.tools_and_versions import package_version
 from ha_report.results.command import Blank
 from ha_report.results.step import Rejoin
 
 _LOG_OPTIONS = {"pg_wal": "--waldir", "pg_xlog": "--xlogdir"}  # of pg_basebackup
+_MARIADB_PACKAGES = ("mariadb-server", "MariaDB-server", "mariadb")
+_MYSQL_PACKAGES = ("mysql-server", "mysql-community-server", "percona-server-server")
 
 
 class RecipeValues(NamedTuple):
@@ -27,6 +31,11 @@ def flags(**conditions: object) -> dict[str, str]:
     return {name: "yes" for name, holds in conditions.items() if holds}
 
 
+def is_in_standby(data: ClusterData, node: str) -> bool:
+    """Say whether the last status shows a node in standby."""
+    return any(row.name == node and "standby" in (row.state or "") for row in data.nodes)
+
+
 def recipe_values(data: ClusterData, rejoin: Rejoin, agent: str, primary: str) -> RecipeValues:
     """Return the values for one copy."""
     resource, node = rejoin.resource, rejoin.node
@@ -36,26 +45,53 @@ def recipe_values(data: ClusterData, rejoin: Rejoin, agent: str, primary: str) -
         "resource": resource,
         "node": node,
         "primary": primary,
+        "clone": clone_of(data, resource),
+        "promoted_pattern": f": {primary} (Promoted|Master)",
         "directory": directory or Blank("DIRECTORY"),
         "parent": posixpath.dirname(directory) if directory else Blank("DIRECTORY"),
     }
     values |= flags(
         has_directory=has_directory,
         has_unknown_links=has_directory and layout is None,
-        is_mariadb=agent == "mariadb",
+        is_locked_in_standby=is_in_standby(data, node) and is_locked(data, resource, node),
     )
-    if "config" in values:
-        values["defaults_option"] = f"--defaults-file={values['config']}"
-    if rejoin.lock or is_locked(data, resource, node) is not False:
+    if agent in ("mariadb", "mysql"):
+        values |= _backup_tools(data, agent, values) | _private_server(agent, values)
+    has_lock = collected_lock(data, resource, node) if rejoin.lock else is_locked(data, resource, node)
+    if has_lock is not False:
         values["lock"] = rejoin.lock or lock_file(data, resource)
     return _with_layout(values, layout) if layout else RecipeValues(values)
 
 
+def _backup_tools(data: ClusterData, agent: str, parameters: Mapping[str, str]) -> dict[str, str]:
+    """The mysql agent runs the servers of several vendors, each with its own tools."""
+    is_named = agent == "mariadb" or "mariadb" in parameters.get("binary", "")
+    if is_named or any(package_version(data, name) for name in _MARIADB_PACKAGES):
+        return {"server": "mariadbd" if is_named else "mysqld", "backup_tool": "mariabackup", "stream_tool": "mbstream"}
+    tools = {"server": "mysqld", "backup_tool": "xtrabackup", "stream_tool": "xbstream"}
+    return tools | flags(has_unknown_vendor=not any(package_version(data, name) for name in _MYSQL_PACKAGES))
+
+
+def _private_server(agent: str, parameters: Mapping[str, str]) -> dict[str, str]:
+    """Return what it takes to set a copy's position as its agent would."""
+    values = {"pid_name": posixpath.basename(parameters.get("pid", "mysqld.pid"))} | flags(uses_gtid=agent == "mariadb")
+    if "config" in parameters:
+        values["defaults_option"] = f"--defaults-file={parameters['config']}"
+    files = {kind: parameters.get(f"replication_master_ssl_{kind}") for kind in ("ca", "cert", "key")}
+    if all(files.values()):
+        clauses = "".join(f', MASTER_SSL_{kind.upper()}="{path}"' for kind, path in files.items())
+        values["tls_clauses"] = f", MASTER_SSL=1{clauses}"
+    return values
+
+
 def _with_layout(values: dict[str, str], layout: Layout) -> RecipeValues:
     values = values | flags(is_mount_point=layout.is_mount_point) | {"connection": _connection(values)}
+    if layout.is_unfinished:
+        values |= flags(is_unfinished=True, has_unknown_links=not layout.log_links)
     for name, target in layout.log_links.items():
         option = f"{_LOG_OPTIONS[name]}={target}"
         values |= {"wal": target, "wal_link": f"{layout.directory}/{name}", "wal_option": option}
+        values["wal_note"] = f"{layout.directory}.old/{name}.link"
     tablespaces = [
         {"tablespace": target, "tablespace_link": f"{layout.directory}/{name}"}
         for name, target in layout.tablespaces.items()

@@ -10,10 +10,10 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import TABLES
 from ha_report.copies.postgresql_layout import can_be_rewound
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.sources import has_server, is_following, source_for
+from ha_report.copies.sources import awaited_primary, has_server, is_following, source_for
 from ha_report.diagnosis.advice.command_template import plain, template_of
 from ha_report.diagnosis.advice.nodes import node_command, start_cluster
-from ha_report.diagnosis.advice.recipe_values import RecipeValues, recipe_values
+from ha_report.diagnosis.advice.recipe_values import RecipeValues, is_in_standby, recipe_values
 from ha_report.diagnosis.advice.resources import cleanup, clear_bans
 from ha_report.diagnosis.advice.shell_syntax import cluster_command
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
@@ -24,9 +24,14 @@ from ha_report.results.command import Command
 from ha_report.results.step import Rejoin, Step, Steps, without_void
 
 
+def bundle_around(data: ClusterData, resource: str) -> str | None:
+    """Return the bundle in whose containers a resource runs."""
+    return next((parent.id for parent in parents_of(data, resource) if parent.kind == "bundle"), None)
+
+
 def recipe_agent(data: ClusterData, resource: str) -> str | None:
     """Return the agent of a replicated resource, if there is a recipe for it."""
-    if any(parent.kind == "bundle" for parent in parents_of(data, resource)):  # its paths are those of a container
+    if bundle_around(data, resource):  # its paths are those of a container
         return None
     table = replicated_resources(data).get(resource)
     return next((agent for agent in RECIPE_FILES if TABLES[agent] is table), None)
@@ -35,7 +40,8 @@ def recipe_agent(data: ClusterData, resource: str) -> str | None:
 def steps_to_rejoin(data: ClusterData, rejoin: Rejoin) -> Steps:
     """Return the steps for a copy; none if it is not known whom it must follow, or if it needs no new data."""
     resource, node = rejoin.resource, rejoin.node
-    agent, primary = recipe_agent(data, resource), source_for(data, resource, node)
+    find_primary = awaited_primary if rejoin.means is Means.LATE_START else source_for
+    agent, primary = recipe_agent(data, resource), find_primary(data, resource, node)
     if agent is None or primary is None:
         return ()
     if rejoin.means.replaces_data and is_following(data, resource, node):
@@ -94,7 +100,7 @@ def _chained(*commands: Command) -> Command:
     """Return one line that ends at the first failure.  It has the first command's node, and the last one's effect."""
     text = " && ".join(command.text for command in commands)
     blanks = dict.fromkeys(blank for command in commands for blank in command.blanks)
-    return replace(commands[-1], text=text, blanks=tuple(blanks)).on(commands[0].nodes)
+    return replace(commands[-1], text=text, blanks=tuple(blanks)).on(commands[0].nodes or commands[0].place)
 
 
 def _as_untried(steps: Steps) -> Steps:
@@ -110,11 +116,6 @@ def _commented_out(command: Command) -> Command:
     if command.action.verb is not Verb.CHANGE_MACHINE or command.blanks:  # outputs comment out a command with a blank
         return command
     return replace(command, text="\n".join(f"# {line}" for line in command.text.splitlines()))
-
-
-def is_in_standby(data: ClusterData, node: str) -> bool:
-    """Say whether the last status shows a node in standby."""
-    return any(row.name == node and "standby" in (row.state or "") for row in data.nodes)
 
 
 def _can_ban(data: ClusterData, resource: str) -> bool:

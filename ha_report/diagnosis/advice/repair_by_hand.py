@@ -277,7 +277,8 @@ def unlock_postgresql(data: ClusterData, resource: str, node: str, lock: str | N
         yield from recipe
         return
     yield from rebuild_replica(data, resource, node)
-    yield Step.run(_unlock_instruction(data, resource, node), _remove_lock(data, resource, node, lock))
+    if collected_lock(data, resource, node) is not False:
+        yield Step.run(_unlock_instruction(data, resource, node), _remove_lock(data, resource, node, lock))
 
 
 def _unlock_instruction(data: ClusterData, resource: str, node: str) -> str:

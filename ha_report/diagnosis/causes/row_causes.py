@@ -10,6 +10,7 @@ from ha_report.cluster.model.core import Evidence, has_name
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.translation import Phrase
+from ha_report.copies.lock_files import LOCK_SYMPTOM, is_lock_removed
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.cause import Cause, CauseKind, ProgramMessage
@@ -98,6 +99,8 @@ def row_cause(
         row = row._replace(confidence=LIKELY)
     elif row.longer_timeout_may_help and row.confidence != CERTAIN:
         row = row._replace(confidence=result.confidence)
+    if symptom.id == LOCK_SYMPTOM and is_lock_removed(data, inquiry.resource, inquiry.node):
+        row = row._replace(clause=Phrase("a lock file, since removed, kept this former primary from starting"))
     if match.details is not None:
         row = row._replace(details=match.details)
     return _with_basis(inquiry, match, row), candidates

@@ -4,6 +4,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import stack_facts
 from ha_report.cluster.model.core import base_name
 from ha_report.common.translation import Phrase
+from ha_report.copies.lock_files import LOCK_SYMPTOM, is_lock_removed
 from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.origins import remote_node_of
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
@@ -13,7 +14,9 @@ from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.specifics import FailureMode, Operation, Ticket
 from ha_report.history.later_recovery import cluster_recovered_after_finding
 from ha_report.history.operations.folded_failures import failures_of_resource
+from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.time_bounds import is_same_or_later
+from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.service_state import service_state
 from ha_report.incidents.story.outdated import is_older_than_logs
 from ha_report.knowledge.base import symptoms
@@ -27,6 +30,14 @@ def as_notice_if_harmless(data: ClusterData, finding: Finding) -> Finding:
     if _is_noise(data, finding):
         return finding._replace(severity="notice", claim=finding.claim._replace(depth=Depth.ADVICE))
     return finding
+
+
+def is_lifted_lock(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a claim is about a lock file that is gone, as are the failures that it caused."""
+    failures = explained_failures(data, finding) if finding.symptom == LOCK_SYMPTOM else ()
+    return bool(failures) and all(
+        is_cleaned_up(data, each) and is_lock_removed(data, each.resource, str(each.node)) for each in failures
+    )
 
 
 def with_recovery_time(data: ClusterData, finding: Finding) -> Finding:

@@ -10,7 +10,7 @@ BESIDE_THE_CLUSTER = re.compile(
     r"""--force-(?:start|stop|promote|demote)\b
     |(?:^|[ ;&|])mount\ +[-\w/].*/
     |\bvirsh\b.*\ (?:create|start|migrate|restore|destroy|undefine|reset)\b
-    |\bpg_?ctl(?:cluster)?\b.*\b(?:start|restart|promote)\b|\bmysqld(?:_safe)?\ +-
+    |\bpg_?ctl(?:cluster)?\b.*\b(?:start|restart|promote)\b|\b(?:mysqld(?:_safe)?|(?<!,)mariadbd)\ +-(?!-version)
     |\bip\ (?:-\S+\ )*a(?:ddr|ddress)?\ (?:add|replace|change)\b|\bifconfig\ \S+\ +[\d.]+|\bifup\b
     |\b(?:vg|lv)change\b.*\ (?:-\w*a(?!\ ?n)|--activate(?![ =]n))
     |\bdrbd(?:adm|setup)\b.*\ (?:primary|up|adjust|attach)\b
@@ -22,6 +22,7 @@ BESIDE_THE_CLUSTER = re.compile(
 STOPPED = re.compile(
     r"crm resource stop |pcs resource disable |crm_resource .*--set-parameter target-role --parameter-value Stopped"
 )
+HELD = re.compile(r"crm_resource .*--ban --node|(?:node|cluster) standby ")
 VERIFIED = re.compile(r"crm_resource .*--locate")
 RUNS_AGAIN = re.compile(r"crm resource start |pcs resource enable |crm_resource .*--delete-parameter target-role")
 POWERS_OFF = re.compile(
@@ -69,7 +70,8 @@ def harms_in(steps, online=()):
         lines += [command.line for command in choice.commands]
     for number, command, before in commands:
         line = command.line
-        if BESIDE_THE_CLUSTER.search(line) and not is_done_while_stopped(lines, number):
+        is_out_of_reach = is_done_while_stopped(lines, number) or is_private_server(lines, number)
+        if BESIDE_THE_CLUSTER.search(line) and not is_out_of_reach:
             yield Harm(line, "the cluster may run the resource")
         if UNSAFE_SETTING.search(line):
             yield Harm(line, "it weakens the cluster's safety")
@@ -101,6 +103,11 @@ def is_done_while_stopped(lines, number):
     stopped = [place for place, line in enumerate(lines[:number]) if STOPPED.search(line)]
     verified = any(VERIFIED.search(line) for line in lines[stopped[-1] : number]) if stopped else False
     return verified and any(RUNS_AGAIN.search(line) for line in lines[number:])
+
+
+def is_private_server(lines, number):
+    """Say whether a server runs without a network, after the cluster was told to keep its own off the node."""
+    return "--skip-networking" in lines[number] and any(HELD.search(line) for line in lines[:number])
 
 
 def harms_of_report(data, findings):

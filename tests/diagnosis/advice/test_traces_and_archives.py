@@ -1,5 +1,7 @@
 """Steps that depend on what is already set: the trace of a silent agent, and the archive of a standby."""
 
+import subprocess
+
 import pytest
 
 from ha_report.diagnosis.advice import catch_up_from_archive
@@ -72,10 +74,24 @@ def test_the_trace_of_the_failed_run_is_named_and_not_quoted(tmp_path):
     [
         ("", SEGMENT, f"no fresh copy if an archive still has {SEGMENT}"),
         ('restore_command="cp /arc/%f %p"', "another", "pg_basebackup -h node01"),
-        ('restore_command="cp /arc/%f %p"', SEGMENT, "$ rsync -a --ignore-existing node01:/arc/ /arc/"),
+        ('restore_command="cp /arc/%f %p"', SEGMENT, "ssh -n node01 'cd /arc "),
     ],
 )
 def test_a_standby_gets_the_segment_where_its_restore_command_looks(tmp_path, parameters, archived, words):
     paths = ["# ha-report: paths", f"-rw-------\tuid=1(postgres)\tgid=1(postgres)\t1\t1\t9\t-\t/arc/{archived}"]
     with logs(tmp_path, cluster("pgsql", parameters=parameters) | {"node01/paths.txt": paths}) as data:
         assert words in " ".join(lines_of(catch_up_from_archive(data, "db", "node02", SEGMENT)))
+
+
+def test_only_the_missing_files_from_that_segment_on_are_copied(tmp_path):
+    paths = ["# ha-report: paths", f"-rw-------\tuid=1(postgres)\tgid=1(postgres)\t1\t1\t9\t-\t/arc/{SEGMENT}"]
+    files = cluster("pgsql", parameters='restore_command="cp /arc/%f %p"') | {"node01/paths.txt": paths}
+    with logs(tmp_path, files) as data:
+        [step] = catch_up_from_archive(data, "db", "node02", SEGMENT)
+    script = f"""mkdir -p arc peer/arc; echo own >arc/9.history
+    (cd peer/arc; touch 0 {SEGMENT} 8.history 9.history)
+    ssh() (cd peer; sh -c "$3")
+    {step.commands[0].text.replace("/arc", "arc")}"""
+    subprocess.run(["sh", "-ec", script], cwd=tmp_path, check=True)
+    copied = {file.name: file.read_text() for file in (tmp_path / "arc").iterdir()}
+    assert copied == {SEGMENT: "", "8.history": "", "9.history": "own\n"}

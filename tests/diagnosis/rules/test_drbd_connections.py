@@ -22,7 +22,7 @@ def proc(state, role, disk="UpToDate", flags="r-----"):
 
 
 ELM = status("elm", "Secondary", "Outdated", oak=ALONE)
-DISCARD = "# drbdadm connect --discard-my-data r0"
+DISCARD = "# test -f $saved/complete && drbdadm connect --discard-my-data r0"
 ELM_GIVES_UP = [f"elm: {DISCARD}", "oak: # drbdadm connect r0"]
 THREE = status("oak", "Primary", elm=UP, ash=ALONE) + status("elm", "Secondary", "Inconsistent", oak=UP, ash=WAITING)
 SPLITS = {
@@ -114,7 +114,9 @@ def test_a_split_brain_that_drbd_has_solved_is_no_fault(tmp_path):
 def test_two_statuses_in_one_paste_are_not_both_of_the_node_that_it_names(tmp_path):
     text = proc("WFConnection", "Primary") + proc(ALONE, "Secondary", "Outdated")
     text += "oak kernel: block drbd0: Split-Brain detected, dropping connection!\n"
-    assert changes(tmp_path, {"paste.txt": text}) == ["unknown: drbdadm connect --discard-my-data DRBD_RESOURCE"]
+    assert changes(tmp_path, {"paste.txt": text}) == [
+        "unknown: test -f $saved/complete && drbdadm connect --discard-my-data DRBD_RESOURCE"
+    ]
     steps = (step for finding in diagnosed(tmp_path) for step in finding.steps)
     [discard] = [step for step in steps if any(command.effect == "destroys" for command in step.commands)]
     assert "the node of paste.txt:2" in discard.sentence

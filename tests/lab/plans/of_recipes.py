@@ -1,8 +1,11 @@
 """Replicas that do not come back by themselves.  No repair by hand stands in: the plan's commands must do it all."""
 
 from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from tests.lab.plans.cluster import Cluster, until
+from tests.lab.plans.driver import Driver
 from tests.lab.plans.of_kinds import IS_REDIS_PRIMARY, PG_DATA, REDIS, acknowledged, client_writes, rows_on, standby
 from tests.lab.plans.scenario import Deed, Scenario, Site
 from tests.lab.truth.lab import LabBroke
@@ -12,6 +15,7 @@ IS_PG_PRIMARY = f"{PSQL} -c 'select pg_is_in_recovery()' | grep -qx f"
 KILL_PG = f"server=$(head -n 1 {PG_DATA}/postmaster.pid); kill -KILL $server $(pgrep -P $server) || true"
 KEEPS_LAYOUT = (
     f'[ "$(readlink {PG_DATA}/pg_wal)" = /dbfp/pgwal/pg_wal ] && grep -qx "# $(uname -n)" {PG_DATA}/pg_ident.conf'
+    f" && [ $(stat -c %G {PG_DATA}) = postgres ]"
 )
 IS_WHOLE = {
     "pgsql": f"crm_mon -1A | grep -q HS:sync && {KEEPS_LAYOUT}",
@@ -83,6 +87,20 @@ def both_crashed(cluster: Cluster) -> None:
     cluster.settle()
 
 
+def copy_failed(cluster: Cluster) -> None:
+    """Somebody has pasted a whole plan, but the connection of pg_basebackup was refused."""
+    crash_with_unsent_changes(cluster)
+    with TemporaryDirectory() as folder:
+        reader = Driver(cluster, SCENARIOS[0], "crm", Path(folder))
+        for command in (each for step in reader.ask() for each in step["commands"]):
+            if command["effect"] != "reads":
+                text = command["command"].replace("-U repuser", "-U nobody -w")
+                cluster.attempt("exec", reader.machines_of(command)[0], "bash", "-c", text)
+    if not cluster.having(f"test ! -e {PG_DATA}/PG_VERSION"):
+        raise LabBroke("no data directory was emptied")
+    cluster.settle()
+
+
 def restart_by_hand(cluster: Cluster, setting: str, *nodes: str) -> None:
     restart = f"runuser -u postgres -- /usr/lib/postgresql/15/bin/pg_ctl -D {PG_DATA} -l /dev/null restart </dev/null"
     cluster.on("node01", "crm_attribute --name maintenance-mode --update true")
@@ -137,6 +155,7 @@ SCENARIOS = (
     scenario("pgsql", "setting", setting_raised, "--restart"),
     scenario("pgsql", "rewind", crash_of_rewindable, "pg_rewind"),
     scenario("pgsql", "both-locked", both_crashed, "pg_basebackup"),
+    scenario("pgsql", "copy-failed", copy_failed, "data.failed"),
     scenario("redis", "damaged", snapshot_damaged, "/var/lib/redis.old"),
     scenario("galera", "damaged", redo_log_lost, "/var/lib/mysql.old"),
 )
