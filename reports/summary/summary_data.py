@@ -5,9 +5,9 @@ Times are aware datetimes in UTC; unknown is None.
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime, tzinfo
+from datetime import date, datetime, tzinfo
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from ha_report.cluster.model.core import ClusterFacts, Evidence, FailedOperation, Source
 from ha_report.common.safe_regex import lazy_compile
@@ -16,6 +16,8 @@ from ha_report.history.service_state_model import ServiceState
 from ha_report.results.finding import Finding
 from reports.summary.answer_data import Answer, Headline, StateLine
 from reports.text.local_times import in_zone, lacks_date
+
+T = TypeVar("T")
 
 CERTAIN_TROUBLES = ("down", "runs twice", "not promoted")
 
@@ -112,12 +114,20 @@ class Summary:
 
         A time that is not on the day on which the files end has its date.
         """
+        return self.with_local_times(self)
+
+    def with_local_times(self, data: T) -> T:
+        """Return `data` with its times as `in_local_time` has them."""
+        return in_zone(data, self.zone, self._undated_day)
+
+    @cached_property
+    def _undated_day(self) -> date | None:
         day = self.window[1].astimezone(self.zone).date() if self.window[1] else None
         findings = *self.answer.findings, *self.findings
         texts = [text for each in findings for text in (each.title, each.cause, each.outcome)]
         texts += [part.sentence for each in findings for part in each.parts]
         needs_dates = any(lacks_date(word, self.zone, day) for word in words_in(texts))  # in UTC, this saves the copy
-        return in_zone(self, self.zone, day if needs_dates else None)
+        return day if needs_dates else None
 
 
 def is_state_unknown(state: ServiceState) -> bool:

@@ -72,10 +72,12 @@ def diagnosis_lines(report: Report, terminal: Terminal) -> list[str]:
 
 
 def _state_lines(report: Report, terminal: Terminal, told: Sequence[StateLine] = ()) -> list[str]:
+    local = report.in_local_time
     if told or len(report.answer.blocks) > 1:
         answer = report.answer._replace(state_lines=state_above_blocks(report.answer))
-        report = without_told_state(replace(report, answer=answer), told)
-    return list(state_lines(report.in_local_time, terminal))
+        untold = without_told_state(replace(report, answer=answer), told).state_lines
+        local = replace(local, answer=local.answer._replace(state_lines=report.with_local_times(untold)))
+    return list(state_lines(local, terminal))
 
 
 def _body_lines(report: Report, terminal: Terminal, plan: Sequence[RemedyStep], selection: _Selection) -> Iterator[str]:
