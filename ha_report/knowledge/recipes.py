@@ -98,7 +98,7 @@ def _command(entry: Table, parts: Table) -> RecipeCommand:
     effect = entry.get("effect", "reads")
     action = READ if effect == "reads" else Action(Verb.CHANGE_MACHINE, name=entry.get("changes", "{directory}"))
     if "until" in entry:
-        template = with_parts("{WAIT}", parts | {"UNTIL": entry["until"], "AWAITED": entry["awaited"]})
+        template = with_parts("{WAIT}", {**parts, "UNTIL": entry["until"], "AWAITED": entry["awaited"]})
     else:
         template = with_parts(entry["command"], parts)
     shell = Shell(template, effect, action, side_effect=entry.get("side_effect"))
