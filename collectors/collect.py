@@ -68,7 +68,7 @@ class CollectionRun:
     status_received_at: datetime | None = None  # when the last status arrived; an open window ends then
     sessions: dict[str, ssh.Session] = field(default_factory=dict)
     lock: threading.RLock = field(default_factory=threading.RLock)  # a signal may call `stop` inside `stop`
-    # For the checksums of files.  It goes to the nodes on standard input, and is written nowhere.
+    # For the checksums of files.  It goes to the nodes on standard input, and never into the bundle.
     key: str = field(default_factory=lambda: secrets.token_hex(32), repr=False)
 
     def run(
