@@ -146,3 +146,26 @@ def test_drbd_discards_nothing_without_an_image_of_each_disk(tmp_path, fault):
     drbdadm() { case $1 in sh-ll-dev) echo /a/disk /b/disk ;; connect) ls _* >discarded ;; esac; }"""
     paste(tmp_path, "drbd", Means.REWIND, f"{tools}\n{fault}", drbd_resource="r0")
     assert [file.read_text() for file in tmp_path.glob("discarded")] == ([] if fault else ["_a_disk\n_b_disk\n"])
+
+
+def test_the_remains_of_a_failed_rewind_are_neither_saved_nor_rewound_again(tmp_path):
+    directory = paste(tmp_path, "pgsql", Means.REWIND, FAULTS["no primary"])
+    (directory / "postmaster.opts").touch()
+    [rewind] = (each.text for each in commands_of(tmp_path, "pgsql", Means.REWIND) if "pg_rewind" in each.text)
+    run(tmp_path, "pg_rewind() { replace; echo once >>attempts; false; }", rewind, rewind)
+    assert "old" in (tmp_path / "the data.old/rows.rdb").read_text()
+    assert (tmp_path / "attempts").read_text() == "once\n"
+
+
+def test_the_log_goes_back_behind_its_link_only_once(tmp_path):
+    directory = paste(tmp_path, "pgsql", Means.COPY)
+    commands = commands_of(tmp_path, "pgsql", Means.COPY, has_unknown_links="yes")
+    [relink] = (each.text for each in commands if "realpath" in each.text)
+    run(tmp_path, "mkdir log 'the data/pg_wal'; ln -s ../log 'the data.old/pg_wal'", relink, relink)
+    assert (directory / "pg_wal").readlink().name == "log"
+
+
+@pytest.mark.parametrize("agent", ["mariadb", "mysql"])
+def test_no_option_file_can_send_the_reset_to_another_server(tmp_path, agent):
+    paste(tmp_path, agent, Means.COPY, 'mysql() { echo "$@" >options; }')
+    assert {"--host=localhost", "--protocol=socket"} <= set((tmp_path / "options").read_text().split())

@@ -23,7 +23,8 @@ _ARCHIVE = lazy_compile(r"(?<![\w:])(/[\w./-]+)/%f")  # such a path needs no quo
 
 def catch_up_from_archive(data: ClusterData, resource: str, node: str, segment: str) -> Iterator[Step]:
     """Yield the step that gets a removed segment to a standby, or else those for a fresh copy."""
-    command = (parameters_of(data, resource) or {}).get("restore_command", "")
+    parameters = parameters_of(data, resource) or {}
+    command = parameters.get("restore_command", "")
     folder = found[1] if (found := _ARCHIVE.search(command)) else None
     holder = _node_with(data, posixpath.join(folder, segment), node) if folder and segment.isalnum() else None
     if holder is None:
@@ -39,6 +40,8 @@ def catch_up_from_archive(data: ClusterData, resource: str, node: str, segment: 
         return
     # The names sort by timeline and position.
     send = f'cd {folder} && ls | sed -n "/^{segment}/,\\$p" | tar -cf - -T -'
+    # Once it is promoted, this node has to write to its archive.
+    create = f"(test -d {folder} || install -d -m 700 -o {quote(parameters.get('pgdba', 'postgres'))} {folder})"
     step = Step.run(
         Phrase(
             "The archive on {peer} still has that log. Copy what {node} lacks, so that it catches up by itself:",
@@ -46,7 +49,7 @@ def catch_up_from_archive(data: ClusterData, resource: str, node: str, segment: 
             node=node,
         ),
         Command(
-            f"mkdir -p {folder} && ssh -n {quote(holder)} {quote(send)} | tar -C {folder} --skip-old-files -xf -",
+            f"{create} && ssh -n {quote(holder)} {quote(send)} | tar -C {folder} --skip-old-files -xf -",
             "system",
             Action(Verb.CHANGE_MACHINE, name=folder),
             "changes",

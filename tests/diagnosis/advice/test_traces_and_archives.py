@@ -95,3 +95,11 @@ def test_only_the_missing_files_from_that_segment_on_are_copied(tmp_path):
     subprocess.run(["sh", "-ec", script], cwd=tmp_path, check=True)
     copied = {file.name: file.read_text() for file in (tmp_path / "arc").iterdir()}
     assert copied == {SEGMENT: "", "8.history": "", "9.history": "own\n"}
+
+
+def test_a_new_archive_belongs_to_the_account_of_the_server(tmp_path):
+    paths = ["# ha-report: paths", f"-rw-------\tuid=1(dba)\tgid=1(dba)\t1\t1\t9\t-\t/arc/{SEGMENT}"]
+    files = cluster("pgsql", parameters='pgdba=dba restore_command="cp /arc/%f %p"') | {"node01/paths.txt": paths}
+    with logs(tmp_path, files) as data:
+        [step] = catch_up_from_archive(data, "db", "node02", SEGMENT)
+    assert "install -d -m 700 -o dba /arc" in step.commands[0].text
