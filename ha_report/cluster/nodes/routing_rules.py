@@ -25,10 +25,12 @@ class RoutingRule(NamedTuple):
     action: str
     text: str
     source: Source
+    is_first: bool  # of those with its priority and action; `ip rule del` takes the first that fits
 
 
 def rejecting_rule(lines: Iterable[Evidence], packet: Packet) -> RoutingRule | None:
     """Return the rule that drops an IPv4 packet for another machine; None if an earlier rule may route it."""
+    passed: set[tuple[str, str]] = set()
     for line in lines:
         row = _RULE.match(line.text)
         if row is None or row["text"].rstrip().endswith(" lookup local"):
@@ -40,8 +42,10 @@ def rejecting_rule(lines: Iterable[Evidence], packet: Packet) -> RoutingRule | N
         conditions = tuple(_conditions(text[: action.start()].split()))
         applies = rule_applies(FirewallRule(text, conditions, "unknown", source), packet)
         if action[1] in _REJECTIONS:
+            key = row["priority"], action[1]
             if applies:
-                return RoutingRule(row["priority"], action[1], text, source)
+                return RoutingRule(*key, text, source, is_first=key not in passed)
+            passed.add(key)
         elif applies is not False:
             return None
     return None

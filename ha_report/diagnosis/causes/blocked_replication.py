@@ -73,11 +73,22 @@ def _obstacles(data: ClusterData, gap: ReplicationGap, request: Packet) -> Itera
 
 def _routing_cause(data: ClusterData, node: str, rule: RoutingRule, port: str) -> Cause:
     clause = Phrase("a routing rule on {node} blocks port {port}", node=node, port=port)
-    deletion = networking.DELETE_ROUTING_RULE.fill(priority=rule.priority, kind=rule.action).on(node)
-    step = Step.run(Phrase("Delete the {action} rule on {node}:", action=rule.action, node=node), deletion)
     additions = [change for change in changes_on_node(data, node) if _adds(change.command_text, rule)]
     changes = (triggering_change_part(data, change) for change in additions[-1:])
-    return _cause(clause, step, _rule_part(data, rule.text, rule.source), *changes)
+    return _cause(clause, _deletion_step(node, rule), _rule_part(data, rule.text, rule.source), *changes)
+
+
+def _deletion_step(node: str, rule: RoutingRule) -> Step:
+    if not rule.is_first:
+        sentence = Phrase(
+            'On {node}, delete the rule "{rule}", but keep the others with the priority {priority}.',
+            node=node,
+            rule=rule.text,
+            priority=rule.priority,
+        )
+        return Step(sentence)
+    deletion = networking.DELETE_ROUTING_RULE.fill(priority=rule.priority, kind=rule.action).on(node)
+    return Step.run(Phrase("Delete the {action} rule on {node}:", action=rule.action, node=node), deletion)
 
 
 def _adds(command: str, rule: RoutingRule) -> bool:
