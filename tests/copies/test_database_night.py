@@ -80,6 +80,14 @@ def test_a_routing_rule_on_the_primary_is_found_and_deleted(case):
 
 
 @night("09-firewall")
+def test_another_rule_of_the_same_priority_is_not_deleted(case, tmp_path):
+    rules = "32765:\tfrom all to 10.9.0.0/16 blackhole\n32765:"
+    text = screen_with(case, tmp_path, {"node02/ip_route_all.txt": lambda text: text.replace("32765:", rules)})
+    assert 'sport 5432 blackhole", but keep the others' in text
+    assert "ip rule del" not in text
+
+
+@night("09-firewall")
 @pytest.mark.parametrize(("port", "blocks"), [(5432, True), (80, False)])
 def test_a_gap_has_the_firewall_and_the_activity_of_its_primary(case, tmp_path, port, blocks):
     edits = {"node02/ip_route_all.txt": lambda _: "", "node02/firewall.txt": lambda _: FIREWALL.format(port)}
@@ -108,3 +116,11 @@ def test_a_failed_save_is_told_once_with_the_owner_of_its_directory(case):
     assert "mkeller changed the owner" in screen(case)
     assert "$ chown redis:redis /var/lib/redis" in screen(case)
     assert "but it cannot save" not in full_screen(case)
+
+
+@night("11-redis-misconf")
+def test_only_a_recursive_chown_is_undone_recursively(case, tmp_path):
+    assert "$ chown -hR --from=root redis:redis /var/lib/redis" in screen(case)
+    text = screen_with(case, tmp_path, {"node02/journal.log": lambda text: text.replace("chown -R", "chown")})
+    assert "$ chown redis:redis /var/lib/redis" in text
+    assert "-hR" not in text

@@ -36,7 +36,7 @@ def confirmed_cause(data: ClusterData, resource: str, node: str, error: LogMessa
 
 @per_cluster
 def failed_save(data: ClusterData, resource: str, node: str) -> LogMessage | None:
-    """Return the first message with the latest reason why Redis cannot save, unless it has saved since."""
+    """Return the first message with the latest reason why Redis cannot save."""
     trouble, end_us = _lasting_trouble(data, resource, node), end_of_logs(data)
     messages = in_own_logs(data, trouble, node, TimeRange(max(0, end_us - LONG_JOB), end_us))
     for message in first_of_each_shape(reversed(messages)):

@@ -22,6 +22,7 @@ from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
+from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.probes.file_systems import noexec_mount_fault, read_only_mount_fault
 from ha_report.diagnosis.probes.inquiry import (
@@ -35,6 +36,7 @@ from ha_report.diagnosis.probes.inquiry import (
 )
 from ha_report.diagnosis.probes.parameters import defaults_of
 from ha_report.diagnosis.probes.service_config import service_lines
+from ha_report.evidence.activities import changes_on_node
 from ha_report.history.last_state import cluster_nodes
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error
@@ -48,6 +50,7 @@ ACCOUNT_PARAMETER = lazy_compile(
 _RUNS_AS = lazy_compile(
     r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?"
 )
+_RECURSIVE_CHOWN = lazy_compile(r"(?:\S{0,200}/)?chown (?:\S{1,300} ){0,9}(?:-[cfhvHLP]{0,7}R|--recursive)")
 _BITS = {"r": READ, "w": WRITE, "x": EXECUTE}
 
 
@@ -205,7 +208,21 @@ def _other_rights(inquiry: Inquiry, status: PathStatus) -> Fault | None:
     differs = Phrase("{path} is {own} on {node}, and {good} on {peer}.", own=rights[0], good=rights[1], **words)
     part = inquiry.difference(differs, status.source, good.source)
     step = Step.run(Phrase("Give {path} on {node} the owner and mode that it has on {peer}:", **words), *commands)
-    return _rights_fault(inquiry, status.path, title, (part,), (step,))._replace(is_new=True)
+    fix = (step, *_steps_for_contents(inquiry, status, good))
+    return _rights_fault(inquiry, status.path, title, (part,), fix)._replace(is_new=True)
+
+
+def _steps_for_contents(inquiry: Inquiry, status: PathStatus, good: PathStatus) -> Iterator[Step]:
+    """Undo a recursive chown of a database's directory.  The files of another service may have had several owners."""
+    if status.kind != "directory" or has_fixed_content(status.path):
+        return
+    if good.owner in (status.owner, "root") or inquiry.resource not in replicated_resources(inquiry.data):
+        return
+    changes = (change for change in changes_on_node(inquiry.data, inquiry.node) if change.subject == status.path)
+    if any(_RECURSIVE_CHOWN.match(change.command_text) for change in changes):
+        sentence = Phrase("The chown was recursive, so give the files in {path} back too:", path=status.path)
+        account = f"{good.owner}:{good.group}"
+        yield Step.run(sentence, repairs.GIVE_ALL_TO.fill(owner=status.owner, account=account, path=status.path))
 
 
 def _rights_fault(inquiry: Inquiry, path: str, title: str, parts: tuple[Part, ...], fix: Steps) -> Fault:
