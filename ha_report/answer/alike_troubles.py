@@ -11,9 +11,9 @@ from reports.summary.answer_data import AlikeTroubles, Answer
 
 def alike_troubles(answer: Answer) -> Iterator[AlikeTroubles]:
     """Yield the other troubles that repeat an earlier finding for other resources."""
-    besides = set(map(id, answer.other_troubles))
+    besides = {finding.number for finding in answer.other_troubles}
     for first, *later in by_cause(answer.findings):
-        if others := tuple(each for each in later if id(each) in besides and each.resource != first.resource):
+        if others := tuple(each for each in later if each.number in besides and each.resource != first.resource):
             names = listed([str(each.resource) for each in others], len(others))
             sentence = Phrase("{names} failed in the same way as {resource}", names=names, resource=first.resource)
             yield AlikeTroubles(first, others, sentence)

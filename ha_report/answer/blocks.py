@@ -94,20 +94,24 @@ def _resources(data: ClusterData, outage: Outage) -> set[str]:
     return {outage.name, *primitives_in(data, outage.name)}
 
 
+def _key_of(cause: Finding | Subject) -> Hashable:
+    return cause.number if isinstance(cause, Finding) else ("incident", cause.incident and cause.incident.number)
+
+
 class _Division:
     """Gives each service, trouble and step of an answer to the block of its cause."""
 
     def __init__(self, data: ClusterData, choice: Choice, answer: Answer) -> None:
         self._data, self._choice, self._answer = data, choice, answer
         self._leading = _Draft(answer.headline, answer.incident)
-        self._by_cause = {id(answer.headline.finding or choice.subject): self._leading}
+        self._by_cause = {_key_of(answer.headline.finding or choice.subject): self._leading}
         self._by_resource: dict[str, _Draft] = {}
         self._findings = answer.findings
         self._positions: dict[str, int] = {}  # of the first finding that keeps a resource down
         for position, finding in enumerate(self._findings):
             for name in finding.claim.outages:
                 self._positions.setdefault(name, position)
-        self._first_alike = {id(other): first for first, *others in by_cause(answer.findings) for other in others}
+        self._first_alike = {other.number: first for first, *others in by_cause(answer.findings) for other in others}
 
     def add(self, service: _DownService) -> None:
         """Put a service into the block of its cause."""
@@ -118,7 +122,7 @@ class _Division:
             self._by_resource |= dict.fromkeys(service.resources, draft)
 
     def _draft_on(self, finding: Finding) -> _Draft | None:
-        finding = self._first_alike.get(id(finding), finding)
+        finding = self._first_alike.get(finding.number, finding)
         if self._follows_from_headline(finding):
             return self._leading
         numbers = [incident.number for incident in incidents_about(self._data, finding)]
@@ -128,7 +132,7 @@ class _Division:
     def _follows_from_headline(self, finding: Finding) -> bool:
         """Say whether the headline caused a trouble, or has no outage but those of the later troubles of its incident."""
         leading, cause = self._answer.headline.finding, finding.claim.links.caused_by
-        if cause is not None and cause == (leading.claim.links.number if leading else None):
+        if cause is not None and cause == (leading.number if leading else None):
             return True
         has_own_outage = leading and leading.claim.outages
         return not has_own_outage and any(finding is each.finding for each in self._answer.related_troubles)
@@ -150,20 +154,20 @@ class _Division:
 
     def _draft_for(self, cause: Finding | Subject, new: _Draft) -> _Draft | None:
         if len(self._by_cause) < MAX_BLOCKS:
-            self._by_cause.setdefault(id(cause), new)
-        return self._by_cause.get(id(cause))
+            self._by_cause.setdefault(_key_of(cause), new)
+        return self._by_cause.get(_key_of(cause))
 
     def share_out_troubles(self) -> None:
         """Put each trouble that heads no block beside the cause of the service that it also keeps down."""
-        explained = {finding.claim.links.number for finding in self._findings if finding.basis.names_cause} - {None}
+        explained = {finding.number for finding in self._findings if finding.basis.names_cause} - {None}
         for related in self._answer.related_troubles:
             if _is_bare_node_trouble(related.finding) and related.finding.claim.links.caused_by in explained:
                 continue  # it would call unknown the cause that stands beside it
-            if id(related.finding) not in self._by_cause:
+            if related.finding.number not in self._by_cause:
                 drafts = self._drafts_of(related.finding.claim.outages) or [self._leading]
                 drafts[0].related_troubles.append(related)
         for finding in self._answer.distinct_troubles:
-            if id(finding) not in self._by_cause and (drafts := self._drafts_of(finding.claim.outages)):
+            if finding.number not in self._by_cause and (drafts := self._drafts_of(finding.claim.outages)):
                 drafts[0].related_troubles.append(RelatedTrouble(Phrase("Also"), finding))
 
     def share_out_steps(self) -> None:

@@ -123,12 +123,12 @@ def _other_troubles(
     """Return the causes of the other troubles that go on.  If nothing is the headline, any finding may be the clue."""
     if choice.subject == Subject() and not headline.is_healthy:
         return tuple(each for each in choice.considered if not each.claim.is_about_future)
-    own = set(map(id, choice.subject.findings))
+    own = {finding.number for finding in choice.subject.findings}
     causes = (finding for subject in choice.others for finding in _main_causes(data, subject))
     shown = {*headline.evidence, *(line for related in related_troubles for line in related.finding.evidence)}
-    new = (finding for finding in causes if id(finding) not in own and not _rests_on(finding, shown))
+    new = (finding for finding in causes if finding.number not in own and not _rests_on(finding, shown))
     new = (finding for finding in new if not _is_earlier_effect(finding, headline.finding))
-    return tuple({id(finding): finding for finding in new}.values())
+    return tuple({finding.number: finding for finding in new}.values())
 
 
 def _is_earlier_effect(finding: Finding, leading: Finding | None) -> bool:
@@ -180,7 +180,7 @@ def _findings_with_steps(answer: Answer, subject: Subject) -> list[Finding]:
     headline = answer.headline
     related_troubles = (related.finding for related in answer.related_troubles)
     findings = headline.finding, headline.reminder, *related_troubles, *explanatory_findings(subject.findings)
-    return list({id(finding): finding for finding in findings if finding}.values())
+    return list({finding.number: finding for finding in findings if finding}.values())
 
 
 def _is_repeated_by(finding: Finding | None, answer: Answer) -> bool:
@@ -189,7 +189,7 @@ def _is_repeated_by(finding: Finding | None, answer: Answer) -> bool:
         return False
     [shown] = answer.findings
     is_alike = (finding.node, finding.claim.chosen_clauses) == (shown.node, shown.claim.chosen_clauses)
-    return is_alike and any(each.claim.links.number == finding.claim.links.number for each in shown.claim.links.repeats)
+    return is_alike and any(each.number == finding.number for each in shown.claim.links.repeats)
 
 
 def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], answer: Answer) -> str | None:

@@ -30,11 +30,11 @@ def events_of(
 ) -> tuple[AccountLink, ...]:
     """Return the main links, without what the state lines and the findings `shown` above them say."""
     stated = {fact for line in state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
-    shown_ids = set(map(id, shown))
+    shown_numbers = {finding.number for finding in shown}
     links = [
-        link if _adds_cause(link, finding, shown_ids) else link._replace(title=None)
+        link if _adds_cause(link, finding, shown_numbers) else link._replace(title=None)
         for link, finding in account.explained_links
-        if not _is_said_above(ExplainedLink(link, finding), stated, shown_ids)
+        if not _is_said_above(ExplainedLink(link, finding), stated, shown_numbers)
     ]
     is_fault_alone = [link.role for link in links] == [LinkRole.FAULT]
     if is_fault_alone and is_vague(links[0].time):
@@ -52,12 +52,12 @@ def _repeats_request(link: AccountLink, events: Sequence[AccountLink]) -> bool:
     return any(not set(request.statement.sources).isdisjoint(link.statement.sources) for request in requests)
 
 
-def _is_said_above(explained: ExplainedLink, stated: set[str], shown_ids: Collection[int]) -> bool:
+def _is_said_above(explained: ExplainedLink, stated: set[str], shown_numbers: Collection[int | None]) -> bool:
     link, finding = explained
     is_dated = link.time.time_us is not None
     if link.role is LinkRole.FAULT and is_dated:
         return False
-    if id(finding) in shown_ids:
+    if finding and finding.number in shown_numbers:
         return not is_dated or _is_worded_as_finding(link)
     if is_dated:
         return False
@@ -70,9 +70,9 @@ def _is_worded_as_finding(link: AccountLink) -> bool:
     return link.kind in (None, FactKind.FENCING_NOTIFIED)
 
 
-def _adds_cause(link: AccountLink, finding: Finding | None, shown_ids: Collection[int]) -> bool:
+def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Collection[int | None]) -> bool:
     """Say whether the title of a link's finding says more than the link, and is not shown above it."""
-    if finding is None or id(finding) in shown_ids:
+    if finding is None or finding.number in shown_numbers:
         return False
     has_reason = finding.basis is not Basis.NONE or finding.open_question is not None
     return has_reason and not _is_worded_as_finding(link)

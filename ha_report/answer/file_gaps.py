@@ -14,9 +14,9 @@ def gaps_for(answer: Answer, incident: Incident | None, findings: Sequence[Findi
     """Yield the titles of the gaps that the answer does not tell otherwise."""
     if answer.headline.is_healthy:
         return
-    shown = set(map(id, answer.findings))
+    shown = {finding.number for finding in answer.findings}
     for gap in (each for each in findings if each.claim.topic is Topic.MISSING_DATA):
-        is_told = id(gap) in shown or gap.claim.scope.repeats_caveat
+        is_told = gap.number in shown or gap.claim.scope.repeats_caveat
         if not is_told and bears_on(gap, filter(None, [incident]), answer.findings):
             yield gap.title
 

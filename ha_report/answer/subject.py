@@ -144,7 +144,7 @@ class _Candidates:
         self._incidents = {each.number: Subject(each, by_number.get(each.number, [])) for each in incidents}
         self._latest_first = sorted(incidents, key=_last_trouble_us, reverse=True)
         self._outside = {
-            id(finding): Subject(None, [finding])
+            finding.number: Subject(None, [finding])
             for finding in by_number.get(None, ())
             if asked_us is None or _is_current(finding, asked_us)
         }
@@ -207,7 +207,7 @@ class _Candidates:
 
     def errors_outside_incidents(self) -> Iterator[Subject]:
         """The errors that are not over, and that no incident explains."""
-        return self._of(each for each in self._present() if each.severity == "error" and id(each) in self._outside)
+        return self._of(each for each in self._present() if each.severity == "error" and each.number in self._outside)
 
     def stopped_nodes(self) -> Iterator[Subject]:
         """The nodes that are out of the cluster, and that a step would bring back."""
@@ -241,7 +241,7 @@ class _Candidates:
         """Return the finding's latest incident, or itself if it has none; None if that is out of the question."""
         if incidents := incidents_about(self._data, finding):
             return self._incidents.get(incidents[-1].number)
-        return self._outside.get(id(finding))
+        return self._outside.get(finding.number)
 
 
 def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Finding], asked_us: int) -> bool:

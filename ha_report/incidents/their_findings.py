@@ -46,11 +46,11 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
         if is_bare_outage and incident.number not in by_number:
             down = {fact.resource for outage in incident.outages for fact in outage.facts}
             by_number[incident.number] = [each for each in findings if not down.isdisjoint(each.claim.outages)]
-    by_claim = {finding.claim.links.number: finding for finding in findings}
+    by_claim = {finding.number: finding for finding in findings}
     for number, own_findings in by_number.items():
         if number is not None:
             causes = (each.claim.links.caused_by for each in own_findings if each.claim.links.caused_by is not None)
-            outside = dict.fromkeys(causes).keys() - {each.claim.links.number for each in own_findings}
+            outside = dict.fromkeys(causes).keys() - {each.number for each in own_findings}
             own_findings += [by_claim[cause] for cause in sorted(outside) if cause in by_claim]
     return by_number
 

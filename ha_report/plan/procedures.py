@@ -29,7 +29,7 @@ class Procedure(NamedTuple):
 
 def key_of(finding: Finding) -> Hashable:
     """Return what all copies of a finding have in common: the number of its claim."""
-    return finding.claim.links.number
+    return finding.number
 
 
 def distinct(findings: Iterable[Finding]) -> list[Finding]:
@@ -162,7 +162,7 @@ def with_causes(finding: Finding, findings: Sequence[Finding]) -> list[Finding]:
         if other.claim.topic not in (Topic.FAULT, Topic.MESSAGE, Topic.NETWORK):
             return False
         keeps_node_out = other.severity == "error" and other.node in starts - {None} and not other.claim.failures
-        return keeps_node_out or other.claim.links.number == finding.claim.links.caused_by
+        return keeps_node_out or other.number == finding.claim.links.caused_by
 
     has_causes = starts or finding.claim.links.caused_by is not None
     return [*filter(is_in_the_way, findings), finding] if has_causes else [finding]

@@ -245,6 +245,11 @@ class Finding(NamedTuple):
     gist: Gist = Gist()
 
     @property
+    def number(self) -> int | None:
+        """The number of its claim, which identifies the finding and its copies within one diagnosis."""
+        return self.claim.links.number
+
+    @property
     def headline(self) -> str:
         """The cause alone; without one, what happened."""
         return self.gist.headline or self.title

@@ -136,16 +136,16 @@ def _evidence_adder(data: ClusterData, wanted: Iterable[Finding]) -> Callable[[F
 
     It returns the same object for the same finding, since the answer compares findings by identity.
     """
-    wanted_ids = set(map(id, wanted))
-    done: dict[int, Finding] = {}
+    wanted_numbers = {finding.number for finding in wanted}
+    done: dict[int | None, Finding] = {}
 
     def completed(finding: Finding) -> Finding:
-        if id(finding) not in done:
-            new = with_evidence(data, [finding])[0] if id(finding) in wanted_ids else finding
+        if finding.number not in done:
+            new = with_evidence(data, [finding])[0] if finding.number in wanted_numbers else finding
             if repeats := finding.claim.links.repeats:
                 new = new.with_links(new.claim.links._replace(repeats=tuple(map(completed, repeats))))
-            done[id(finding)] = new
-        return done[id(finding)]
+            done[finding.number] = new
+        return done[finding.number]
 
     return completed
 
@@ -159,9 +159,9 @@ def _entries(
     entries = incident_entries(data, findings, report.answer.incident, latest=latest)
     if question.incident is None:
         return entries
-    numbers = [finding.claim.links.number for finding in report.findings]
+    numbers = [finding.number for finding in report.findings]
     leading = report.answer.leading_finding
-    positions = {report.answer.incident: numbers.index(leading.claim.links.number)} if leading else {}
+    positions = {report.answer.incident: numbers.index(leading.number)} if leading else {}
     return tuple(entry._replace(finding=positions.get(entry.number)) for entry in entries)
 
 

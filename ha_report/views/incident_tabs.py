@@ -36,14 +36,14 @@ def tab_findings(data: ClusterData, findings: Sequence[Finding]) -> list[Finding
 def other_tabs(data: ClusterData, report: Report) -> tuple[IncidentTab, ...]:
     """Return a tab for each incident in the logs besides the one that the answer is about."""
     tabs, entries = [], {entry.number: entry for entry in report.incidents}
-    told = {id(finding) for finding in report.answer.findings}
+    told = {finding.number for finding in report.answer.findings}
     for incident in _incidents_with_tabs(data):
         entry = entries[incident.number]
         is_in_answer = entry.number == report.answer.incident or report.incident_count == 1
         if is_in_answer or is_older_than_logs(data, incident.span[1]):
             continue
         choice = choose_subject(data, report.findings, report.state, Question(incident))
-        is_told = entry.end_us is None and told.issuperset(map(id, choice.subject.findings))
+        is_told = entry.end_us is None and told.issuperset(each.number for each in choice.subject.findings)
         if is_told and not data.event_rows:
             continue  # without logs, the answer has all that is known of it
         answer = whole_answer(data, choice, report.findings, report.state)

@@ -315,8 +315,8 @@ class Report(Summary):
     @property
     def findings_below(self) -> tuple[Finding, ...]:
         """The findings other than the headlines."""
-        headlines = set(map(id, self.headlines))
-        return tuple(finding for finding in self.findings if id(finding) not in headlines)
+        headlines = {finding.number for finding in self.headlines}
+        return tuple(finding for finding in self.findings if finding.number not in headlines)
 
     @property
     def zone_name(self) -> str:

@@ -25,7 +25,7 @@ def render(summary: Summary) -> str:
     answer, leading = summary.answer, summary.answer.leading_finding
     steps = [step for step in numbered(answer.plan) if not step.is_check]
     shown = steps[: max(len(first_steps(steps)), MAX_ITEMS)]
-    others = {id(finding): finding for finding in (*answer.findings, *summary.findings) if finding is not leading}
+    others = {finding.number: finding for finding in (*answer.findings, *summary.findings) if finding is not leading}
     other_errors = [finding for finding in others.values() if finding.severity == "error"]
     document = {
         "schema": SCHEMA,

@@ -201,7 +201,7 @@ def _is_idle(part: Part, block: Block, events: Sequence[AccountLink]) -> bool:
     if part.aspect is Aspect.IMPACT:
         return bool(events)
     if part.claim is not None:
-        return any(part.claim == finding.claim.links.number for finding in block.findings)
+        return any(part.claim == finding.number for finding in block.findings)
     if part.facts and any(set(part.facts) <= set(each.finding.claim.facts) for each in block.related_troubles):
         return True
     return part.aspect is Aspect.RULED_OUT

@@ -25,7 +25,7 @@ class EventLine(NamedTuple):
 
 def event_lines(view: Report, block: Block) -> Iterator[EventLine]:
     """Yield the events.  The first that a further trouble explains has its title, so that it is told once."""
-    untold = {related.finding.claim.links.number: related for related in block.related_troubles}
+    untold = {related.finding.number: related for related in block.related_troubles}
     for link, row in zip(view.answer.events, event_rows(view), strict=True):
         related = None if link.claim is None else untold.pop(link.claim, None)
         text = short_title(related.finding.title if related else row.text, _LONGEST_EVENT)

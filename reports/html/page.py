@@ -165,7 +165,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "anchor": row_of_line,
         "further_reading": further_reading,
     }
-    answers, listed = None, set(map(id, report.findings))
+    answers, listed = None, {finding.number for finding in report.findings}
     if report.placement_answers and report.placement_answers.resources:
         answers = PlacementTable(report.placement_answers)
     jinja.globals |= {
@@ -187,7 +187,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "finding_markdown": partial(finding_markdown, report=report, say=say),
         "sections_of": lambda finding: group_under_headings(numbered_steps(finding)),
         "sections_of_plan": lambda plan: group_under_headings(numbered(plan)),
-        "is_listed": lambda finding: id(finding) in listed,
+        "is_listed": lambda finding: finding.number in listed,
         "numbered": numbered,
         "closing_line": closing_line,
         "risky": findings_by_setting(report),
@@ -207,17 +207,17 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
 def findings_below(report: Report, *, has_overview: bool = False) -> FindingsBelow:
     """Return the findings other than the headlines; those that a headline links to are never left out."""
     advice = [finding for finding in report.findings_below if finding.claim.topic is Topic.RISK]
-    folded = set(map(id, (*advice, *report.dormant_bugs)))
+    folded = {finding.number for finding in (*advice, *report.dormant_bugs)}
     answers = report.answer, *(tab.answer for tab in report.tabs)
-    links = {id(finding) for answer in answers for finding in answer.findings[:MAX_FINDINGS]}
-    below = [finding for finding in report.findings_below if id(finding) not in folded]
-    listed = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or id(finding) in links]
+    links = {finding.number for answer in answers for finding in answer.findings[:MAX_FINDINGS]}
+    below = [finding for finding in report.findings_below if finding.number not in folded]
+    listed = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or finding.number in links]
     if not has_overview:
         return FindingsBelow(listed, [], advice, len(below) - len(listed))
-    current = set(map(id, report.answer.findings))
+    current = {finding.number for finding in report.answer.findings}
 
     def is_past(finding: Finding) -> bool:
-        is_of_other_incident = bool(finding.claim.links.incidents) and id(finding) not in current
+        is_of_other_incident = bool(finding.claim.links.incidents) and finding.number not in current
         return finding.claim.over_us is not None or is_of_other_incident
 
     present, past = [*filterfalse(is_past, listed)], [*filter(is_past, listed)]
@@ -233,8 +233,8 @@ def _has_both_shells(panels: Sequence[Panel], below: FindingsBelow) -> bool:
 
 def finding_ids(report: Report) -> Callable[[Finding], str]:
     """Return the function that gives the element id of a finding; two findings with the same text have two ids."""
-    numbers = {id(finding): number for number, finding in enumerate(report.findings, 1)}
-    return lambda finding: f"finding-{numbers[id(finding)]}"
+    places = {finding.number: place for place, finding in enumerate(report.findings, 1)}
+    return lambda finding: f"finding-{places[finding.number]}"
 
 
 def finding_markdown(finding: Finding, report: Report, say: Language) -> str:

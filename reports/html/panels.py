@@ -72,7 +72,7 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
     facts = {fact.id: fact for fact, _ in report.facts}
     entries = {entry.number: entry for entry in report.incidents if entry.number}
     panels: list[Panel] = []
-    counts, anchored = Counter[int](), set[int]()
+    counts, anchored = Counter[int](), set[int | None]()
     for view, block in _blocks(report):
         number, finding = block.incident or 0, block.headline.finding
         counts[number] += 1
@@ -85,7 +85,7 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
             block=block,
             entry=entries.get(number),
             is_down=bool(block.services) and len(panels) < len(report.answer.blocks),
-            owns_finding=finding is not None and id(finding) not in anchored,
+            owns_finding=finding is not None and finding.number not in anchored,
             reason=reason,
             explanation=explanation,
             events=list(event_lines(view, block)),
@@ -93,7 +93,8 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
             steps_before=_steps_before(block, answer),
             alike=[alike for alike in answer.alike if _block_of(alike, answer) is block],
         )
-        anchored.add(id(finding))
+        if finding:
+            anchored.add(finding.number)
         panels.append(panel._replace(chart=_chart(panel, timeline, facts)) if timeline else panel)
     return panels
 

@@ -24,8 +24,9 @@ MAX_ROWS = 100
 
 def other_findings_section(report: Report, say: Language, printed: set[Hashable]) -> MarkdownSection:
     """Return the errors that head no block, then the titles of the other findings; what is `printed` is not repeated."""
-    left_out = {*map(id, report.dormant_bugs), *(id(block.headline.finding) for block in report.answer.blocks)}
-    findings = [entry for entry in report.other_findings if id(entry) not in left_out]
+    headlines = (block.headline.finding for block in report.answer.blocks)
+    left_out = {finding.number for finding in (*report.dormant_bugs, *headlines) if finding}
+    findings = [entry for entry in report.other_findings if entry.number not in left_out]
     detailed = [entry for entry in findings if entry.severity == "error" or not entry.claim.is_about_future]
     texts, length = list[str](), 0
     for finding in (*detailed, *(entry for entry in findings if entry not in detailed)):

@@ -139,14 +139,14 @@ class Answer(NamedTuple):
     @property
     def distinct_troubles(self) -> list[Finding]:
         """The other troubles, without those that a sentence of `alike` stands for."""
-        told = {id(finding) for group in self.alike for finding in group.others}
-        return [finding for finding in self.other_troubles if id(finding) not in told]
+        told = {finding.number for group in self.alike for finding in group.others}
+        return [finding for finding in self.other_troubles if finding.number not in told]
 
     @property
     def remaining_troubles(self) -> list[Finding]:
         """The other troubles that no block tells."""
-        told = {id(finding) for block in self.blocks for finding in block.findings}
-        return [finding for finding in self.distinct_troubles if id(finding) not in told]
+        told = {finding.number for block in self.blocks for finding in block.findings}
+        return [finding for finding in self.distinct_troubles if finding.number not in told]
 
     @property
     def findings(self) -> tuple[Finding, ...]:

@@ -71,9 +71,9 @@ def _with_message(groups: Sequence[LabelledParts], message: Part) -> list[Labell
 
 
 def _related_trouble_lines(block: Block, terminal: Terminal) -> Iterator[str]:
-    listed = set(map(id, worth_listing([related.finding for related in block.related_troubles])))
+    listed = {finding.number for finding in worth_listing([related.finding for related in block.related_troubles])}
     for related in block.related_troubles:
-        if id(finding := related.finding) in listed:
+        if (finding := related.finding).number in listed:
             yield from related_trouble_lines(related, related_headline(finding, block), terminal)
             if message := needed_quotation(finding, block):
                 yield from labelled_lines(_with_message([], message), terminal, "  ")

@@ -121,8 +121,9 @@ def _needed_step_count(plan: Sequence[RemedyStep]) -> int:
 
 
 def _other_trouble_lines(answer: Answer, terminal: Terminal) -> Iterator[str]:
-    findings, headed = answer.remaining_troubles, {id(block.headline.finding) for block in answer.blocks}
-    groups = [alike for alike in answer.alike if id(alike.first) not in headed]
+    findings = answer.remaining_troubles
+    headed = {block.headline.finding.number for block in answer.blocks if block.headline.finding}
+    groups = [alike for alike in answer.alike if alike.first.number not in headed]
     if findings or groups:
         yield from terminal.heading(terminal.say("Also found"))
     listed = worth_listing(findings)

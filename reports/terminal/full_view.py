@@ -140,10 +140,11 @@ def other_findings_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield title and cause of the other findings, and the titles of mere advice."""
     say = terminal.say
     above = {
-        id(each)
+        each.number
         for each in (report.headline.reminder, *(related.finding for related in report.answer.related_troubles))
+        if each
     }
-    findings = [each for each in report.other_findings if not each.claim.is_about_future and id(each) not in above]
+    findings = [each for each in report.other_findings if not each.claim.is_about_future and each.number not in above]
     if findings:
         yield from terminal.heading(say("Also found"))
     for finding in findings[:MAX_ROWS]:

@@ -106,6 +106,11 @@ NO_ROUTE = Finding(
 )
 
 
+def with_numbers(findings):
+    """Return made-up findings with the numbers by which a report tells them apart."""
+    return [each.with_links(each.claim.links._replace(number=number)) for number, each in enumerate(findings)]
+
+
 def of_rule(finding, name, **changes):
     """Return a finding as another rule would claim it."""
     rule = next(rule for rule in rules() if rule.id == name)
@@ -378,7 +383,7 @@ def large_cluster():
         fail_counts=[FailCount("p_state", names[1], "3", "5"), FailCount("p_stuck", names[3], "INFINITY", "1000000")],
         inputs=[log(f"{name}/pacemaker.log", name, 500, 2) for name in names],
         sources=["crm_report-production.tar.bz2"],
-    ), [fenced, quorum]
+    ), with_numbers([fenced, quorum])
 
 
 def long_story(rounds=40):

@@ -11,7 +11,7 @@ SAMPLES = {
     "one failed start": lambda: (sample_data.nic_none(), [NO_ROUTE]),
     "one failed start, no rule": lambda: (sample_data.nic_none(), []),
     "334 repeats": lambda: (sample_data.repeating(), []),
-    "hostile": lambda: (sample_data.hostile(), [sample_data.hostile_finding(), sample_data.hostile_finding()]),
+    "hostile": lambda: (sample_data.hostile(), sample_data.with_numbers([sample_data.hostile_finding()] * 2)),
     "5,000 events": lambda: (sample_data.crowded(), []),
     "large cluster": sample_data.large_cluster,
     "long story": lambda: (sample_data.long_story(), []),

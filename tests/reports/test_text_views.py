@@ -12,11 +12,21 @@ from reports.markdown.escaping import MarkdownSection, code_block, shortened
 from reports.terminal import full_view
 from reports.terminal.style import wrapped
 from reports.text.language import ENGLISH
-from tests.reports.sample_data import FAILED_START, NO_ROUTE, VERSION, cluster_data, event, log, nic_none, of_rule
+from tests.reports.sample_data import (
+    FAILED_START,
+    NO_ROUTE,
+    VERSION,
+    cluster_data,
+    event,
+    log,
+    nic_none,
+    of_rule,
+    with_numbers,
+)
 
 
 def report_of(made, *findings):
-    return build_report(made, findings, version=VERSION)
+    return build_report(made, with_numbers(findings), version=VERSION)
 
 
 def printed(made, *findings, colour=False):

@@ -178,7 +178,7 @@ def _with_mention_of(cause: Finding, effect: Finding, rule: Rule) -> Finding:
         sentence = Phrase("Most likely cause: {why}.", why=cause.title)
         if effect.claim.depth is Depth.STATE:  # it only says that the files do not show why
             effect = effect._replace(parts=tuple(each for each in effect.parts if each.aspect is not Aspect.OPEN))
-    mention = Part(Aspect.CAUSE, sentence, cause.evidence[:_MAX_QUOTED], claim=cause.claim.links.number)
+    mention = Part(Aspect.CAUSE, sentence, cause.evidence[:_MAX_QUOTED], claim=cause.number)
     return effect._replace(parts=(mention, *effect.parts))
 
 

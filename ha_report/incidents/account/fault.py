@@ -102,7 +102,7 @@ def _weakness(finding: Finding) -> tuple[int, ...]:
 
 
 def _order_in_time(finding: Finding) -> tuple[int, int]:
-    return microseconds(finding.time) if finding.time else END_OF_TIME, finding.claim.links.number or 0
+    return microseconds(finding.time) if finding.time else END_OF_TIME, finding.number or 0
 
 
 def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Finding | None:
@@ -121,11 +121,7 @@ def root_of(finding: Finding, findings: Sequence[Finding]) -> Finding:
     """Follow the links from a finding to its cause, until one is certain of its own."""
     if finding.claim.links.caused_by is None:
         return finding
-    untried = {
-        each.claim.links.number: each
-        for each in findings
-        if each is not finding and each.claim.links.number is not None
-    }
+    untried = {each.number: each for each in findings if each is not finding and each.number is not None}
     while finding.claim.links.caused_by in untried and not finding.is_cause_certain:
         finding = untried.pop(finding.claim.links.caused_by)
     return finding

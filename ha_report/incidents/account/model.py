@@ -154,9 +154,7 @@ def explained_by(link: AccountLink, finding: Finding | None) -> ExplainedLink:
     """Return a link with the title of its finding."""
     if finding is None:
         return ExplainedLink(link)
-    return ExplainedLink(
-        link._replace(title=finding.title, claim=finding.claim.links.number, proof=finding.evidence), finding
-    )
+    return ExplainedLink(link._replace(title=finding.title, claim=finding.number, proof=finding.evidence), finding)
 
 
 def main_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:

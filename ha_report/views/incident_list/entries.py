@@ -36,7 +36,7 @@ def incident_entries(
     """Return all incidents; with `latest`, only that of the headline and, without their courses, so many of the last."""
     incidents, by_number = incidents_of(data), findings_by_number(data, findings)
     positions = {
-        id(each): position
+        each.number: position
         for position, finding in enumerate(findings)
         for each in (finding, *finding.claim.links.repeats)
     }
@@ -50,7 +50,8 @@ def incident_entries(
         own_findings = by_number.get(incident.number, ())
         account = account_of(data, incident, own_findings, course)
         leading = next((finding for _, finding in account.explained_links if finding), None)
-        entry = _incident_entry(data, incident, account)._replace(finding=positions.get(id(leading)))
+        position = positions.get(leading.number) if leading else None
+        entry = _incident_entry(data, incident, account)._replace(finding=position)
         if is_in_headline:
             entry = entry._replace(other_courses=other_courses_of(data, incident))
         entries.append(entry)

@@ -70,9 +70,7 @@ def _event_rows(data: ClusterData, report: Report, links: Sequence[AccountLink])
     """Yield a row for each link.  Where the answer tells one by its own cause, so does the row."""
     clock = time_formatter(data)
     titles = {event.statement: event.title for event in report.answer.events}
-    findings = {
-        each.claim.links.number: each for finding in report.findings for each in (*finding.claim.links.repeats, finding)
-    }
+    findings = {each.number: each for finding in report.findings for each in (*finding.claim.links.repeats, finding)}
     for link in links:
         row, title = account_row(link, clock), titles.get(link.statement)
         text = with_certainty(title, findings[link.claim]) if title and link.claim in findings else title or row.text

@@ -20,7 +20,7 @@ from reports.html.embedded_data import event_columns
 from reports.markdown import ticket
 from tests.reports.exports.schema import CLOSED
 from tests.reports.html.page_text import tree_of
-from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, event, nic_none
+from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, event, nic_none, with_numbers
 
 SAID = Evidence("node02/syslog", 7, "Nov 23 02:01:35 node02 postgres[4]: FATAL: <b> is no host")
 HOSTS = Evidence("node01/hosts", 5, "192.0.2.7 db.example")
@@ -70,7 +70,7 @@ BUG = NO_ROUTE._replace(
 @pytest.fixture(scope="module")
 def report():
     findings = [FINDING, BUG._replace(title="pacemaker has the bug that shows here", severity="warning"), BUG]
-    return replace(build_report(nic_none(), findings, version=VERSION), differences=(DIFFERENCE,))
+    return replace(build_report(nic_none(), with_numbers(findings), version=VERSION), differences=(DIFFERENCE,))
 
 
 @pytest.fixture(scope="module")

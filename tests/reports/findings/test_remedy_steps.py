@@ -16,7 +16,7 @@ from reports.findings.remedy_steps import (
 )
 from reports.html.page import render
 from reports.text.language import language_of
-from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none
+from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, with_numbers
 
 LOOK = Command("df -h", "system")
 CRM, PCS = Command("crm resource param x", "crm"), Command("pcs resource update x", "pcs")
@@ -101,7 +101,7 @@ def test_only_commands_of_crm_and_pcs_that_stand_together_are_alternatives():
 
 def test_one_switch_chooses_between_crm_and_pcs():
     both = (Step("Repair it.").or_else(Step.run("Set it:", CRM, PCS)),)
-    page = render(build_report(nic_none(), [NO_ROUTE._replace(steps=both)] * 2, version=VERSION))
+    page = render(build_report(nic_none(), with_numbers([NO_ROUTE._replace(steps=both)] * 2), version=VERSION))
     assert page.count('name="shell"') == 2
     assert page.count('class="command for-crm"') == page.count('class="command for-pcs"') > 0
     alone = render(build_report(nic_none(), [NO_ROUTE._replace(steps=(Step.run("Set it:", CRM),))], version=VERSION))

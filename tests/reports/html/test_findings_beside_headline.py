@@ -5,7 +5,16 @@ from datetime import timedelta
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from ha_report.views.build_report import build_report
 from reports.html.page import MAX_FINDINGS, findings_below, render
-from tests.reports.sample_data import FAILED_START, NO_ROUTE, VERSION, cluster_data, log, nic_none, of_rule
+from tests.reports.sample_data import (
+    FAILED_START,
+    NO_ROUTE,
+    VERSION,
+    cluster_data,
+    log,
+    nic_none,
+    of_rule,
+    with_numbers,
+)
 from tests.reports.samples import WEB
 
 OLD = NO_ROUTE.time - timedelta(days=3)
@@ -13,7 +22,7 @@ STILL_LISTED = of_rule(NO_ROUTE, "failure-still-listed", severity="notice", titl
 
 
 def report(*findings):
-    return build_report(nic_none(), findings, version=VERSION)
+    return build_report(nic_none(), with_numbers(findings), version=VERSION)
 
 
 def test_one_incident_needs_no_tabs():

@@ -28,6 +28,7 @@ from tests.reports.sample_data import (
     nic_none,
     quiet,
     repeating,
+    with_numbers,
 )
 
 pytestmark = pytest.mark.bulk
@@ -35,7 +36,7 @@ PLAIN_VIEWS = ("overview", "cluster", "inputs")
 
 
 def page(data, *findings):
-    return Page(render(build_report(data, findings, version=VERSION)))
+    return Page(render(build_report(data, with_numbers(findings), version=VERSION)))
 
 
 def test_every_element_is_closed(made):

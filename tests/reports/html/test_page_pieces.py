@@ -18,13 +18,13 @@ from reports.html.page import findings_by_setting, render
 from reports.text.formatting import common_folder
 from reports.text.language import language_of
 from tests.reports.html.page_text import tree_of
-from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, cluster_data, event, nic_none
+from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, cluster_data, event, nic_none, with_numbers
 
 JAPANESE = language_of("ja")
 
 
 def report_of(made, *findings):
-    return build_report(made, findings, version=VERSION)
+    return build_report(made, with_numbers(findings), version=VERSION)
 
 
 def test_quoted_words_are_code():
@@ -79,7 +79,7 @@ def test_the_settings_that_a_finding_quotes_lead_to_it():
     )
     report = replace(report_of(nic_none(), NO_ROUTE), settings=settings)
     [(source, finding)] = findings_by_setting(report).items()
-    assert (source, finding._replace(observed=None)) == (Source("node01/cib.xml", 21), NO_ROUTE)
+    assert (source, finding._replace(observed=None)) == (Source("node01/cib.xml", 21), *with_numbers([NO_ROUTE]))
 
 
 def test_a_page_has_its_zone_its_day_and_its_text_for_a_ticket():

@@ -23,6 +23,7 @@ from tests.reports.sample_data import (
     log,
     nic_none,
     repeating,
+    with_numbers,
 )
 
 pytestmark = pytest.mark.bulk
@@ -192,7 +193,9 @@ def test_the_text_is_short_enough_for_a_ticket(length):
     step = Step.run("Run:", *(Command(f"echo {number} {'x' * (length // 10)}", "system") for number in range(50)))
     long = NO_ROUTE._replace(title="*" * length, cause="a_ " * length, evidence=proof, steps=(step,))
     report = build_report(
-        large_cluster()[0], [long, *[long._replace(title=str(number)) for number in range(30)]], version=VERSION
+        large_cluster()[0],
+        with_numbers([long, *[long._replace(title=str(number)) for number in range(30)]]),
+        version=VERSION,
     )
     text = render(report)
     assert 20_000 < len(text) < MAX_BYTES == 60_000

@@ -16,12 +16,13 @@ from tests.reports.sample_data import (
     log,
     nic_none,
     quiet,
+    with_numbers,
 )
 from tests.support.cluster_data import data_of
 
 
 def verdict(data_, *findings):
-    return build_report(data_, findings, version=VERSION).headline
+    return build_report(data_, with_numbers(findings), version=VERSION).headline
 
 
 def test_an_error_leads_over_a_warning_whatever_their_order():
@@ -214,7 +215,7 @@ def test_a_past_failure_is_reported_as_over():
     assert (headline.sentence, headline.severity, headline.finding._replace(observed=None)) == (
         STILL_LISTED.title,
         "notice",
-        STILL_LISTED,
+        *with_numbers([STILL_LISTED]),
     )
 
 

@@ -19,6 +19,7 @@ from tests.reports.sample_data import (
     event,
     nic_none,
     of_rule,
+    with_numbers,
 )
 from tests.support.cluster_data import data_of
 
@@ -46,7 +47,7 @@ def shown(resources=(WEB,), **states):
 
 
 def verdict(made, *findings):
-    return build_report(made, findings, version=VERSION).headline
+    return build_report(made, with_numbers(findings), version=VERSION).headline
 
 
 @pytest.mark.parametrize(
@@ -79,7 +80,9 @@ def test_only_an_outage_that_is_certain_is_called_bad(trouble, kind):
     ids=["operation", "finding"],
 )
 def test_the_answer_does_not_say_that_nothing_failed_above_a_failure(failed, findings):
-    report = build_report(replace(shown(node01="online"), failed_operations=failed), findings, version=VERSION)
+    report = build_report(
+        replace(shown(node01="online"), failed_operations=failed), with_numbers(findings), version=VERSION
+    )
     assert NO_FAILURE not in [part.full_text for part in report.state_lines]
 
 
@@ -92,7 +95,8 @@ def test_a_healthy_cluster_reminds_only_of_what_a_standby_holds_back():
     about_node = WARNING._replace(severity="notice", node="node02")
     elsewhere = of_rule(about_node, "start-refused", node="node01")
     standby = of_rule(about_node, "start-refused")
-    assert verdict(shown(node01="online", node02="standby"), about_node, elsewhere, standby).reminder == standby
+    findings = with_numbers([about_node, elsewhere, standby])
+    assert verdict(shown(node01="online", node02="standby"), *findings).reminder == findings[-1]
 
 
 def test_a_failure_that_no_rule_explains_has_no_confidence():

@@ -9,7 +9,7 @@ from ha_report.results.step import Step
 from ha_report.views.build_report import build_without_timeline
 from reports.terminal import default_view
 from reports.terminal.style import Terminal
-from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none, with_numbers
 
 WORDS = "could not bind the socket"
 LINE = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 shop[7]: {WORDS}")
@@ -22,7 +22,7 @@ FINDING = NO_ROUTE._replace(parts=PARTS, evidence=(LINE,))
 
 
 def shown(*findings, made=None):
-    report = build_without_timeline(made or nic_none(), findings, version=VERSION)
+    report = build_without_timeline(made or nic_none(), with_numbers(findings), version=VERSION)
     return "\n".join(default_view.lines(report, Terminal()))
 
 

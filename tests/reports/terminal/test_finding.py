@@ -14,7 +14,7 @@ from ha_report.views.build_report import build_report
 from reports.terminal import brief_view, full_view
 from reports.terminal.style import Terminal, display_width
 from reports.text.language import language_of
-from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none
+from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, with_numbers
 
 WORDS = 'could not translate host name "db.example.org"'
 SAID = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 postgres[7]: {'x' * 20} FATAL: {WORDS}")
@@ -33,7 +33,7 @@ LONG = "This sentence is one of many that explain the failure at length. " * 30
 
 
 def report_of(**changes):
-    return build_report(nic_none(), [FINDING._replace(**changes)], version=VERSION)
+    return build_report(nic_none(), with_numbers([FINDING._replace(**changes)]), version=VERSION)
 
 
 def shown(*, colour=False, **changes):
@@ -122,7 +122,7 @@ def test_a_command_is_never_shown_without_the_warning_before_it():
 def test_the_brief_answer_marks_the_verification_and_names_another_error():
     other = NO_ROUTE._replace(title="db could not start", resource="db")
     check = Step.run("Ping it:", Command("ping vip", "system"))
-    report = build_report(nic_none(), [NO_ROUTE._replace(checks=(check,)), other], version=VERSION)
+    report = build_report(nic_none(), with_numbers([NO_ROUTE._replace(checks=(check,)), other]), version=VERSION)
     assert "\nVerify\n  3. Ping it:\n     reads only:\n     $ ping vip\nAlso found: db could not start\n" in "\n".join(
         brief_view.lines(report, Terminal())
     )
@@ -131,6 +131,6 @@ def test_the_brief_answer_marks_the_verification_and_names_another_error():
 def test_a_full_screen_still_names_the_second_error_and_counts_the_rest():
     first = FINDING._replace(parts=(Part(Aspect.CAUSE, "It is long. " * 200),))
     others = [NO_ROUTE._replace(title=f"{name} could not start", resource=name) for name in ("db", "mail", "dns")]
-    lines = brief_view.lines(build_report(nic_none(), [first, *others], version=VERSION), Terminal())
+    lines = brief_view.lines(build_report(nic_none(), with_numbers([first, *others]), version=VERSION), Terminal())
     assert "Also found: db could not start (and 2 more)" in lines
     assert rows(lines) <= brief_view.ROWS

@@ -5,11 +5,11 @@ from ha_report.cluster.model.core import FailCount, NodeState
 from ha_report.views.build_report import build_for_terminal, build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH
-from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, repeating
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, repeating, with_numbers
 
 
 def shown(data, *findings):
-    return "\n".join(lines(build_report(data, findings, version=VERSION), colour=False))
+    return "\n".join(lines(build_report(data, with_numbers(findings), version=VERSION), colour=False))
 
 
 def test_the_answer_comes_first_then_the_verdict_with_remedy_and_proof():

@@ -7,7 +7,7 @@ from ha_report.views.build_report import build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH
 from reports.timeline import terminal_plot
-from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, result
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, result, with_numbers
 from tests.reports.timeline.long_histories import months
 
 pytestmark = pytest.mark.bulk
@@ -22,7 +22,9 @@ def cells(made, encoding="utf-8"):
 
 
 def section(made, *findings, **options):
-    text = lines(build_report(made, findings, version=VERSION), colour=options.pop("colour", False), **options)
+    text = lines(
+        build_report(made, with_numbers(findings), version=VERSION), colour=options.pop("colour", False), **options
+    )
     begin = next(number for number, line in enumerate(text) if "Timeline (UTC)" in line)
     return text[begin : text.index("", begin)]
 

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from ha_report.views.build_report import build_report
 from reports.content.report_data import Bar
-from tests.reports.sample_data import BEGIN, VERSION, event, result
+from tests.reports.sample_data import BEGIN, VERSION, event, result, with_numbers
 
 
 def second(number):
@@ -12,7 +12,7 @@ def second(number):
 
 
 def timeline_of(made, *findings):
-    return build_report(made, findings, version=VERSION).timeline
+    return build_report(made, with_numbers(findings), version=VERSION).timeline
 
 
 def states(lane):
