@@ -21,7 +21,9 @@ from ha_report.history.model import (
     has_exact_begin,
 )
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
+from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.periods import history_of
+from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import last_of
@@ -73,15 +75,20 @@ def is_superseded(data: ClusterData, resource: str, time_us: int) -> bool:
     if history_of(data).disabled_or_removed(name) == REMOVED:
         return True
     gaps, intervals = gaps_of(data, name), run_intervals_of(data, name)
-    is_stopped_otherwise = (
-        bool(gaps) and gaps[-1].end_us is None and gaps[-1].cause in (PeriodCause.LOST_NODE, PeriodCause.REQUEST)
-    )
+    is_stopped_otherwise = bool(gaps) and gaps[-1].end_us is None and _has_outside_cause(data, gaps[-1])
     return (
         is_stopped_otherwise
         and bool(intervals)
         and intervals[-1].first.operation == "start"
         and intervals[-1].begin_us > time_us
     )
+
+
+@per_cluster
+def _has_outside_cause(data: ClusterData, gap: RunGap) -> bool:
+    if gap.cause is PeriodCause.DEPENDENCY:  # a failure on record may be what keeps the dependency off a node
+        return all(is_cleaned_up(data, failure) for failure in failures_of_resource(data, gap.resource))
+    return gap.cause in (PeriodCause.LOST_NODE, PeriodCause.REQUEST)
 
 
 @per_cluster

@@ -1,5 +1,6 @@
 """Without a CIB, the planner chooses ways as it does with one.  It promises less, and never does more harm."""
 
+from contextlib import contextmanager
 from pathlib import PurePath
 
 import pytest
@@ -25,14 +26,20 @@ def plan_of(data):
     return build_summary(data, findings_of(data), version="0").answer.plan
 
 
-def plan_without(case, *patterns):
+@contextmanager
+def without(case, *patterns):
     with case.copy() as folder:
         unpack_archives(folder)
         for path in {path for pattern in patterns for path in folder.rglob(pattern)}:
             if path.is_file():
                 path.unlink()
         with case.read(folder) as fewer:
-            return plan_of(fewer.data) if fewer.data else ()
+            yield fewer
+
+
+def plan_without(case, *patterns):
+    with without(case, *patterns) as fewer:
+        return plan_of(fewer.data) if fewer.data else ()
 
 
 def plan_before_late_inputs(case):
@@ -129,3 +136,14 @@ def test_the_last_node_gets_a_step_for_each_of_its_obstacles(changes):
     plan = changes(["Node elm: standby", "OFFLINE: [ fir ]"], web=["elm"])
     assert (Purpose.RESTORE, Verb.CLEAR_FAILURES, "elm", "web") in plan
     assert (Purpose.RESTORE, Verb.SET_NODE_ATTRIBUTE, "elm", "web") in plan
+
+
+@pytest.mark.long
+@each_case(["busy_night/06-disable-dependency"])
+def test_a_repaired_fault_keeps_its_old_value_and_is_no_cause_of_a_later_outage(case):
+    with without(case, "*cib*", "pe-*") as fewer:
+        for diagnosed in (case, fewer):
+            [typo] = [each for each in diagnosed.findings if each.resource == "vip_portal" and each.claim.failures]
+            assert "192.168.20.0/24" in typo.title
+            assert typo.claim.outages == ()
+        assert [command.text for command in commands_in(plan_of(fewer.data))] == ["pcs resource enable vip_cache"]

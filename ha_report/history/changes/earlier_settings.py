@@ -93,6 +93,8 @@ def _before(resource: ConfiguredResource, change: Change) -> ConfiguredResource:
     keyword, _, name = str(change.name).partition(" ")
     source = next(iter(change.sources), resource.source)
     if keyword == "params":
+        if name not in resource.parameters:  # without a CIB, a logged change has only the id of its parameter
+            name = name.removeprefix(f"{resource.id}-")
         parameters = _with_value(resource.parameters, name, change.before)
         return replace(resource, parameters=parameters, parameter_sources={**resource.parameter_sources, name: source})
     if keyword == "meta":
