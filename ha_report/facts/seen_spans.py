@@ -30,7 +30,8 @@ def seen_from_us(data: ClusterData, outage: Fact) -> int | None:
     if last_us is None or last_us - first_us <= SETTLED:
         return None
     if outage.lasts and not _is_present_apart(data, outage.resource):
-        return None
+        stop = _doubt_before_present(data, outage.resource)
+        return seen_from_us(data, stop) if stop and not stop.lasts else None
     if outage.node and outage.stop_cause is not StopCause.LOST_NODE:
         # Only the node itself logs its good monitors.
         is_unlogged = coverage_of(data).has_any_log and not coverage_of(data).covers(outage.node, first_us, last_us)
@@ -63,16 +64,21 @@ def _leads_to_present(data: ClusterData, outage: Fact) -> bool:
     return any(fact.lasts and fact.span[0] <= order_of(outage) for fact in last)
 
 
+def _doubt_before_present(data: ClusterData, resource: str | None) -> Fact | None:
+    """Return the time out of sight that began with the last known stop of a resource that is down now."""
+    doubts = facts_of_resource(data, str(resource), FactKind.UNSEEN)
+    return doubts[-1] if doubts and _leads_to_present(data, doubts[-1]) else None
+
+
 @per_cluster
 def _is_present_apart(data: ClusterData, resource: str | None) -> bool:
     """Say whether a resource that is down now may be so for another reason than the one for which it last stopped.
 
     The record of a failure bridges a gap.  Without a failure, the logs of the other nodes do.
     """
-    doubts = facts_of_resource(data, str(resource), FactKind.UNSEEN)
-    if not doubts or not _leads_to_present(data, doubts[-1]):
+    stop = _doubt_before_present(data, resource)
+    if stop is None:
         return False
-    stop = doubts[-1]
     if failure := failures_by_fact(data).get(stop.follows or ""):
         return is_cleaned_up(data, failure)
     return coverage_of(data).has_long_gap(order_of(stop), stop.span[1])

@@ -19,6 +19,7 @@ from tests.lab.truth.forms import Form
 from tests.lab.truth.forms import unpack as unpack_run
 from tests.lab.truth.store import STORED
 from tests.support.each_row import for_each
+from tests.support.paths import ROOT
 from tests.support.timed_logs import at, logs
 
 HOUR_S = 3600
@@ -83,3 +84,14 @@ def test_the_archive_of_an_incident_tells_it_as_the_original_does_and_invents_no
     assert [fault for row in shared.rows for fault in falsehoods(row, reference_of(whole))] == []
     if not records:
         assert max(row.begin.latest for row in shared.rows) <= cut_us / SECOND < whole.rows[-1].begin.latest
+
+
+@pytest.mark.long
+def test_a_failure_after_the_cut_has_no_exact_beginning_and_is_apart_from_a_move_before_the_cut(tmp_path):
+    bundle = ROOT / "tests/data/busy_night/07-two-faults/in/bundle.tar.xz"
+    CliRunner().invoke(share, [str(bundle), "--incident", "1", "--timezone", "UTC", "-o", str(tmp_path / "out")])
+    rows = listing_in(tmp_path / "out.tar.gz", with_causes=False).rows
+    beginnings = {row.fault.resource: str(row.begin) for row in rows if row.fault}
+    # From the last start of each to the first stop that the CIB records.  Both were broken at about 00:34:52.
+    assert beginnings["svc_print"] == "00:29:51.0..00:34:57.0"
+    assert beginnings["svc_intranet"] == "00:32:02.7..00:34:59.0"
