@@ -32,7 +32,6 @@ WHOLE = [
     "busy 01 02 04 09 08 05",
 ]
 KNOWN = {
-    "night": ["^lost: .*postgres"],  # it ran again before its maintenance ended, which makes the stop planned work
     "third-night": [
         "^no longer held back .*svc_docs",  # the same stop by hand, as the first monitor after the maintenance found it
         "operation-waits",  # once the start has succeeded, the lock is told as a part of the crash before it

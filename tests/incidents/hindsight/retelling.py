@@ -31,12 +31,22 @@ def differences(row, listing):
         yield Falsehood("planned", str(twin))
         return
     for service, length in row.downtimes.items():
-        if length.earliest > twin.downtimes.get(service, Moment(0, 0)).latest + SLACK_S:
+        if length.earliest > _longest_downtime(service, row, twin, listing) + SLACK_S:
             yield Falsehood("downtime", str(twin))
     if row.fault and twin.fault and row.fault != twin.fault:
         yield Falsehood("fault", f"{row.fault} became {twin.fault}")
     elif row.cause and twin.cause and _are_other_causes(row.cause, twin.cause):
         yield Falsehood("cause", f"{row.cause} became {twin.cause}")
+
+
+def _longest_downtime(service, row, twin, listing):
+    """Without the DC's log, nothing may tie the services of an incident together, so that each has a row of its own."""
+    if service in twin.downtimes:
+        return twin.downtimes[service].latest
+    beginnings = [outage.span.begin for outage in row.outages if outage.service == service]
+    incidents = (other for other in listing.rows if service in other.downtimes and not other.is_planned)
+    same = (other for other in incidents if any(other.begin.meets(begin, SLACK_S) for begin in beginnings))
+    return max((other.downtimes[service].latest for other in same), default=0)
 
 
 def _are_other_causes(cause, other):

@@ -89,3 +89,19 @@ def test_the_judge_finds_each_kind_of_false_row_and_passes_the_unknown(claimed, 
 def test_the_judge_tells_another_story_from_a_vaguer_one(retold, aspects, vaguer):
     assert [fault.aspect for fault in differences(row(100, 180), listing(retold))] == aspects
     assert list(vaguer_aspects(row(100, 180), listing(retold))) == vaguer
+
+
+@pytest.mark.parametrize(
+    ("second_row", "aspects"),
+    [
+        (row(110, 180, "mail"), []),
+        (row(110, 120, "mail"), ["downtime"]),
+        (row(600, 700, "mail"), ["downtime"]),
+        (row(110, 180, "wiki"), ["downtime"]),
+        (row(110, 180, "mail", number=None), ["downtime"]),
+    ],
+)
+def test_the_judge_finds_the_downtime_of_a_service_in_an_incident_of_its_own(second_row, aspects):
+    shop, mail = row(100, 180), row(110, 180, "mail")
+    both = shop._replace(outages=shop.outages + mail.outages, downtimes=shop.downtimes | mail.downtimes)
+    assert [fault.aspect for fault in differences(both, listing(shop, second_row))] == aspects
