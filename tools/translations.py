@@ -28,6 +28,8 @@ from ha_report.common.phrases import _UNITS
 from ha_report.diagnosis.checks.run import SUBJECTS
 from ha_report.knowledge.base import built_in_symptoms, known_issues
 from ha_report.knowledge.checks import check_texts
+from ha_report.knowledge.recipes import RECIPE_FILES
+from ha_report.knowledge.toml_files import read_data_file
 from reports.markdown import details, mermaid_gantt
 from reports.terminal import full_view
 from reports.text.language import DOMAIN, LANGUAGES, LOCALE
@@ -79,6 +81,14 @@ def texts_of_diagnosis() -> Iterator[tuple[str, str | tuple[str, str]]]:
     yield from (("ha_report/diagnosis/rules", (f"{{count}} {noun}", f"{{count}} {noun}s")) for noun in COUNTED)
 
 
+def texts_of_recipes() -> Iterator[tuple[str, str]]:
+    """Yield the file and the sentence of each step of a recipe."""
+    for name in sorted({"common", *RECIPE_FILES.values()}):
+        file = f"recipes/{name}.toml"
+        for step in read_data_file(file)["steps"].values():
+            yield f"ha_report/knowledge/data/{file}", step["text"]
+
+
 def extracted() -> Catalog:
     """Return all texts of the program, with their files."""
     catalogue = Catalog(project="ha-report", charset="utf-8", fuzzy=False)
@@ -87,7 +97,7 @@ def extracted() -> Catalog:
     for name, _line, message, comments, _context in messages:
         # No line numbers: every change of a file would change the catalogues.
         catalogue.add(message, locations=[(name, None)], auto_comments=comments)
-    for place, message in (*texts_in_tables(), *texts_of_diagnosis()):
+    for place, message in (*texts_in_tables(), *texts_of_diagnosis(), *texts_of_recipes()):
         catalogue.add(message, locations=[(place, None)])
     return catalogue
 

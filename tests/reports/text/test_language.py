@@ -13,6 +13,7 @@ from babel.messages.pofile import read_po
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
+from ha_report.knowledge.recipes import RECIPE_FILES, recipe_for
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.views.build_report import build_report
 from reports.exports import report_json
@@ -75,6 +76,15 @@ def test_nothing_is_left_untranslated_or_doubtful(catalogue):
     assert [message.id for message in catalogue if message.id and not TOOL["is_translated"](message)] == []
     assert [message.id for message in catalogue if message.id and message.fuzzy] == []
     assert len(texts_of(catalogue)) > 1000
+
+
+@pytest.mark.translations
+@pytest.mark.parametrize("agent", RECIPE_FILES)
+def test_every_step_of_a_recipe_is_translated(catalogue, agent):
+    steps = [step for procedure in recipe_for(agent).steps.values() for step in procedure]
+    steps += [step.alternative for step in steps if step.alternative]
+    assert steps
+    assert {step.text for step in steps} - set(translations_of(catalogue)) == set()
 
 
 def test_the_compiled_catalogue_matches_the_translations(catalogue, language):
