@@ -26,6 +26,7 @@ from ha_report.cluster.time_tolerances import (
     SETTLED,
 )
 from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
+from ha_report.history.earlier_runs import ends_earlier_run
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import (
     INACTIVE_STATES,
@@ -160,7 +161,9 @@ def _unknown_until(data: ClusterData, resource: str, node: str, begin_us: int, e
     if settled is None:
         return end_us
     would_show_stop = not blind_spans(data, node).touches(begin_us, settled.begin_us or end_us)
-    was_stopped = settled.operation == "start" or (settled.state in INACTIVE_STATES and settled.operation != "stop")
+    # Unlike a probe, a recurring monitor checks only what was running.
+    ends_run = settled.operation == "stop" or (settled.operation == "monitor" and ends_earlier_run(data, [settled]))
+    was_stopped = settled.operation == "start" or (settled.state in INACTIVE_STATES and not ends_run)
     if settled.state == State.POSSIBLY_RUNNING:
         return settled.end_us or end_us
     if was_stopped and would_show_stop:

@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_about
 from ha_report.cluster.time_tolerances import LASTING_STATE, SERVICE_STARTUP, SETTLED
-from ha_report.facts.all_facts import fact_with_id, facts_of_resource
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.seen_spans import seen_from_us, seen_until_us
 from ha_report.facts.specifics import Operation, StopCause
@@ -32,7 +32,8 @@ def with_unseen_bounds(data: ClusterData, outage: ServiceOutage) -> ServiceOutag
         return outage
     from_us = min(seen_from_us(data, fact) or fact.span[0] for fact in outage.facts)
     until_us = max(seen_until_us(data, fact) or fact.span[1] for fact in outage.facts)
-    if nodes_with_blind_spans(data) and not first.is_intended:
+    lacks_logs = nodes_with_blind_spans(data) or _follows_start_before_logs(data, first)
+    if lacks_logs and not first.is_intended:
         parts, seen = tuple(service.resources), (first.time_us, until_us)
         beginnings = list(_unseen_beginnings(data, first, parts, until_us))
         if beginnings and from_us == START_OF_TIME:
@@ -55,11 +56,20 @@ def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], u
         return  # somebody stopped it by hand, so it was running
     is_unexplained = first.follows is None and decision_to_stop(data, first.resource, stopped_us) is None
     follows_failed_start = first.follows and fact_with_id(data, first.follows).operation is Operation.START
-    may_have_been_down = is_unexplained or follows_failed_start
+    # The start may have been part of a recovery from an earlier failure.
+    may_have_been_down = is_unexplained or follows_failed_start or _follows_start_before_logs(data, first)
     if first.node and may_have_been_down:
         # The logs begin in the middle of a transition, or only a CIB records the stop.
         gaps = blind_spans(data, first.node).overlapping(stopped_us - LASTING_STATE, stopped_us)
         yield from ((begin_us, stopped_us) for begin_us, end_us in gaps if end_us - begin_us > SETTLED)
+
+
+def _follows_start_before_logs(data: ClusterData, stop: Fact) -> bool:
+    """Say whether the logs begin between a failed start, which the scheduler repeats, and the stop that follows it."""
+    since_us, logged_us = order_of(stop) - SETTLED, coverage_of(data).begin_us
+    failures = facts_during(data, (since_us, logged_us - 1), FactKind.FAILED) if since_us < logged_us else []
+    wanted = stop.resource, stop.node, Operation.START
+    return any((fact.resource, fact.node, fact.operation) == wanted for fact in failures)
 
 
 @per_cluster
