@@ -21,6 +21,7 @@ from ha_report.knowledge.actions import Action, Place, Verb
 from ha_report.results.command import Command
 from ha_report.results.finding import Claim, Finding
 from ha_report.results.step import Outcome, Step
+from tests.support.finding_numbers import with_numbers
 
 VERSION = "0.1"
 BEGIN = datetime(2026, 11, 23, 2, 1, tzinfo=timezone.utc)
@@ -104,11 +105,6 @@ NO_ROUTE = Finding(
     ),
     references=("https://github.com/ClusterLabs/resource-agents/blob/main/heartbeat/findif.sh",),
 )
-
-
-def with_numbers(findings):
-    """Return made-up findings with the numbers by which a report tells them apart."""
-    return [each.with_links(each.claim.links._replace(number=number)) for number, each in enumerate(findings)]
 
 
 def of_rule(finding, name, **changes):

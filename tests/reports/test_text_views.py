@@ -21,8 +21,8 @@ from tests.reports.sample_data import (
     log,
     nic_none,
     of_rule,
-    with_numbers,
 )
+from tests.support.finding_numbers import with_numbers
 
 
 def report_of(made, *findings):

@@ -20,7 +20,8 @@ from reports.html.embedded_data import event_columns
 from reports.markdown import ticket
 from tests.reports.exports.schema import CLOSED
 from tests.reports.html.page_text import tree_of
-from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, event, nic_none, with_numbers
+from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, event, nic_none
+from tests.support.finding_numbers import with_numbers
 
 SAID = Evidence("node02/syslog", 7, "Nov 23 02:01:35 node02 postgres[4]: FATAL: <b> is no host")
 HOSTS = Evidence("node01/hosts", 5, "192.0.2.7 db.example")

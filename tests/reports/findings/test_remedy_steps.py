@@ -16,7 +16,8 @@ from reports.findings.remedy_steps import (
 )
 from reports.html.page import render
 from reports.text.language import language_of
-from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, with_numbers
+from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none
+from tests.support.finding_numbers import with_numbers
 
 LOOK = Command("df -h", "system")
 CRM, PCS = Command("crm resource param x", "crm"), Command("pcs resource update x", "pcs")

@@ -13,9 +13,9 @@ from tests.reports.sample_data import (
     log,
     nic_none,
     of_rule,
-    with_numbers,
 )
 from tests.reports.samples import WEB
+from tests.support.finding_numbers import with_numbers
 
 OLD = NO_ROUTE.time - timedelta(days=3)
 STILL_LISTED = of_rule(NO_ROUTE, "failure-still-listed", severity="notice", title="still listed", time=OLD)

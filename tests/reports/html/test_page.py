@@ -28,8 +28,8 @@ from tests.reports.sample_data import (
     nic_none,
     quiet,
     repeating,
-    with_numbers,
 )
+from tests.support.finding_numbers import with_numbers
 
 pytestmark = pytest.mark.bulk
 PLAIN_VIEWS = ("overview", "cluster", "inputs")

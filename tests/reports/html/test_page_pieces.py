@@ -18,7 +18,8 @@ from reports.html.page import findings_by_setting, render
 from reports.text.formatting import common_folder
 from reports.text.language import language_of
 from tests.reports.html.page_text import tree_of
-from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, cluster_data, event, nic_none, with_numbers
+from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, cluster_data, event, nic_none
+from tests.support.finding_numbers import with_numbers
 
 JAPANESE = language_of("ja")
 

@@ -10,7 +10,8 @@ from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Claim, Depth
 from ha_report.views.build_report import build_report
 from reports.markdown.ticket import render
-from tests.reports.sample_data import NO_ROUTE, VERSION, large_cluster, nic_none, with_numbers
+from tests.reports.sample_data import NO_ROUTE, VERSION, large_cluster, nic_none
+from tests.support.finding_numbers import with_numbers
 
 FAILED = (
     "Nov {day} 01:00:00 {node} pacemaker-controld[95]: notice: Result of start operation for web on {node}:"

@@ -23,8 +23,8 @@ from tests.reports.sample_data import (
     log,
     nic_none,
     repeating,
-    with_numbers,
 )
+from tests.support.finding_numbers import with_numbers
 
 pytestmark = pytest.mark.bulk
 

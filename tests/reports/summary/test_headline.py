@@ -16,9 +16,9 @@ from tests.reports.sample_data import (
     log,
     nic_none,
     quiet,
-    with_numbers,
 )
 from tests.support.cluster_data import data_of
+from tests.support.finding_numbers import with_numbers
 
 
 def verdict(data_, *findings):

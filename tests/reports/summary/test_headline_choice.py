@@ -19,9 +19,9 @@ from tests.reports.sample_data import (
     event,
     nic_none,
     of_rule,
-    with_numbers,
 )
 from tests.support.cluster_data import data_of
+from tests.support.finding_numbers import with_numbers
 
 CALM = ServiceState(None, has_status=True, members=Members(2, 2), resources=1, resources_running=1,
                     outages=(), disabled=(), recoveries=())  # fmt: skip

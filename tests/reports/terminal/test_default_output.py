@@ -9,7 +9,8 @@ from ha_report.results.step import Step
 from ha_report.views.build_report import build_without_timeline
 from reports.terminal import default_view
 from reports.terminal.style import Terminal
-from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none, with_numbers
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none
+from tests.support.finding_numbers import with_numbers
 
 WORDS = "could not bind the socket"
 LINE = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 shop[7]: {WORDS}")

@@ -14,7 +14,8 @@ from ha_report.views.build_report import build_report
 from reports.terminal import brief_view, full_view
 from reports.terminal.style import Terminal, display_width
 from reports.text.language import language_of
-from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, with_numbers
+from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none
+from tests.support.finding_numbers import with_numbers
 
 WORDS = 'could not translate host name "db.example.org"'
 SAID = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 postgres[7]: {'x' * 20} FATAL: {WORDS}")

@@ -5,7 +5,8 @@ from ha_report.cluster.model.core import FailCount, NodeState
 from ha_report.views.build_report import build_for_terminal, build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH
-from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, repeating, with_numbers
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, repeating
+from tests.support.finding_numbers import with_numbers
 
 
 def shown(data, *findings):

@@ -7,8 +7,9 @@ from ha_report.views.build_report import build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH
 from reports.timeline import terminal_plot
-from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, result, with_numbers
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, result
 from tests.reports.timeline.long_histories import months
+from tests.support.finding_numbers import with_numbers
 
 pytestmark = pytest.mark.bulk
 

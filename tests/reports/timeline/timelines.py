@@ -4,7 +4,8 @@ from datetime import timedelta
 
 from ha_report.views.build_report import build_report
 from reports.content.report_data import Bar
-from tests.reports.sample_data import BEGIN, VERSION, event, result, with_numbers
+from tests.reports.sample_data import BEGIN, VERSION, event, result
+from tests.support.finding_numbers import with_numbers
 
 
 def second(number):
