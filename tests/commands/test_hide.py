@@ -45,7 +45,7 @@ def names_and_contents(folder):
 
 def test_share_hides_a_word_everywhere_and_keeps_the_diagnosis():
     result = run("share", "in", "--hide", "FALCON")
-    shutil.unpack_archive("bug-report.tar.gz")
+    subprocess.run(["tar", "-xf", "bug-report.tar.gz"], check=True)
     text = Path("bug-report.txt").read_text()
     assert (result.exit_code, result.stderr) == (0, "")
     assert "Subject: word1 could not start on host1" in text

@@ -10,7 +10,7 @@ from ha_report.diagnosis import advice
 from ha_report.plan.redundancy import with_redundancy
 from ha_report.results.step import Purpose, Step, lines_of
 from tests.copies.replicated_clusters import CRASH, STARTS, cluster, output
-from tests.plan.test_redundancy import LAYOUT, LOCK, assert_in_order, postgresql
+from tests.plan.standbys import LAYOUT, LOCK, assert_in_order, postgresql
 from tests.support.timed_logs import line, logs
 from tests.vendors.vendor_clusters import result
 

@@ -16,20 +16,14 @@ from ha_report.results.step import Outcome, Rejoin, Step, Transition, commands_i
 from tests.copies.replicated_clusters import CRASH, STARTS, cluster, output
 from tests.diagnosis.advice.safe_commands import harms_in, has_unmarked_gap
 from tests.lab.plans.of_recipes import SITES
+from tests.plan.standbys import LAYOUT, LOCK, TAKEOVER, assert_in_order, postgresql
 from tests.support.timed_logs import line, logs
 from tests.vendors.vendor_clusters import result
 
-LOCK = "/var/lib/pgsql/tmp/PGSQL.lock"
 LOCKED = ["# ha-report: paths", f"-rw-r-----\tuid=0(root)\tgid=0(root)\t1\t1\t0\t-\t{LOCK}"]
-TAKEOVER = [*STARTS, *CRASH, result(606, "promote", "db", "node02")]
 SECOND_CRASH = [result(900, "monitor", "db", "node02", outcome="not running"), result(904, "stop", "db", "node02")]
-LAYOUT = ["# ha-report: database-layout", "==> db", "directory /srv/db", "version 15", "link pg_wal /the log"]
 PROMOTED = "crm_resource() { echo 'resource db-clone is running on: node02 Master'; }"
 ALLOWS_REWIND = ["# ha-report: databases", "==> db postgresql", "allows_rewind true", "result answered"]
-
-
-def postgresql(roles="Stopped Promoted", states="DISCONNECT LATEST", log=TAKEOVER):
-    return cluster("pgsql", roles, {"db-data-status": states}, log, "pgdata=/srv/db")
 
 
 def both_locked():
@@ -40,12 +34,6 @@ def both_locked():
 def recipe(folder, files, means=Means.REWIND):
     with logs(folder, files) as data:
         return steps_to_rejoin(data, Rejoin("db", "node01", means))
-
-
-def assert_in_order(text, *parts):
-    for part in parts:
-        assert part in text
-        text = text.partition(part)[2]
 
 
 def test_a_former_primary_is_held_saved_copied_unlocked_and_checked(tmp_path):

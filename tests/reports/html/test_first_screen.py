@@ -17,6 +17,7 @@ from reports.summary.summary_data import Proof
 from tests.reports.html.page_text import of_class, text_lines, tree_of
 from tests.support.all_cases import Diagnosed, each_case
 from tests.support.cluster_data import data_of
+from tests.support.finding_numbers import with_numbers
 from tests.support.paths import ROOT
 
 OBSTRUCTED = "field/live/cli-ban-then-node-dies"
@@ -101,7 +102,8 @@ def test_one_box_has_the_steps_on_the_fault_and_on_the_obstacle(case):
 
 @each_case([OBSTRUCTED])
 def test_three_further_troubles_are_named_and_the_rest_are_counted(case):
-    troubles = [case.report.headline.finding._replace(title=f"trouble {number}") for number in range(5)]
+    copies = [case.report.headline.finding._replace(title=f"trouble {number}") for number in range(5)]
+    troubles = with_numbers(copies, first=1000)
     report = with_answer(
         case.report,
         events=(),
