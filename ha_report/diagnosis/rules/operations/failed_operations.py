@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLUSTER_REACTION
 from ha_report.common.phrases import shortened
@@ -130,7 +131,7 @@ def start_failed(data: ClusterData) -> Iterator[Finding]:
 def monitor_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that a monitor found a problem other than a stopped service."""
     for group in related_failures(data, _failure_filter("monitor", "asyncmon")):
-        if group[0].rc == OcfRc.NOT_RUNNING:
+        if group[0].rc == OcfRc.NOT_RUNNING or _runs_though_stopped(data, group[0]):
             continue
         if group[0].operation == "asyncmon":
             yield finding_from(data, group, _manual_failure_cause(data, group))
@@ -139,6 +140,14 @@ def monitor_failed(data: ClusterData) -> Iterator[Finding]:
             yield finding_from(data, group, _wrong_role_cause(data, group))
         elif any(reported_reason(data, failure) or ("monitor", failure.rc) in _STATE_CLAUSES for failure in group):
             yield from _findings(data, group)
+
+
+def _runs_though_stopped(data: ClusterData, failure: Failure) -> bool:
+    """Say whether a monitor for the role Stopped found its resource running."""
+    resource = resource_of(data, failure.resource)
+    if failure.rc != OcfRc.OK or resource is None:
+        return False
+    return any((each.role, each.interval_ms) == ("Stopped", failure.first.interval_ms) for each in resource.operations)
 
 
 def _wrong_role_cause(data: ClusterData, failures: list[Failure]) -> Cause:
@@ -220,7 +229,8 @@ def _conclusion(data: ClusterData, failures: list[Failure], *, is_last_resort: b
         return lost
     first = failures[0]
     reason = next((words for failure in failures if (words := reported_reason(data, failure))), None)
-    state = None if reason else _STATE_CLAUSES.get((first.operation, first.rc))
+    has_state = not (reason or _runs_though_stopped(data, first))
+    state = _STATE_CLAUSES.get((first.operation, first.rc)) if has_state else None
     meaning = None if reason or state else silent_result_meaning(first)
     clause = reason or state or (meaning and meaning.title)
     is_unexplained = clause is None and is_last_resort
