@@ -20,6 +20,7 @@ from ha_report.common.translation import Phrase, with_words, words_in
 from ha_report.knowledge.actions import Action
 from ha_report.masking.secret_blanks import with_secret_as_blank
 from ha_report.results.command import Command
+from parsers.text.xml_tree import XmlElement
 
 T = TypeVar("T")
 
@@ -267,5 +268,7 @@ def _original_if_unchanged(old: Sequence[Any], new: Sequence[Any]) -> Sequence[A
 def _may_hold_text(kind: type) -> bool:
     """Return whether values of a type are traversed; numbers, times and third-party objects are not."""
     if issubclass(kind, (Enum, TimeWord, tzinfo)):
+        return False
+    if kind is XmlElement:  # a value from a CIB refers to its element, which no output shows
         return False
     return issubclass(kind, (str, tuple, list, set, frozenset, Mapping)) or kind.__module__.startswith(OUR_PACKAGES)

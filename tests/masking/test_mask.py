@@ -13,6 +13,7 @@ from ha_report.common.translation import Phrase
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.masking.input_paths import short_names
 from ha_report.masking.mask import Mask
+from ha_report.placement.cib.values import CibValue
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
 from ha_report.results.step import (
@@ -21,6 +22,7 @@ from ha_report.results.step import (
     Transition,
 )
 from ha_report.views.context_lines import LONGEST_NEIGHBOUR, context_line
+from parsers.text import xml_tree
 from tests.reports.sample_data import cluster_data, event
 
 VALUE = "Kx7.pQ2z-long"
@@ -146,3 +148,8 @@ def test_the_path_of_a_source_stays_where_it_means_the_file_on_a_node():
     command = Command(f"chmod 644 {path}", "system", Action(Verb.CHANGE_MACHINE, name=path))
     rows = (Evidence(path, 1, f"cannot open {path}"), command, f"{path} has no year", f"{path}.1")
     assert mask(rows) == (rows[0]._replace(file="messages"), rows[1], "messages has no year", rows[3])
+
+
+def test_a_value_from_a_cib_is_masked_without_walking_its_document():
+    [pair] = xml_tree.parse(b"<cib><nvpair/></cib>").root.iter("nvpair")
+    assert mask_of()(Phrase("It is {value}", value=CibValue(VALUE, 1, pair))) == "It is ******"
