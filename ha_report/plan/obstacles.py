@@ -30,7 +30,6 @@ from ha_report.plan.procedures import (
     distinct,
     divided,
     joined,
-    key_of,
     procedure_for,
     started_nodes,
     without_searches,
@@ -164,7 +163,7 @@ class Removals:
             if node in finding.claim.repair.faulty_nodes and not self._is_outdated(finding, node)
         ]
         for finding in known:
-            if all(key_of(finding) != key_of(other) for other in repaired):
+            if all(finding.number != other.number for other in repaired):
                 procedure = Procedure(procedure_for([finding], self._findings).preparing)
                 doubt = _doubt_of(procedure.preparing) if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE
                 yield Removal(procedure, doubt, (finding,))
@@ -200,8 +199,8 @@ class Removals:
         explaining = [self._by_failure[each] for each in own if each in self._by_failure]
         alike = (other for each in explaining for other in self._by_cause.get(cause_key(each), ()))
         findings = distinct([*explaining, *alike, *self._awaiting_clean_up(own)])
-        keys = set(map(key_of, findings))
-        explained = {failure for failure, finding in self._by_failure.items() if key_of(finding) in keys}
+        keys = {each.number for each in findings}
+        explained = {failure for failure, finding in self._by_failure.items() if finding.number in keys}
         cleared = [each for each in recorded if each in own or each in explained]
         clean_up = advice.clean_up_step(*(advice.cleanup(self._data, *each) for each in cleared))
 

@@ -1,6 +1,6 @@
 """Makes the plan of an answer: protect the data, restore each service, repair the rest, prevent a repeat, verify."""
 
-from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.copies.data_warnings import DataWarning
@@ -20,7 +20,6 @@ from ha_report.plan.procedures import (
     divided,
     follow_up_of,
     joined,
-    key_of,
     procedure_for,
     repairs_of,
     resumes,
@@ -89,7 +88,7 @@ class _Planner:
             services = [service for service in services if not set(service.resources).isdisjoint(only)]
         self._down = sorted(services, key=lambda service: leading.isdisjoint(service.resources))
         self._ways = Restoration(data, Removals(data, distinct([*findings, *self._shown]), undoing), self._shown)
-        self._repaired: dict[Hashable, Finding] = {}  # those whose procedures are in the plan
+        self._repaired: dict[int | None, Finding] = {}  # those whose procedures are in the plan
 
     def restoring(self) -> list[Step]:
         """Return a way for each service that is down."""
@@ -99,8 +98,8 @@ class _Planner:
 
     def rejoining(self) -> Steps:
         """Return the steps that bring back the nodes that no service is waiting for."""
-        findings = [each for each in self._shown if _is_about_absent_node(each) and key_of(each) not in self._repaired]
-        self._repaired |= {key_of(each): each for each in findings}
+        findings = [each for each in self._shown if _is_about_absent_node(each) and each.number not in self._repaired]
+        self._repaired |= {each.number: each for each in findings}
         steps = procedure_for(findings, self._shown).steps
         for node in sorted(_fenced_nodes(self._ways.steps)):
             steps += tuple(advice.lost_node_steps(self._data, node, None, fenced=True))
@@ -117,19 +116,19 @@ class _Planner:
         )
         parts = (follow_up_of(each) if self._is_out_of_the_way(each) else repairs_of(each) for each in findings)
         steps = joined(map(divided, parts)).steps
-        is_repaired = any(each.claim.failures and key_of(each) in self._repaired for each in self._own)
+        is_repaired = any(each.claim.failures and each.number in self._repaired for each in self._own)
         return _for(Purpose.REPAIR, steps if is_repaired else with_undoing(self._undoing, self._own[:1], steps))
 
     def _is_bypassed(self, finding: Finding) -> bool:
         """Say whether a service is back on another node than the one with this known fault."""
-        is_left = finding.claim.over_us is None and key_of(finding) not in self._repaired
+        is_left = finding.claim.over_us is None and finding.number not in self._repaired
         is_known_fault = finding.basis.names_cause and bool(finding.claim.failures)
         return is_left and is_known_fault and finding.resource in self._ways.restored
 
     def _is_out_of_the_way(self, finding: Finding) -> bool:
         """Say whether the earlier steps deal with what a finding is about: its node, its outage or its failures."""
         claim, ways = finding.claim, self._ways
-        if key_of(finding) in self._repaired:
+        if finding.number in self._repaired:
             return True
         if claim.topic is Topic.LOST_NODE:
             return finding.node in {*_fenced_nodes(ways.steps), *started_nodes(ways.steps)}

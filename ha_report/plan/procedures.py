@@ -27,14 +27,9 @@ class Procedure(NamedTuple):
         return *self.preparing, *self.resuming
 
 
-def key_of(finding: Finding) -> Hashable:
-    """Return what all copies of a finding have in common: the number of its claim."""
-    return finding.number
-
-
 def distinct(findings: Iterable[Finding]) -> list[Finding]:
     """Return each finding once, as its last copy."""
-    return [*{key_of(each): each for each in findings}.values()]
+    return [*{each.number: each for each in findings}.values()]
 
 
 def joined(procedures: Iterable[Procedure]) -> Procedure:
@@ -127,7 +122,7 @@ def cause_key(finding: Finding) -> Hashable:
     """Return what the findings on failures with one cause have in common."""
     claim = finding.claim
     if not claim.failures:
-        return key_of(finding)
+        return finding.number
     return finding.rule, finding.symptom, claim.reasoning.faulty_object, *claim.chosen_clauses
 
 
@@ -157,7 +152,7 @@ def with_causes(finding: Finding, findings: Sequence[Finding]) -> list[Finding]:
     starts = started_nodes(finding.steps)
 
     def is_in_the_way(other: Finding) -> bool:
-        if key_of(other) == key_of(finding) or other.claim.over_us is not None or not other.basis.names_cause:
+        if other.number == finding.number or other.claim.over_us is not None or not other.basis.names_cause:
             return False
         if other.claim.topic not in (Topic.FAULT, Topic.MESSAGE, Topic.NETWORK):
             return False

@@ -12,7 +12,7 @@ from ha_report.placement.rehearsal.settled_cluster import SettledCluster
 from ha_report.plan.lasting_causes import is_obstacle, resources_held_by, with_same_clean_ups
 from ha_report.plan.obstacles import Removals
 from ha_report.plan.outcomes import interrupted_resources
-from ha_report.plan.procedures import cause_key, key_of
+from ha_report.plan.procedures import cause_key
 from ha_report.plan.starting_state import certain_state
 from ha_report.plan.ways import Way, WayFinder
 from ha_report.results.finding import Finding
@@ -27,14 +27,14 @@ class Restoration:
     def __init__(self, data: ClusterData, removals: Removals, findings: Sequence[Finding]) -> None:
         """`findings` are those of the answer."""
         self._data, self._removals, self._findings = data, removals, findings
-        self._keys_by_resource: dict[str, set[Hashable]] = defaultdict(set)
+        self._keys_by_resource: dict[str, set[int | None]] = defaultdict(set)
         for finding in findings:
             for name in resources_held_by(data, finding):
-                self._keys_by_resource[name].add(key_of(finding))
+                self._keys_by_resource[name].add(finding.number)
         self._state: SettledCluster | None = None
         self.steps: list[Step] = []
         self.restored: set[str] = set()  # resources
-        self.repaired: dict[Hashable, Finding] = {}
+        self.repaired: dict[int | None, Finding] = {}
 
     def restore(self, services: Sequence[ClientService]) -> None:
         """Take the ways that a rehearsal proves, and then the best that there are for the other services."""
@@ -63,9 +63,9 @@ class Restoration:
                 state = way.end
 
     def _finder(self, services: Sequence[ClientService], general: Sequence[Finding] = ()) -> WayFinder:
-        wanted = self._cause_keys(services) | set(map(key_of, general))
-        unrepaired = [each for each in self._findings if key_of(each) not in self.repaired]
-        causes = with_same_clean_ups([each for each in unrepaired if key_of(each) in wanted], unrepaired)
+        wanted = self._cause_keys(services) | {each.number for each in general}
+        unrepaired = [each for each in self._findings if each.number not in self.repaired]
+        causes = with_same_clean_ups([each for each in unrepaired if each.number in wanted], unrepaired)
         return WayFinder(self._data, self._removals, self._state, _resources_of(services), causes)
 
     def _take(self, way: Way, services: Sequence[ClientService]) -> None:
@@ -74,7 +74,7 @@ class Restoration:
             replace(step, purpose=Purpose.RESTORE, subject=subject, restores=resources) for step in way.steps
         )
         self.restored.update(resources)
-        self.repaired |= {key_of(each): each for each in way.findings}
+        self.repaired |= {each.number: each for each in way.findings}
         self._state = way.end
 
     def _displaced(self, before: SettledCluster, after: SettledCluster) -> Iterator[ClientService]:
@@ -82,17 +82,17 @@ class Restoration:
         services = dict.fromkeys(filter(None, (service_of(self._data, name) for name in stopped)))
         return (each._replace(resources=tuple(filter(before.serves, each.resources))) for each in services)
 
-    def _cause_keys(self, services: Iterable[ClientService]) -> set[Hashable]:
+    def _cause_keys(self, services: Iterable[ClientService]) -> set[int | None]:
         keys = (key for name in _resources_of(services) for key in self._keys_by_resource[name])
         return {key for key in keys if key not in self.repaired}
 
     def _obstacles_apart_from(self, services: Iterable[ClientService]) -> list[Finding]:
         keys = self._cause_keys(services)
-        return [each for each in self._findings if is_obstacle(each) and key_of(each) not in keys]
+        return [each for each in self._findings if is_obstacle(each) and each.number not in keys]
 
     def _by_shared_causes(self, services: Iterable[ClientService]) -> list[list[ClientService]]:
         """Group the services that share a cause or a spare node, and leave out those without a known cause."""
-        causes = {key_of(each): cause_key(each) for each in self._findings}
+        causes = {each.number: cause_key(each) for each in self._findings}
         groups: list[tuple[set[Hashable], list[ClientService]]] = []
         for number, service in enumerate(services):
             if own := {causes[key] for key in self._cause_keys([service])}:
