@@ -11,7 +11,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_COLLECTION, ROUNDING, STATUS_AGE
 from ha_report.history.coverage.sources import Coverage
 from ha_report.history.earlier_runs import LostResource, is_failed_monitor
-from ha_report.history.mode_switches import left_resources_running
+from ha_report.history.left_running import left_resources_running
 from ha_report.history.model import (
     ANY_NODE,
     INACTIVE_STATES,
