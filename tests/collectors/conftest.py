@@ -1,6 +1,8 @@
 """What tests of collecting share: a fake ssh, first on the path, for nodes that answer and nodes that fail; an archive unpacked."""
 
 import os
+import secrets
+import shutil
 import tempfile
 import time
 from pathlib import Path
@@ -103,7 +105,9 @@ def unpacked(tmp_path):
 @pytest.fixture
 def node():
     mask = os.umask(0o022)
-    with tempfile.TemporaryDirectory() as folder:
-        Path(folder).chmod(0o755)
-        yield OpenNode(Path(folder))
+    # Random letters could spell "pw" or "key", and the program ignores the paths in such lines.
+    folder = Path(tempfile.gettempdir(), f"node-{secrets.randbelow(10**9)}")
+    folder.mkdir()
+    yield OpenNode(folder)
+    shutil.rmtree(folder)
     os.umask(mask)
