@@ -5,15 +5,15 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import properties_of, property_source
-from ha_report.cluster.event_lookups import END_OF_TIME, events_of, timed_events_of
+from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by, timed_events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import DELETED, SETTING, Change
 from ha_report.cluster.model.core import TRUE, Source
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
-from ha_report.cluster.time_tolerances import CLOCK_SKEW
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
 from ha_report.history.changes.configuration import configuration_history
 from ha_report.history.changes.revisions import saved_configurations
-from ha_report.history.model import BanCause
+from ha_report.history.model import BanCause, NodePeriod
 from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, at, is_later, is_same_or_later, last_of, within
 
 
@@ -143,3 +143,12 @@ def was_in_maintenance(data: ClusterData, time_us: int) -> bool:
         and (span.end is None or is_same_or_later(span.end.earliest_us, time_us))
         for span in cluster_maintenance(data)
     )
+
+
+def left_resources_running(data: ClusterData, shutdown: NodePeriod) -> bool:
+    """Say whether a node's cluster ended without stopping its resources, as in maintenance mode."""
+    time_us = shutdown.begin_us
+    if time_us is None:
+        return False
+    reports = logged_by(data, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCK_SKEW, "left-running")
+    return bool(reports) or was_in_maintenance(data, time_us)

@@ -11,7 +11,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_COLLECTION, ROUNDING, STATUS_AGE
 from ha_report.history.coverage.sources import Coverage
 from ha_report.history.earlier_runs import LostResource, is_failed_monitor
-from ha_report.history.left_running import left_resources_running
+from ha_report.history.mode_switches import left_resources_running
 from ha_report.history.model import (
     ANY_NODE,
     INACTIVE_STATES,
@@ -26,6 +26,7 @@ from ha_report.history.model import (
     State,
     has_exact_begin,
 )
+from ha_report.history.nodes.daemon_deaths import is_stop_of_corosync_alone
 from ha_report.history.nodes.unmonitored_services import UnwatchedStop
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.statuses import (
@@ -137,6 +138,8 @@ class PeriodRecorder:
             is_orderly = period.state in (Membership.SHUT_DOWN, Membership.LEFT)
             if is_orderly and self._active[period.node] and left_resources_running(self._data, period):
                 state, cause = State.POSSIBLY_RUNNING, None
+            elif is_orderly and is_stop_of_corosync_alone(self._data, period):
+                state, cause = _RESOURCE_STATE_BY_NODE_STATE[Membership.LOST]
             for name in list(self._active[period.node]):
                 before = self.periods[name][period.node][-1]
                 is_exact = state != State.UNKNOWN and (period.state != Membership.STARTING or before.is_exact)

@@ -25,6 +25,7 @@ from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import DAEMONS_RECONNECT, DEATH_NOTICED, ROUNDING, STACK_START_OR_STOP
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.model import NodePeriod
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.signs_of_life import silent_since
 
@@ -103,6 +104,19 @@ def corosync_stops_under_pacemaker(data: ClusterData) -> dict[Event, list[Event]
         if lost and all(event.program == COROSYNC for event in before if event.writer == stop.writer):
             reports_by_stop[stop] = distinct_events(lost)
     return reports_by_stop
+
+
+def is_stop_of_corosync_alone(data: ClusterData, shutdown: NodePeriod) -> bool:
+    """Say whether corosync was stopped without Pacemaker or the machine, so that nothing stopped the resources."""
+    node, time_us = shutdown.node, shutdown.begin_us
+    if time_us is None:
+        return False
+    starts = logged_by(data, node, time_us - STACK_START_OR_STOP, time_us - ROUNDING, "stack-started")
+    since_us = starts[-1].time_us if starts else time_us - STACK_START_OR_STOP
+    if logged_by(data, node, since_us, time_us + DEATH_NOTICED, "machine-stopping"):
+        return False
+    stops = logged_by(data, node, since_us + 1, time_us, "stack-stopping")
+    return any(stop in corosync_stops_under_pacemaker(data) for stop in stops)
 
 
 def _is_death_logged(event: Event, deaths: list[Event]) -> bool:
