@@ -72,7 +72,7 @@ def undated_service_state(data: ClusterData) -> ServiceState:
 def _is_status_incomplete(data: ClusterData) -> bool:
     """Return whether the last status is truncated or partly unreadable, or no status shows the resources.
 
-    An excerpt may lack them, and a node that has not joined does not know their state.
+    An excerpt may lack them, a CIB may have only the configuration, and a node that has not joined does not know their state.
     """
     status = last_status(data)
     if status is None:
@@ -80,7 +80,8 @@ def _is_status_incomplete(data: ClusterData) -> bool:
             return True
     elif status.snapshot.is_cut_off or status.snapshot.unread_resources:
         return True
-    return bool(data.snapshots) and all(snapshot.lacks_resources for snapshot in data.snapshots)
+    outputs = [snapshot for snapshot in data.snapshots if snapshot.format != "cib" or snapshot.shows_state]
+    return bool(outputs) and all(snapshot.lacks_resources for snapshot in outputs)
 
 
 def _end_of_files_us(data: ClusterData) -> int | None:
