@@ -19,7 +19,12 @@ FAULTS = "missing\t/opt/weather/cache\n----------\tuid=0(root)\tgid=0(root)\t1\t
 OF_SERVICE = re.compile(
     r"(?m)^.*(?:\)\[\d+\]: |output ?\[|std(?:err|out)|node\d+ (?!pacemaker|corosync|systemd|sudo)\S+\[\d+\]: ).*\n"
 )
-REASON = re.compile(r"""exit-?reason=(?:"[^"]*"|'.*'|.*)|because '.*'|(?<=error|alled|nning|gured) \(.*\)""")
+REASON = re.compile(
+    r"""exit-?reason=(?:"[^"]*"|'.*'|.*)|because '.*'|(?<=error|alled|nning|gured) \(.*\)"""
+    r"|(?<=error'|alled'|nning'|gured') \(.*\)"  # crm_mon
+    r"|(?<=exited with status \d) \(.*\)"  # the executor
+    r"|(?<=\(error|talled|unning|igured): .*(?=\))"  # the scheduler
+)
 
 
 def rewrite(folder, names, change):
@@ -59,9 +64,8 @@ def test_without_the_words_of_the_service_no_command_changes_a_node(folder):
     for path in [*folder.rglob("*service_logs.txt"), *folder.rglob("pe-*")]:
         path.unlink()
     logs = ("journal.log", "syslog", "messages", "ha-log.txt", "pacemaker.log", "services.txt")
-    rewrite(
-        folder, (*logs, "cib.xml", "crm_mon.xml", "crm_mon.txt"), lambda text: REASON.sub("", OF_SERVICE.sub("", text))
-    )
+    statuses = ("cib.xml", "crm_mon.xml", "crm_mon.txt", "crm_mon_o.txt", "crm_mon_rn.txt", "crm_verify.txt")
+    rewrite(folder, (*logs, *statuses), lambda text: REASON.sub("", OF_SERVICE.sub("", text)))
     first = next(each for each in diagnosed(folder) if each.rule != "fenced-alive")  # that rests on the cluster's words
     changing = [step for step in commands(first) if step.effect != "reads"]
     assert [step for step in changing if not step.line.startswith(("$ crm", "$ pcs", "$ cibadmin"))] == []
