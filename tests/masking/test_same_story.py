@@ -26,7 +26,9 @@ KNOWN = listed_in("known_masking_differences.txt")
 
 def real_names(pseudonym_map):
     tables = [table for table in json.loads(pseudonym_map.read_text()).values() if isinstance(table, dict)]
-    return {pseudonym: name for table in tables for name, pseudonym in table.items()}
+    names = {pseudonym: name for table in tables for name, pseudonym in table.items()}
+    in_resource_ids = {pseudonym.replace(".", "_"): name.replace(".", "_") for pseudonym, name in names.items()}
+    return in_resource_ids | names
 
 
 def story(diagnosed, names):
