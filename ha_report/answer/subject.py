@@ -80,7 +80,7 @@ def choose_subject(
         return Choice(subject, considered=findings if chosen.lasts else (), is_chosen=True)
     if question.asked_us is None and _is_unsettled(data, state):
         present = _most_urgent(data, findings, state, data.window_us[1])
-        if present.subject.findings:
+        if present.subject.findings and not _is_mere_lapse(data, present.subject.findings[0]):
             return _most_urgent(data, findings, state, None, present.subject)
     return _most_urgent(data, findings, state, question.asked_us)
 

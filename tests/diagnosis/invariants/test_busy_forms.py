@@ -29,7 +29,7 @@ from tests.diagnosis.invariants.blemishes import DISABLED, OLD, with_blemishes
 from tests.diagnosis.invariants.differences import differences
 from tests.diagnosis.invariants.distributions import update_manifest
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES
-from tests.support.all_cases import case_parameter, turns_of_cases
+from tests.support.all_cases import case_parameter, each_case, turns_of_cases
 from tests.support.cluster_data import set_date, unpack_archives
 from tests.support.known_failures import listed_in
 from tests.support.outside import LISTED
@@ -160,6 +160,11 @@ def test_a_busy_cluster_gives_the_same_answer(case, form):
         assert found, "it holds now; take it off known_busy_differences.txt"
         pytest.xfail("a known difference")
     assert not found, "\n".join(found)
+
+
+@each_case(["field/live/node-reset"])
+def test_a_fence_device_that_works_again_does_not_displace_the_loss_of_a_node(case):
+    assert not changed_by_blemishes(case)
 
 
 def test_each_known_difference_names_a_bundle_and_a_form():
