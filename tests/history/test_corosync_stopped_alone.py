@@ -51,3 +51,14 @@ def test_a_wider_shutdown_stops_resources(read, shutdown):
 def test_the_outage_begins_between_the_stop_of_corosync_and_the_fencing(read):
     (outage,) = outages(read(STARTED, corosync_stops(), FENCED_AND_MOVED))
     assert [length_us / 1e6 for length_us in outage.length] == pytest.approx([280, 300], abs=2)
+
+
+def test_the_outage_of_a_later_power_off_belongs_to_the_same_incident(read):
+    later = (
+        "May  4 10:12:00 red systemd-logind[400]: System is powering down.\n"
+        "May  4 10:40:00 red kernel: Linux version 5.14.0 (builder@example.org) #1 SMP\n"
+        "May  4 10:41:00 red corosync[800]: [MAIN  ] Corosync Cluster Engine 3.1.7 starting up\n"
+        "May  4 10:41:08 red crmd[905]: notice: Result of start operation for web on red: 0 (ok)\n"
+    )
+    (incident,) = incidents_of(read(STARTED, corosync_stops(), later))
+    assert [outage.service for outage in incident.outages] == ["web"]

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
     TimeIndex,
     between,
     distinct_events,
@@ -107,16 +108,18 @@ def corosync_stops_under_pacemaker(data: ClusterData) -> dict[Event, list[Event]
 
 
 def is_stop_of_corosync_alone(data: ClusterData, shutdown: NodePeriod) -> bool:
-    """Say whether corosync was stopped without Pacemaker or the machine, so that nothing stopped the resources."""
+    """Say whether corosync was stopped under Pacemaker and the machine stayed up, so that resources kept running."""
     node, time_us = shutdown.node, shutdown.begin_us
     if time_us is None:
         return False
     starts = logged_by(data, node, time_us - STACK_START_OR_STOP, time_us - ROUNDING, "stack-started")
     since_us = starts[-1].time_us if starts else time_us - STACK_START_OR_STOP
-    if logged_by(data, node, since_us, time_us + DEATH_NOTICED, "machine-stopping"):
-        return False
     stops = logged_by(data, node, since_us + 1, time_us, "stack-stopping")
-    return any(stop in corosync_stops_under_pacemaker(data) for stop in stops)
+    if not any(stop in corosync_stops_under_pacemaker(data) for stop in stops):
+        return False
+    restarts = logged_by(data, node, time_us, END_OF_TIME - 1, "stack-started")
+    until_us = restarts[0].time_us if restarts else END_OF_TIME - 1
+    return not logged_by(data, node, since_us + 1, until_us, "machine-stopping", "booted")
 
 
 def _is_death_logged(event: Event, deaths: list[Event]) -> bool:

@@ -164,6 +164,7 @@ def test_a_busy_cluster_gives_the_same_answer(case, form):
 
 @each_case(["field/live/node-reset"])
 def test_a_fence_device_that_works_again_does_not_displace_the_loss_of_a_node(case):
+    assert case.report.answer.headline.finding.rule == "node-lost"
     assert not changed_by_blemishes(case)
 
 
