@@ -66,7 +66,7 @@ def subject_of(data: ClusterData, chosen: Incident | None) -> ReportSubject:
     incident = next((each for each in incidents_of(data) if each.number == answer.incident), None)
     if incident is None or not incident.begin.time_us:
         return ReportSubject(verdict, None)
-    return ReportSubject(verdict, instant(incident.span[0]).isoformat())
+    return ReportSubject(verdict, instant(incident.begin.time_us).isoformat())
 
 
 def incident_in_copy(data: ClusterData, subject: ReportSubject) -> Incident | None:
