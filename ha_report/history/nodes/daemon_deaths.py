@@ -118,9 +118,7 @@ def is_stop_of_corosync_alone(data: ClusterData, shutdown: NodePeriod) -> bool:
     if not any(stop in corosync_stops_under_pacemaker(data) for stop in stops):
         return False
     restarts = logged_by(data, node, time_us, END_OF_TIME - 1, "stack-started")
-    # Corosync can start without Pacemaker, so only a result shows that the resources are watched again.
-    results = logged_by(data, node, restarts[0].time_us, END_OF_TIME - 1, "operation-result") if restarts else []
-    until_us = results[0].time_us if results else END_OF_TIME - 1
+    until_us = restarts[0].time_us if restarts else END_OF_TIME - 1
     return not logged_by(data, node, since_us + 1, until_us, "machine-stopping", "booted")
 
 
