@@ -46,6 +46,8 @@ SYSTEM_READERS = {
     "system-recorder": "",
     "system-database-layout": "",
     "system-databases": "",
+    "system-address-look": "",
+    "system-address-tries": "",
     "system-pending": "",
     **dict.fromkeys(("system-bonds", SAR, "system-culprits", "system-jobs", "system-last-starts"), ""),
 }

@@ -17,6 +17,8 @@ from ha_report.common.translation import Phrase
 from ha_report.errors import UserError
 from ha_report.files.destination import write_private
 
+ADDRESS_LOOK_FILE = "address_look.txt"  # of `status`
+ADDRESS_TRIES_FILE = "address_tries.txt"  # of --try-addresses
 DATABASE_LAYOUT_FILE = "database_layout.txt"
 DATABASES_FILE = "databases.txt"
 PENDING_FILE = "pending.txt"
