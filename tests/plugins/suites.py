@@ -59,6 +59,15 @@ def postgresql_missing():
     return None if any(Path("/usr/lib/postgresql").glob("*/bin/initdb")) else "not found: /usr/lib/postgresql"
 
 
+def firewall_missing():
+    """The rules are loaded in a network namespace of their own."""
+    if os.geteuid():
+        return "it needs root"
+    if subprocess.run(["unshare", "--net", "true"], check=False).returncode:
+        return "this machine gives root no namespaces"
+    return programs_missing("ip", "nsenter", "nft", "iptables", "iptables-legacy")
+
+
 class Suite(NamedTuple):
     """Tests that need more than Python."""
 
@@ -74,6 +83,7 @@ SUITES = (
     Suite("cluster", "a real cluster on this machine", cluster_missing, PACKAGES),
     Suite("commands", "the cluster's own commands, on a scratch configuration", cluster_commands_missing, PACKAGES),
     Suite("postgresql", "the scripts of recipes with real servers", postgresql_missing, PACKAGES),
+    Suite("firewall", "real firewalls", firewall_missing, PACKAGES),
     Suite("browser", "the page in a real browser", lambda: programs_missing("chromium", "chromedriver"), PACKAGES),
     Suite("shellcheck", "the checks of shell files", lambda: programs_missing("shellcheck"), PACKAGES),
     Suite("shfmt", "the check of syntax for old shells", lambda: programs_missing("shfmt"), PACKAGES),
@@ -103,6 +113,7 @@ def pytest_configure(config):
     config.addinivalue_line("markers", "outside_data: is skipped in place of all tests whose outside data is absent")
     config.addinivalue_line("markers", "shfmt: runs shfmt")
     config.addinivalue_line("markers", "profiles: collects a node with another vendor's programs; needs root")
+    config.addinivalue_line("markers", "firewall: loads rules with nft and iptables; needs root")
     config.addinivalue_line("markers", "promtool: runs promtool")
     config.stash[LEFT_OUT] = Counter()
 

@@ -11,8 +11,8 @@ Direction = Literal["in", "out"]
 class PacketCondition(NamedTuple):
     """A property of a packet, and the values for which a rule applies."""
 
-    # "protocol", "family", "sender", "receiver", "sender-port", "port", "state", "interface", "icmp-type";
-    # "other" for all that is not understood
+    # "protocol", "family", "sender", "receiver", "sender-port", "port", "state", "interface", "icmp-type",
+    # "receiver-type", "tcp-flags"; "other" for all that is not understood
     field: str
     values: tuple[str, ...] = ()
     is_negated: bool = False
@@ -53,3 +53,7 @@ class PacketFilter(NamedTuple):
     ip_versions: tuple[int, ...]
     is_firewalld: bool = False
     is_from_zones: bool = False  # firewalld's own summary, which omits its policies and direct rules
+    hook: str = "input"  # where the kernel calls it: "ingress", "prerouting", "input", "output", "postrouting"
+    program: str | None = None  # that manages its table: "nft", "iptables", "ip6tables-legacy", ...
+    table: str = "filter"  # as that program names it, such as "inet filter"; of a summary, its only active zone
+    is_nat: bool = False  # it rewrites packets; the rules that do so have the verdict "unknown"

@@ -5,22 +5,24 @@ Source: nft(8), "Verdict statement".
 """
 
 from collections import defaultdict
+from fnmatch import fnmatchcase
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.model.firewall import Direction, FirewallRule, PacketCondition, PacketFilter
 from ha_report.cluster.model.probe_state import ProbeState
-from ha_report.cluster.nodes.node_network import ip_of, network_of
+from ha_report.cluster.nodes.node_network import Ip, ip_of, network_of
 
 _ANY_CLIENT = "any client"  # a sender that may be in any network, but is none of the single hosts that rules name
+STRANGER = "stranger"  # a sender in none of the networks that rules name
 MAX_FILTERS = 100  # of a node; with more, the answer is unknown
 _MAX_DEPTH = 16  # of chains that call each other; beyond it, the answer is unknown
 _MAX_PACKETS = 20  # that are tried for one address
 _UNNAMED_PORT = 0  # stands for the ports that no rule names
 _ECHO_REQUEST = {"echo-request", "any", "8", "128", "255"}
 
-_Outcomes = dict[str, FirewallRule | None]  # each verdict that a packet may get, with the last rule that gives it
+Outcomes = dict[str, FirewallRule | None]  # each verdict that a packet may get, with the last rule that gives it
 
 
 class Packet(NamedTuple):
@@ -32,6 +34,7 @@ class Packet(NamedTuple):
     sender: str | None = None
     receiver: str | None = None
     sender_port: int | None = None
+    interfaces: tuple[str, ...] = ()  # it passes one of these
 
     @property
     def ip_version(self) -> int:
@@ -46,7 +49,6 @@ class FirewallAnswer(NamedTuple):
     state: ProbeState
     blocked_by: FirewallRule | None = None  # set if broken; it has no conditions if it refuses all that is not accepted
     accepted_by: FirewallRule | None = None  # a rule, other than a policy, that accepts the packet or may do so
-    is_firewalld: bool = False
 
 
 def probe_firewall(data: ClusterData, node: str | None, packet: Packet, *, was_sent: bool = True) -> FirewallAnswer:
@@ -54,26 +56,46 @@ def probe_firewall(data: ClusterData, node: str | None, packet: Packet, *, was_s
 
     If such a packet `was_sent`, a rule whose counter is zero cannot be shown to have stopped it.
     """
-    filters = _filters_of(data, node)
-    is_firewalld = any(packet_filter.is_firewalld for packet_filter in filters)
+    filters = filters_of(data, node)
     if not filters or len(filters) > MAX_FILTERS:
         return FirewallAnswer(ProbeState.UNKNOWN)
     state, accepted_by = ProbeState.SOUND, None
-    for packet_filter in filters:
-        if packet_filter.direction != packet.direction or packet.ip_version not in packet_filter.ip_versions:
-            continue
-        outcomes = _follow_chain(packet_filter, packet_filter.first_chain, packet, {}, depth=0)
-        accepted_by = outcomes.get("accept", accepted_by)
-        if "return" in outcomes:
-            del outcomes["return"]
-            policy = packet_filter.policy
-            outcomes[policy.verdict if policy else "unknown"] = policy
+    for packet_filter in filters_for(data, node, packet):
+        outcomes = outcomes_in(packet_filter, packet)
+        if (accept := outcomes.get("accept")) and accept is not packet_filter.policy:
+            accepted_by = accept
         drop = outcomes.get("drop")
-        if drop and len(outcomes) == 1 and not (was_sent and drop.packets == 0):
-            return FirewallAnswer(ProbeState.BROKEN, blocked_by=drop, is_firewalld=is_firewalld)
+        is_sure = len(outcomes) == 1 and packet_filter.hook != "ingress"  # which sees only some interfaces
+        if drop and is_sure and not (was_sent and drop.packets == 0):
+            return FirewallAnswer(ProbeState.BROKEN, blocked_by=drop)
+        if "unknown" in outcomes and packet_filter.hook == "prerouting":
+            return FirewallAnswer(ProbeState.UNKNOWN)  # the later filters may see another packet, or none
         if set(outcomes) != {"accept"}:
             state = ProbeState.UNKNOWN
-    return FirewallAnswer(state, accepted_by=accepted_by, is_firewalld=is_firewalld)
+    return FirewallAnswer(state, accepted_by=accepted_by)
+
+
+def filters_for(data: ClusterData, node: str | None, packet: Packet) -> list[PacketFilter]:
+    """Return the filters of a node that a packet must pass, those before the routing first."""
+    passed = [
+        packet_filter
+        for packet_filter in filters_of(data, node)[:MAX_FILTERS]
+        if packet_filter.direction == packet.direction and packet.ip_version in packet_filter.ip_versions
+    ]
+    return sorted(passed, key=lambda packet_filter: packet_filter.hook not in ("ingress", "prerouting"))
+
+
+def outcomes_in(packet_filter: PacketFilter, packet: Packet) -> Outcomes:
+    """Return what one filter may do to a packet: "accept", "drop" or "unknown"."""
+    outcomes = _follow_chain(packet_filter, packet_filter.first_chain, packet, {}, depth=0)
+    if "return" in outcomes:
+        del outcomes["return"]
+        policy = packet_filter.policy
+        if policy and policy.verdict == "accept":
+            outcomes.setdefault("accept", policy)
+        else:
+            outcomes[policy.verdict if policy else "unknown"] = policy
+    return outcomes
 
 
 def rule_against_connection(data: ClusterData, node: str, host: str | None, port: int | None) -> FirewallRule | None:
@@ -121,9 +143,12 @@ def _rules_by_receiver(data: ClusterData) -> dict[str, list[FirewallRule]]:
 
 
 @per_cluster
-def _filters_of(data: ClusterData, node: str | None) -> list[PacketFilter]:
+def filters_of(data: ClusterData, node: str | None) -> list[PacketFilter]:
     """Return a node's filters. firewalld's zones count only if the rules that it made of them are incomplete."""
     filters = [row for owner, facts in machine_facts(data) if owner == node for row in facts.packet_filters]
+    cut_off = {entry.path for entry in data.inputs if not entry.is_whole}
+    if any(row.policy and row.policy.source.file in cut_off for row in filters):
+        return []
     in_kernel = [row for row in filters if not row.is_from_zones]
     if any(row.is_firewalld and _is_whole(row) for row in in_kernel[:MAX_FILTERS]):
         return in_kernel
@@ -136,19 +161,19 @@ def _is_whole(packet_filter: PacketFilter) -> bool:
 
 
 def _follow_chain(
-    packet_filter: PacketFilter, chain: str, packet: Packet, followed: dict[str, _Outcomes], depth: int
-) -> _Outcomes:
+    packet_filter: PacketFilter, chain: str, packet: Packet, followed: dict[str, Outcomes], depth: int
+) -> Outcomes:
     if chain in followed:
         return dict(followed[chain])
     if chain not in packet_filter.chains or depth > _MAX_DEPTH:
         return {"unknown": None}
     followed[chain] = {"unknown": None}  # for a chain that calls itself
-    outcomes: _Outcomes = {}
+    outcomes: Outcomes = {}
     for rule in packet_filter.chains[chain]:
         applies = rule_applies(rule, packet)
         if applies is False:
             continue
-        results: _Outcomes = {rule.verdict: rule}
+        results: Outcomes = {rule.verdict: rule}
         if rule.target:
             results = _follow_chain(packet_filter, rule.target, packet, followed, depth + 1)
         comes_back = rule.verdict == "jump" and "return" in results
@@ -186,7 +211,13 @@ def _has_value(packet: Packet, condition: PacketCondition) -> bool | None:
     if field == "interface" and values == ("lo",):
         ip = ip_of(packet.receiver)
         return ip is not None and ip.is_loopback
+    if field == "interface":
+        return _is_among_interfaces(packet.interfaces, values)
+    if field == "tcp-flags":
+        return True if values == ("syn",) and packet.port else None
     names = {"family": {f"ipv{packet.ip_version}"}, "state": {"new"}, "icmp-type": _ECHO_REQUEST}
+    if packet.direction == "in":
+        names["receiver-type"] = {"local"}
     if packet.protocol:
         names["protocol"] = {packet.protocol, "all"}
     if field in names:
@@ -194,17 +225,30 @@ def _has_value(packet: Packet, condition: PacketCondition) -> bool | None:
     return None
 
 
+def _is_among_interfaces(interfaces: tuple[str, ...], values: tuple[str, ...]) -> bool | None:
+    patterns = [value.replace("+", "*") for value in values]
+    answers = {any(fnmatchcase(name.lower(), pattern) for pattern in patterns) for name in interfaces}
+    return answers.pop() if len(answers) == 1 else None
+
+
 def _is_in_networks(address: str | None, values: tuple[str, ...]) -> bool | None:
-    networks = []
-    for value in values:
-        base, _, prefix = value.partition("/")
-        address_bits = 128 if ":" in base else 32
-        network = network_of(base, prefix or address_bits)
-        if network is None:
-            return None
-        networks.append(network)
+    ranges = [bounds for value in values if (bounds := address_range(value))]
+    if len(ranges) < len(values):
+        return None
     if ip := ip_of(address):
-        return any(ip in network for network in networks)
-    if address == _ANY_CLIENT and all(network.num_addresses == 1 for network in networks):
+        return any(first.version == ip.version and int(first) <= int(ip) <= int(last) for first, last in ranges)
+    if any(int(last) - int(first) + 1 == 2**first.max_prefixlen for first, last in ranges):
+        return True
+    if address == STRANGER or (address == _ANY_CLIENT and all(first == last for first, last in ranges)):
         return False
     return None
+
+
+def address_range(value: str) -> tuple[Ip, Ip] | None:
+    """Return the first and the last address of a host, a network or a range in a rule."""
+    if "-" in value:
+        first, last = map(ip_of, value.split("-", 1))
+        return (first, last) if first and last else None
+    base, _, prefix = value.partition("/")
+    network = network_of(base, prefix or (128 if ":" in base else 32))
+    return (network.network_address, network.broadcast_address) if network else None

@@ -3,7 +3,7 @@
 Sources: nft(8), iptables(8), iptables-extensions(8).
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.firewall import FirewallRule, PacketCondition
@@ -21,15 +21,23 @@ _NFT_FIELDS = {
     "nfproto": "family",
     "state": "state",
     "type": "icmp-type",
+    "flags": "tcp-flags",
+    "daddr type": "receiver-type",
 }
 _NFT_CONDITION = lazy_compile(
-    r"(?<!\S)(?:(?P<header>ip6?|tcp|udp|sctp|th|icmp|icmpv6|meta|ct) (?P<key>\w+)|[io]if(?:name)?)"
+    r"(?<!\S)(?:(?P<header>ip6?|tcp|udp|sctp|th|icmp|icmpv6|meta|ct|fib) (?P<key>daddr type|\w+)|[io]if(?:name)?)"
     r" (?P<negation>!= )?(?P<values>\{[^{}]*\}|\S+)"
 )
 _NFT_VERDICT = lazy_compile(
-    r'(?<!\S)(?:(?P<verdict>accept|drop|return)|(?P<reject>reject\b.*|xt target "?REJECT"?)'
-    r"|(?P<call>jump|goto) (?P<target>\S+)|(?:queue|vmap)\b.*)$"
+    r'(?<!\S)(?:(?P<verdict>accept|drop|return)|(?P<reject>reject\b.*|(?:xt target "?|# xt_)REJECT"?)'
+    r"|(?P<call>jump|goto) (?P<target>\S+)|(?:queue|vmap|dnat (?:ip6? )?to|redirect|tproxy|notrack|synproxy)\b.*"
+    r'|(?:xt target "?|# xt_)(?!LOG|NFLOG|MARK|CONNMARK|TCPMSS)[A-Z]+"?)$'
 )
+# The ways in which nft has printed `--syn` of iptables.
+_NFT_SYN = lazy_compile(
+    r"tcp flags (?:(!= )?syn / fin,syn,rst,ack|& \(fin ?\| ?syn ?\| ?rst ?\| ?ack\) (?:== |(!= ))syn)(?!\S)"
+)
+_NFT_SET_NAME = lazy_compile(r"(?<= )@(\S+)")
 _NFT_VERDICT_MAP = lazy_compile(r" vmap \{([^{}]*)\}$")
 _NFT_NO_CONDITION = lazy_compile(r'\bcounter\b|\blog\b(?: prefix "[^"]*"| (?:level|flags|group) \w+)*')
 _NFT_OPERATOR = lazy_compile(r" [.&|<>!/]=? ")
@@ -47,19 +55,31 @@ _IPTABLES_FIELDS = {
     "--ctstate": "state",
     "--icmp-type": "icmp-type",
     "--icmpv6-type": "icmp-type",
+    "--src-range": "sender",
+    "--dst-range": "receiver",
+    "--dst-type": "receiver-type",
+    "--tcp-flags FIN,SYN,RST,ACK": "tcp-flags",
 }
 _IPTABLES_CONDITION = lazy_compile(rf"(?<!\S)(! )?({'|'.join(_IPTABLES_FIELDS)}) (!?)(\S+)")
-_IPTABLES_NO_CONDITION = lazy_compile(r"^-A \S+|-m (?:tcp|udp|sctp|icmp6?|multiport|state|conntrack)\b")
+_IPTABLES_NO_CONDITION = lazy_compile(
+    r"^-A \S+|-m (?:tcp|udp|sctp|icmp6?|multiport|state|conntrack|iprange|addrtype)\b"
+)
 _IPTABLES_TARGET = lazy_compile(r" -([jg]) (\S+)")
 _IPTABLES_VERDICTS = {"ACCEPT": "accept", "DROP": "drop", "REJECT": "drop", "RETURN": "return"}
-_TARGETS_WITHOUT_VERDICT = ("LOG", "NFLOG", "AUDIT", "TRACE", "MARK", "CONNMARK", "CT", "NOTRACK", "TCPMSS", "DSCP")
+_TARGETS_THAT_DIVERT = ("DNAT", "REDIRECT", "TPROXY", "NOTRACK", "CT")
+_TARGETS_WITHOUT_VERDICT = ("LOG", "NFLOG", "AUDIT", "TRACE", "MARK", "CONNMARK", "TCPMSS", "DSCP")
 
 
-def nft_rules(text: str, source: Source) -> Iterator[FirewallRule]:
-    """Yield the rule of a line if it has a verdict, or one rule for each entry of its verdict map."""
-    statements = [text]
-    if verdict_map := _NFT_VERDICT_MAP.search(text):
-        key = text[: verdict_map.start()]
+def nft_rules(text: str, source: Source, sets: Mapping[str, str]) -> Iterator[FirewallRule]:
+    """Yield the rule of a line if it has a verdict, or one rule for each entry of its verdict map.
+
+    `sets` has the elements of the table's named sets and maps, in braces.
+    """
+    expanded = _NFT_SET_NAME.sub(lambda name: sets.get(name[1], name[0]), text)
+    expanded = _NFT_SYN.sub(r"tcp flags \1\2syn", expanded)
+    statements = [expanded]
+    if verdict_map := _NFT_VERDICT_MAP.search(expanded):
+        key = expanded[: verdict_map.start()]
         statements = [f"{key} {entry.strip().replace(' : ', ' ')}" for entry in verdict_map[1].split(",")]
     for statement in statements:
         words = _NFT_NO_CONDITION.sub("", statement).strip()
@@ -83,6 +103,8 @@ def _nft_conditions(text: str) -> Iterator[PacketCondition]:
             field = "interface"
         elif match[0] == "ct status dnat":
             field = "state"
+        elif header == "fib" and key != "daddr type":
+            field = "other"
         else:
             field = _NFT_FIELDS.get(key, "other")
         yield _condition(field, match["values"], is_negated=bool(match["negation"]))
@@ -93,7 +115,7 @@ def _nft_conditions(text: str) -> Iterator[PacketCondition]:
 def iptables_rules(text: str, source: Source) -> Iterator[FirewallRule]:
     """Yield the rule of a line of `iptables-save` if it has a verdict."""
     end = _IPTABLES_TARGET.search(text)
-    if end is None or end[2] in _TARGETS_WITHOUT_VERDICT:
+    if end is None or end[2] in _TARGETS_WITHOUT_VERDICT or (end[2] == "CT" and "--notrack" not in text):
         return
     options = _IPTABLES_NO_CONDITION.sub("", text[: end.start()])
     conditions = [
@@ -104,6 +126,8 @@ def iptables_rules(text: str, source: Source) -> Iterator[FirewallRule]:
         conditions.append(PacketCondition("other"))
     if end[2] in _IPTABLES_VERDICTS:
         yield FirewallRule(text, tuple(conditions), _IPTABLES_VERDICTS[end[2]], source)
+    elif end[2] in _TARGETS_THAT_DIVERT:
+        yield FirewallRule(text, tuple(conditions), "unknown", source)
     else:
         action = "goto" if end[1] == "g" else "jump"
         yield FirewallRule(text, tuple(conditions), action, source, end[2])

@@ -12,7 +12,7 @@ _ALL_PORTS = range(1 << 16)
 
 def with_summaries(filters: Sequence[PacketFilter]) -> MachineFacts:
     """Return the facts of a file with these filters."""
-    summarized = filters[:MAX_FILTERS]
+    summarized = [each for each in filters[:MAX_FILTERS] if not each.is_nat and each.hook != "ingress"]
     rules = _listed_rules(summarized)
     return MachineFacts(
         packet_filters=tuple(filters),

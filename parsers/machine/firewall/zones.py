@@ -34,15 +34,16 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
     """Return a filter that refuses what no active zone accepts."""
     rules: list[FirewallRule] = []
     policies = []
-    is_active = False
+    is_active, name, active_names = False, "", []
     for number, line in enumerate(lines, start=1):
         text, source = line.strip(), Source(file, number)
         if zone := _ZONE.fullmatch(line.rstrip()):
-            is_active = zone[1] is not None
+            is_active, name = zone[1] is not None, text.split()[0]
         elif is_active:
             rules += [FirewallRule(text, conditions, "accept", source) for conditions in _openings(text)]
             if text.startswith("services:"):
                 policies.append(FirewallRule(text, (), "drop", source))
+                active_names.append(name)
     if not policies:
         return MachineFacts()
     if len(policies) > 1 or any(line.lstrip().startswith("rule ") for line in lines):
@@ -56,6 +57,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
         ip_versions=(4, 6),
         is_firewalld=True,
         is_from_zones=True,
+        table=active_names[0] if len(active_names) == 1 else "",
     )
     return with_summaries([zones])
 

@@ -10,7 +10,7 @@ from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.nodes.firewall import Packet, probe_firewall
+from ha_report.cluster.nodes.firewall import Packet, filters_of, probe_firewall
 from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
 from ha_report.common.numerals import whole_number
 from ha_report.common.phrases import listed
@@ -148,7 +148,7 @@ def _firewall_findings(data: ClusterData, owner: str | None, facts: StackFacts |
     """
     answers = {packet: probe_firewall(data, owner, packet) for packet in _corosync_packets(owner, facts)}
     blocked = {packet: answer.blocked_by for packet, answer in answers.items() if answer.blocked_by}
-    is_firewalld = any(answer.is_firewalld for answer in answers.values())
+    is_firewalld = any(each.is_firewalld for each in filters_of(data, owner))
     node = owner or Phrase("the node")
     if proof := sorted({rule.source for rule in blocked.values() if rule.conditions}):
         title = Phrase("A firewall rule on {node} blocks corosync traffic", node=node)
