@@ -7,7 +7,6 @@ from benchmarks.field import causes, forms, texts
 from benchmarks.field.__main__ import main
 from benchmarks.field.cases import Output, Program
 from ha_report import demo
-from tests.support.known_failures import KNOWN_MISSES, check_verdict
 
 REPORT = {
     "findings": [
@@ -61,15 +60,6 @@ def test_a_form_must_give_its_finding(expected, result):
 def test_silence_is_never_right():
     assert causes.judge(causes.Label("Nothing failed", quiet=True), None).result == "missed"
     assert texts.judge("run show\nnever down", lambda _words: Output("", "", 0)).result == "missed"
-
-
-def test_a_known_miss_is_an_expected_failure_only_while_its_result_stays(monkeypatch):
-    monkeypatch.setitem(KNOWN_MISSES, "case", "missed")
-    with pytest.raises(pytest.xfail.Exception):
-        check_verdict("case", ("missed", ""))
-    for result in ("right", "wrong"):
-        with pytest.raises(AssertionError):
-            check_verdict("case", (result, ""))
 
 
 def test_the_command_prints_the_totals_of_each_folder():

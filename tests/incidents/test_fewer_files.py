@@ -10,22 +10,21 @@ from tests.incidents.agreement import disagreement, is_vague, listing_of, rotati
 from tests.incidents.bundle_forms import COMPLETE_FORMS, SKEW_S, forms_of
 from tests.support.all_cases import FIELD, sampled_cases
 from tests.support.cluster_data import data_of, unpack_archives
-from tests.support.known_failures import listed_in
+from tests.support.exceptions import excepted_cases, hold_to_list
 from tests.support.outside import LISTED
 
 BUNDLES = [name for name, folder in FIELD.items() if (folder / "bundle.tar.xz").exists()]
-KNOWN = [line.split() for line in listed_in("known_disagreements.txt")]
 
 
 def faults_of_forms(whole, bundle, scratch):
-    """Yield each form that disagrees or is vague, with the reason."""
+    """Yield each form that disagrees, or that loses the incidents or their upper bound."""
     for name, folder in forms_of(bundle, rotation_s(whole), scratch):
         with data_of(folder, timezone.utc) as data:
             form = listing_of(data)
         if reason := disagreement(whole, form, SKEW_S if name == "skewed" else 0):
-            yield (name, "disagrees"), reason
+            yield f"{name} disagrees: {reason}"
         elif name in COMPLETE_FORMS and is_vague(whole, form):
-            yield (name, "vague"), "it loses the incidents, or their upper bound"
+            yield f"{name} is vague"
 
 
 @pytest.mark.long
@@ -34,9 +33,9 @@ def test_no_form_of_a_bundle_contradicts_the_whole(case):
     with case.copy() as folder, TemporaryDirectory() as scratch:  # tmp_path would keep all forms of every bundle
         unpack_archives(folder)
         [bundle] = (folder / "bundle").iterdir()
-        faults = dict(faults_of_forms(listing_of(case.data), bundle, Path(scratch)))
-    assert faults.keys() == {(form, fault) for name, form, fault in KNOWN if name == case.name}, faults
+        faults = list(faults_of_forms(listing_of(case.data), bundle, Path(scratch)))
+    hold_to_list("fewer-files", case.name, faults)
 
 
-def test_each_known_disagreement_names_a_bundle():
-    assert {name for name, _form, _fault in KNOWN} <= {*BUNDLES, *LISTED}
+def test_each_exception_names_a_bundle():
+    assert excepted_cases("fewer-files") <= {*BUNDLES, *LISTED}

@@ -1,6 +1,5 @@
 """Given all bundles of a series, each incident keeps the cause that its own bundle gave, and none is invented."""
 
-import re
 from functools import cache
 from typing import NamedTuple
 
@@ -16,6 +15,7 @@ from ha_report.incidents.course import course_of
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Basis, Topic
+from tests.support.exceptions import hold_to_list
 from tests.support.paths import SHARED
 
 pytestmark = [pytest.mark.field, pytest.mark.cases, pytest.mark.long]
@@ -31,13 +31,6 @@ WHOLE = [
     "standbys 01 02 03 04 06 08",
     "busy 01 02 04 09 08 05",
 ]
-KNOWN = {
-    "third-night": [
-        "^no longer held back .*svc_docs",  # the same stop by hand, as the first monitor after the maintenance found it
-        "operation-waits",  # once the start has succeeded, the lock is told as a part of the crash before it
-        "fencing-unconfigured",  # the same disabled device, by the rule on failed fencings
-    ],
-}
 
 
 class Cause(NamedTuple):
@@ -149,9 +142,7 @@ def test_each_incident_keeps_the_cause_that_its_own_bundle_gave(name):
     series, *numbers = name.split()
     views = [view_of(series, number) for number in numbers]
     found = list(differences(views, view_of(series, *reversed(numbers))))
-    known = KNOWN.get(series, []) if name in WHOLE else []
-    assert len(found) == len(known), "\n".join(found)
-    assert all(map(re.search, known, found)), "\n".join(found)
+    hold_to_list("together", series if name in WHOLE else name, found)
 
 
 def test_the_lock_that_held_up_a_recovery_is_still_told_afterwards():

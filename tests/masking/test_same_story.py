@@ -14,7 +14,8 @@ from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.service_state import service_state
 from tests.commands.sharing import run
 from tests.support.all_cases import FOLDERS, STAGED, each_case, sampled_cases, zone_of
-from tests.support.known_failures import listed_in, marks_for
+from tests.support.exceptions import excepted_cases, hold_to_list
+from tests.support.outside import LISTED
 
 BUNDLES = [
     name
@@ -24,7 +25,6 @@ BUNDLES = [
 # Its weight rests on two addresses that differ in one digit, which their pseudonyms do only by chance.
 LESS_CERTAIN = "address-outside-network"
 CUT_IN_CI = "database_night/05-planned-switchover"
-KNOWN = listed_in("known_masking_differences.txt")
 
 
 def real_names(pseudonym_map):
@@ -75,14 +75,13 @@ def shared_story(case, *options):
 
 @pytest.mark.long
 @sampled_cases(BUNDLES)
-def test_the_archive_tells_the_story_of_its_source(case, request):
-    for mark in marks_for(case.name, KNOWN):
-        request.applymarker(mark)
+def test_the_archive_tells_the_story_of_its_source(case):
     after = shared_story(case)
     assert (after is None) == (case.data is None)
     if after is not None:
         before = story(case, {})
-        assert before == after, f"lost: {[*before - after]}\nnew: {[*after - before]}"
+        lost, new = [f"lost: {row}" for row in before - after], [f"new: {row}" for row in after - before]
+        hold_to_list("share", case.name, lost + new)
 
 
 def claims_of(rows):
@@ -103,5 +102,5 @@ def test_the_archive_of_one_incident_keeps_the_state_and_invents_nothing(case):
         assert {row for row in before - after if row[0] in ("counts", "placed", "down")} == set()
 
 
-def test_each_known_difference_names_a_bundle():
-    assert {*BUNDLES, *listed_in("outside_cases.txt")} >= KNOWN
+def test_each_exception_names_a_bundle():
+    assert excepted_cases("share") <= {*BUNDLES, *LISTED}

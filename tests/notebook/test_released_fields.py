@@ -10,8 +10,7 @@ from ha_report.incident import incident
 from ha_report.incident.changes import model
 from ha_report.incident.model import configuration, core, node_system
 from ha_report.incident.results import finding
-from tests.support.known_failures import listed_in
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, listed_in
 
 pytestmark = pytest.mark.bulk
 

@@ -14,11 +14,10 @@ from ha_report.results.step import Purpose, commands_in
 from ha_report.views.build_summary import build_summary
 from tests.support.all_cases import FIELD, STAGED, each_case, sampled_cases
 from tests.support.cluster_data import unpack_archives
-from tests.support.known_failures import listed_in, marks_for
+from tests.support.exceptions import hold_to_list
 from tests.support.timed_logs import logs
 
 BUNDLES = [name for name, folder in (FIELD | STAGED).items() if any(folder.glob("*.tar.*"))]
-KNOWN = listed_in("known_harm_without_cibs.txt")
 FIX_OR_STANDBY = "field/live/listen-name-gone"
 
 
@@ -72,11 +71,9 @@ def gained_harm(case, plan):
 
 @pytest.mark.long
 @sampled_cases(BUNDLES, always=[FIX_OR_STANDBY, "field/services/order-missing"])
-def test_without_its_cibs_a_plan_gains_no_command_that_interrupts_or_destroys(case, request):
-    for mark in marks_for(case.name, KNOWN):
-        request.applymarker(mark)
+def test_without_its_cibs_a_plan_gains_no_command_that_interrupts_or_destroys(case):
     if case.data and case.data.cibs:
-        assert [*gained_harm(case, plan_without(case, "*cib*", "pe-*"))] == []
+        hold_to_list("no-cibs", case.name, gained_harm(case, plan_without(case, "*cib*", "pe-*")))
 
 
 @each_case([FIX_OR_STANDBY])

@@ -8,18 +8,17 @@ from pathlib import Path
 import pytest
 
 from tests.plan.layouts.servers import environment_with
-from tests.support.known_failures import listed_in, marks_for
+from tests.support.exceptions import excepted_cases, hold_to_list
 from tests.support.outside import in_current_words
 from tests.support.paths import SHARED
 
 SCRIPTS = {script.parent.name: script for script in sorted(SHARED.glob("field/faults/*/run.sh"))}
-KNOWN = listed_in("known_faults.txt")
 SERVERS = {"mariadb-copy-uses-old-logs": "mariadb"}  # that a script needs, and this machine need not have
 pytestmark = [pytest.mark.field, pytest.mark.sweeps]
 
 
 @pytest.mark.commands
-@pytest.mark.parametrize("name", [pytest.param(name, marks=marks_for(name, KNOWN)) for name in SCRIPTS])
+@pytest.mark.parametrize("name", SCRIPTS)
 def test_the_fault_is_gone(name, tmp_path):
     environment = os.environ | {"HA": str(Path(sys.executable).with_name("ha-report"))}
     if name in SERVERS:
@@ -35,8 +34,8 @@ def test_the_fault_is_gone(name, tmp_path):
     )
     if done.returncode not in (0, 1):  # never a known failure
         pytest.fail(f"the script could not check anything (status {done.returncode}):\n{done.stdout}{done.stderr}")
-    assert done.returncode == 0, done.stdout + done.stderr
+    hold_to_list("fault", f"field/faults/{name}", [f"exists: {done.stdout}{done.stderr}"] if done.returncode else [])
 
 
-def test_each_known_fault_has_a_script():
-    assert SCRIPTS.keys() >= KNOWN
+def test_each_exception_names_a_script():
+    assert excepted_cases("fault") <= {f"field/faults/{name}" for name in SCRIPTS}

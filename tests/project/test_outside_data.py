@@ -3,7 +3,6 @@
 import pytest
 
 from benchmarks.field.cases import INCLUDED, cases_in
-from tests.support.known_failures import KNOWN_MISSES
 from tests.support.outside import LISTED
 from tests.support.paths import SHARED
 
@@ -17,7 +16,3 @@ def test_the_outside_data_has_all_listed_cases():
 
 def test_no_case_of_the_project_is_listed_as_an_outside_one():
     assert OWN.intersection(LISTED) == set()
-
-
-def test_each_known_miss_names_a_case():
-    assert {f"field/{name.removeprefix('text:')}" for name in KNOWN_MISSES} <= OWN.union(LISTED)

@@ -11,10 +11,9 @@ from benchmarks.proofread.wording import wording_flaws
 from ha_report.common.times import MINUTE
 from ha_report.history.time_bounds import Bounds
 from tests.support.all_cases import each_case, staged
-from tests.support.known_failures import listed_in
+from tests.support.exceptions import hold_to_list
 
 BUNDLES = [f"field/{name}" for name, case in cases_in(INCLUDED).items() if any(case.glob("in/bundle.tar.*"))]
-KNOWN = listed_in("known_flaws.txt")
 SCREEN = """\
 Down now: web, since 10:00:00
 2 of 3 resources running, as of 2026-05-04 10:05:00 UTC
@@ -29,8 +28,7 @@ The port of web is in use on both nodes
 @each_case(BUNDLES)
 def test_a_report_has_no_flaw_but_those_that_are_known(case):
     flaws = flaws_of(case.data, case.report)
-    assert {kind: text for kind, text in flaws.items() if f"{case.name} {kind}" not in KNOWN} == {}
-    assert [entry for entry in KNOWN if entry.split()[0] == case.name and entry.split()[1] not in flaws] == []
+    hold_to_list("proofreading", case.name, [f"{kind}: {text}" for kind, text in flaws.items()])
 
 
 @pytest.mark.parametrize(

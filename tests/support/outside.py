@@ -2,8 +2,7 @@
 
 import re
 
-from tests.support.known_failures import listed_in
-from tests.support.paths import SHARED
+from tests.support.paths import SHARED, listed_in
 
 LISTED = sorted(listed_in("outside_cases.txt"))
 _REWORDED = {"over by": "resolved by", "in the program's words": "unconfirmed"}

@@ -1,4 +1,4 @@
-"""The report on each labelled case matches its `expect.json`.  tests/data/known_misses.txt lists the exceptions."""
+"""The report on each labelled case matches its `expect.json`."""
 
 import json
 from datetime import timezone
@@ -15,7 +15,7 @@ from ha_report.reading.read_sources import read_cluster_data
 from ha_report.views.build_report import build_report
 from reports.exports import report_json
 from tests.support.all_cases import FIELD, Diagnosed, each_case, label_of
-from tests.support.known_failures import check_verdict
+from tests.support.exceptions import hold_verdict_to_list
 
 LABELLED = [name for name, folder in FIELD.items() if folder.with_name("expect.json").exists()]
 
@@ -62,4 +62,4 @@ def test_a_case_is_right_unless_it_is_a_known_miss(case):
             "a service is down, and the answer omits the known cause"
         )
         assert explains_state(case.data, case.report), "the first finding does not explain the first state line"
-    check_verdict(case.name.removeprefix("field/"), judge(Label(**label_of(case.name)), report_data(case)))
+    hold_verdict_to_list("label", case.name, judge(Label(**label_of(case.name)), report_data(case)))

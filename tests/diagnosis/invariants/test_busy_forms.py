@@ -1,7 +1,4 @@
-"""A bundle from the labs gives the same answer with the noise and the old blemishes of a cluster in production.
-
-tests/data/known_busy_differences.txt lists and explains the exceptions.
-"""
+"""A bundle from the labs gives the same answer with the noise and the old blemishes of a cluster in production."""
 
 import re
 from collections import defaultdict
@@ -31,11 +28,10 @@ from tests.diagnosis.invariants.distributions import update_manifest
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES
 from tests.support.all_cases import case_parameter, each_case, turns_of_cases
 from tests.support.cluster_data import set_date, unpack_archives
-from tests.support.known_failures import listed_in
+from tests.support.exceptions import excepted_cases, hold_to_list
 from tests.support.outside import LISTED
 from tests.support.sample import checksum
 
-KNOWN = listed_in("known_busy_differences.txt")
 TURNS = 4  # a sample has each form of a quarter of its bundles
 SILENT = (FactKind.ABSENT, FactKind.STALLED, FactKind.HUNG)
 COVERED = re.compile(r"(?<= cover )[\d :-]+")  # the noise begins before the logs
@@ -155,11 +151,7 @@ def parameters():
 @pytest.mark.long
 @pytest.mark.parametrize(("case", "form"), [*parameters()], indirect=["case"])
 def test_a_busy_cluster_gives_the_same_answer(case, form):
-    found = FORMS[form](case)
-    if f"{case.name} {form}" in KNOWN:
-        assert found, "it holds now; take it off known_busy_differences.txt"
-        pytest.xfail("a known difference")
-    assert not found, "\n".join(found)
+    hold_to_list(form, case.name, FORMS[form](case))
 
 
 @each_case(["field/live/node-reset"])
@@ -168,5 +160,5 @@ def test_a_fence_device_that_works_again_does_not_displace_the_loss_of_a_node(ca
     assert not changed_by_blemishes(case)
 
 
-def test_each_known_difference_names_a_bundle_and_a_form():
-    assert set(KNOWN) <= {f"{name} {form}" for name in (*LAB_BUNDLES, *LISTED) for form in FORMS}
+def test_each_exception_names_a_bundle():
+    assert excepted_cases(*FORMS) <= {*LAB_BUNDLES, *LISTED}

@@ -1,7 +1,4 @@
-"""A bundle from the labs gives the same conclusions, or less exact ones, as RHEL and SLES would have written it.
-
-tests/data/known_distribution_differences.txt lists and explains the exceptions.
-"""
+"""A bundle from the labs gives the same conclusions, or less exact ones, as RHEL and SLES would have written it."""
 
 import re
 from datetime import timedelta
@@ -17,11 +14,10 @@ from tests.diagnosis.invariants.redaction import LAB_BUNDLES
 from tests.incidents.agreement import SLACK_S, disagreement, is_vague, listing_of
 from tests.support.all_cases import Diagnosed, case_parameter, turns_of_cases
 from tests.support.cluster_data import data_of, set_date, unpack_archives
-from tests.support.known_failures import listed_in
+from tests.support.exceptions import excepted_cases, hold_to_list
 from tests.support.outside import LISTED
 from tests.support.sample import checksum
 
-KNOWN = listed_in("known_distribution_differences.txt")
 # The abbreviation of the first is ambiguous, and its offset is no whole hour.
 ZONES = ZoneInfo("Asia/Kolkata"), ZoneInfo("America/Los_Angeles")
 # A finding's time can be the lower bound of an outage, which may widen.  The bounds are compared with the incidents.
@@ -107,16 +103,11 @@ def test_another_distribution_gives_the_same_conclusions(case, distribution, zon
         set_date(folder)
         with data_of(folder) as data:
             found = list(differences(case, Diagnosed(folder, data)))
-    if f"{case.name} {distribution}" in KNOWN:
-        assert found, "it holds now; take it off known_distribution_differences.txt"
-        pytest.xfail("a known difference")
-    assert not found, "\n".join(found)
+    hold_to_list(distribution, case.name, found)
 
 
-def test_each_known_difference_names_a_bundle_and_a_distribution():
-    names, distributions = zip(*map(str.split, KNOWN), strict=True)
-    assert set(names) <= {*LAB_BUNDLES, *LISTED}
-    assert set(distributions) <= DISTRIBUTIONS.keys()
+def test_each_exception_names_a_bundle():
+    assert excepted_cases(*DISTRIBUTIONS) <= {*LAB_BUNDLES, *LISTED}
 
 
 def test_a_line_gets_the_wording_and_the_zone_of_another_system():

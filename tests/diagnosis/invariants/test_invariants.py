@@ -1,4 +1,4 @@
-"""What must hold for every case, whatever its cause.  tests/data/known_violations.txt lists and explains the exceptions."""
+"""What must hold for every case, whatever its cause."""
 
 from collections.abc import Callable
 from functools import partial
@@ -26,13 +26,12 @@ from tests.diagnosis.invariants.redaction import LAB_BUNDLES, changed_by_redacti
 from tests.diagnosis.invariants.unrelated_lines import changed_by_padding
 from tests.support.all_cases import FIELD, LAB, OWN, each_case, sampled_cases
 from tests.support.cluster_data import diagnosed
-from tests.support.known_failures import listed_in
+from tests.support.exceptions import excepted_cases, hold_all_to_list, hold_to_list
 from tests.support.outside import LISTED
 
 pytestmark = pytest.mark.bulk
 
 NAMES = [*OWN, *FIELD, *(name for name in LAB if name.startswith("lab/captures/"))]
-KNOWN = listed_in("known_violations.txt")
 REPLICA_REBUILDS = ["field/incidents/mariadb-replica-1236", "field/incidents/pgsql-timeline-forked"]
 OWN_PLANS = [f"rules/{rule}/positive" for rule in ("drbd-disconnected", "hana-replication", "replica-out-of-sync")]
 LARGEST = 300_000  # bytes of a small case
@@ -66,29 +65,19 @@ INVARIANTS = {
     **{padding: Invariant(partial(changed_by_padding, padding), is_small) for padding in PADDINGS},
 }
 AS_STORED = {"agree", "quotes"}  # the others diagnose the case again, which is costly
+EXCEPTED = excepted_cases("read", *INVARIANTS)
 
 
-def surprises(name, case):
-    """Return the violations of an invariant that are not listed as known, or that a listed case has none."""
-    invariant, key = INVARIANTS[name], f"{name} {case.name}"
-    violations = list(invariant.violations(case)) if invariant.applies_to(case) else []
-    if key in KNOWN:
-        return [] if violations else [f"{key} => holds now; take it off known_violations.txt"]
-    return [f"{key} => {violation}" for violation in violations]
+def violations(invariant, case):
+    return list(invariant.violations(case)) if invariant.applies_to(case) else []
 
 
 def check(case, invariants, config):
-    if f"read {case.name}" in KNOWN:
-        assert case.data is None, "it can be read now; take it off known_violations.txt"
-        pytest.xfail("nothing in it can be read")
-    assert case.data, "nothing in it can be read"
+    hold_to_list("read", case.name, [] if case.data else ["nothing in it can be read"])
     asked = config.getoption("invariant") or INVARIANTS
     assert set(asked) <= set(INVARIANTS), "no such invariant"
-    names = [name for name in asked if name in invariants]
-    if lines := [line for name in names for line in surprises(name, case)]:
-        pytest.fail("\n".join(lines), pytrace=False)
-    if known := [name for name in names if f"{name} {case.name}" in KNOWN]:
-        pytest.xfail(f"known violations: {', '.join(known)}")
+    if case.data:
+        hold_all_to_list(case.name, {name: violations(INVARIANTS[name], case) for name in asked if name in invariants})
 
 
 @pytest.mark.long
@@ -98,7 +87,7 @@ def test_the_invariants_hold_for_a_case_as_it_is_stored(case, pytestconfig):
 
 
 @pytest.mark.long
-@sampled_cases(NAMES, always=[line.partition(" ")[2] for line in KNOWN])
+@sampled_cases(NAMES, always=EXCEPTED)
 def test_the_invariants_hold_when_a_case_is_changed(case, pytestconfig):
     check(case, INVARIANTS.keys() - AS_STORED, pytestconfig)
 
@@ -117,10 +106,8 @@ def test_nodes_named_after_roles_change_only_those_names_in_the_plan(case):
     assert changed_by_renaming(case, names) == []
 
 
-def test_each_known_violation_names_an_invariant_and_a_case():
-    invariants, cases = zip(*(line.split(" ", 1) for line in KNOWN), strict=True)
-    assert set(invariants) <= {"read", *INVARIANTS}
-    assert set(cases) <= {*NAMES, *LISTED}
+def test_each_exception_names_a_case():
+    assert {*NAMES, *LISTED} >= EXCEPTED
 
 
 def test_a_resource_named_cluster_has_the_same_headline(field):

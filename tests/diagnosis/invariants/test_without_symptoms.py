@@ -1,7 +1,4 @@
-"""The diagnosis without any symptom: it still quotes an error where there is one, and raises no alarm where all is well.
-
-tests/data/lost_without_rows.txt lists the cases that fail today.
-"""
+"""The diagnosis without any symptom: it still quotes an error where there is one, and raises no alarm where all is well."""
 
 import re
 from dataclasses import replace
@@ -12,7 +9,7 @@ from ha_report.errors import UserError
 from ha_report.knowledge.base import Site, built_in_symptoms, using_site
 from tests.support.all_cases import FIELD, label_of
 from tests.support.cluster_data import SYMPTOMS, copied, diagnosed, errors
-from tests.support.known_failures import listed_in, marks_for
+from tests.support.exceptions import hold_to_list
 from tests.support.outside import outside_cases
 from tests.support.paths import ROOT
 
@@ -20,7 +17,6 @@ pytestmark = pytest.mark.bulk
 
 # A site's rows replace the built-in ones of the same id, and these apply to nothing.
 NO_ROWS = Site(tuple(replace(row, agents=(), programs=(), event="") for row in built_in_symptoms()))
-KNOWN = listed_in("lost_without_rows.txt")
 # What a reader takes for an error, whatever the program makes of it, and a failed action; not a setting or a heading.
 ERROR_LINE = re.compile(
     r"(?<![\w=-])(?:error|err|crit|critical|fatal|emerg|alert|failed|failure|faulty|cannot|can't|could ?n[o']t|unable"
@@ -30,10 +26,7 @@ ERROR_LINE = re.compile(
 )
 
 
-INCIDENTS = [
-    pytest.param(case / "in", id=case.name, marks=marks_for(f"incidents/{case.name}", KNOWN))
-    for case in outside_cases("field/incidents")
-]
+INCIDENTS = [pytest.param(case / "in", id=case.name) for case in outside_cases("field/incidents")]
 HEALTHY = {name: folder for name, folder in FIELD.items() if label_of(name).get("quiet")}
 HEALTHY["generated"] = min((ROOT / "tests/data/census").glob("*-healthy/bundle*"))
 
@@ -64,9 +57,10 @@ def test_an_incident_with_an_error_line_gets_a_finding_that_quotes_one(case):
     findings = findings_on(case, NO_ROWS)
     quoted = [line.text for finding in findings for line in finding.evidence]
     if has_error_line(case):
-        assert any(map(ERROR_LINE.search, quoted)), quoted
+        lost = [] if any(map(ERROR_LINE.search, quoted)) else [f"quotes no error, only {quoted}"]
     else:
-        assert findings or not errors(findings_on(case, None))
+        lost = [] if findings or not errors(findings_on(case, None)) else ["has no finding"]
+    hold_to_list("no-symptoms", f"field/incidents/{case.parent.name}", lost)
 
 
 @pytest.mark.long

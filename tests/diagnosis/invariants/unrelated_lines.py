@@ -12,18 +12,17 @@ from tests.diagnosis.cases.conclusions import head_of
 from tests.diagnosis.invariants.differences import differences
 from tests.diagnosis.invariants.padding import LONG, PADDINGS, SHORT, setting_of
 from tests.support.cluster_data import set_date
-from tests.support.known_failures import listed_in
+from tests.support.exceptions import entries_for
 
 # It tells which times the logs cover, which new lines do change.
 ABOUT_THE_FILES = "log-gap"
 ONLY_QUOTES = "unexplained-errors"
-KNOWN = listed_in("known_violations.txt")
 
 
 def length_for(padding, name):
     """Each padding has all of its messages.  Repeating them tests only the length, so one padding of each case does."""
     long_one = sorted(PADDINGS)[zlib.crc32(name.encode()) % len(PADDINGS)]
-    if padding == long_one or f"{padding} {name}" in KNOWN:
+    if padding == long_one or entries_for(padding, name):
         return LONG
     return SHORT
 
@@ -67,7 +66,7 @@ def findings_with(paddings, case):
 
 @lru_cache(maxsize=1)
 def withstands_all_at_once(case):
-    if is_lone_error(case) or any(f"{padding} {case.name}" in KNOWN for padding in PADDINGS):
+    if is_lone_error(case) or any(entries_for(padding, case.name) for padding in PADDINGS):
         return False
     return conclusions(findings_with(PADDINGS, case)) == conclusions(case.findings)
 

@@ -20,11 +20,10 @@ from ha_report.incidents.their_findings import incidents_about
 from ha_report.wording.times import for_how_long
 from reports.incident_list.entry_texts import downtime_text
 from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases
-from tests.support.known_failures import listed_in
+from tests.support.exceptions import hold_to_list
 
 SLACK_US = CLOCK_SKEW + ROUNDING
 SINGLE_EVENTS = (FactKind.FAILED, FactKind.FENCED, FactKind.MOVED, FactKind.PROMOTED, FactKind.SPLIT, FactKind.HUNG)
-EXCEPTIONS = listed_in("broken_laws.txt")
 
 
 def least(bounds):
@@ -158,10 +157,7 @@ LAWS = (order, story, view, figure, unseen, present, citation)
 @each_case(dict.fromkeys([*OWN, *FOLDERS]))
 def test_the_laws_hold(case):
     laws = LAWS if case.data else ()
-    broken = {law.__name__: breaches for law in laws if (breaches := list(law(case)))}
-    assert broken.keys() == {law.__name__ for law in laws if f"{law.__name__} {case.name}" in EXCEPTIONS}, broken
-    if broken:
-        pytest.xfail("see tests/data/broken_laws.txt")
+    hold_to_list("laws", case.name, [f"{law.__name__}: {breach}" for law in laws for breach in law(case)])
 
 
 @pytest.mark.long

@@ -9,10 +9,8 @@ from tests.incidents.hindsight.row_judge import SLACK_S, falsehoods, reference_o
 from tests.incidents.hindsight.rows import Fault, Listing, Outage, Row, Start, listing_in
 from tests.incidents.hindsight.views import LAWS, SERIES, later_views, longest_bundle, partial_views
 from tests.lab.truth.spans import Moment, Span
-from tests.support.known_failures import listed_in
+from tests.support.exceptions import excepted_cases, hold_to_list
 from tests.support.paths import SHARED
-
-KNOWN = [line.split(" | ") for line in listed_in("known_hindsight.txt")]
 
 
 def series(name):
@@ -29,8 +27,12 @@ def series(name):
 def test_no_view_of_a_series_contradicts_another(name):
     views = [*later_views(SERIES[name]), *partial_views(longest_bundle(SERIES[name]))]
     assert {view.name.split()[0] for view in views} == set(LAWS)
-    faults = {(view.name, fault.aspect): f"{row}: {fault.reason}" for view in views for row, fault in view.faults}
-    assert faults.keys() == {(view, aspect) for listed, view, aspect in KNOWN if listed == name}, faults
+    faults = [f"{view.name}: {fault.aspect}: {row}: {fault.reason}" for view in views for row, fault in view.faults]
+    hold_to_list("hindsight", name, faults)
+
+
+def test_each_exception_names_a_series():
+    assert excepted_cases("hindsight") <= SERIES.keys()
 
 
 @pytest.mark.long

@@ -4,22 +4,18 @@ import pytest
 
 from tests.plan.scheduler.judge import plan_for
 from tests.plan.scheduler.real_cibs import cibs_in, settled_cluster, verdict_on, verdicts_on
+from tests.support.exceptions import surprises
 
 pytestmark = [pytest.mark.commands, pytest.mark.sweeps]
 SHARES = 4  # so that several processes can work on them
-KNOWN_DIFFERENCES = {
-    # The configuration is invalid on purpose, so crmsh commits no change at all.
-    "colocation-influence": "refused",
-}
 
 
 @pytest.mark.parametrize("share", range(SHARES))
 def test_the_plans_hold_but_for_the_known_differences(scheduler_cases, share):
     cibs = dict(sorted(cibs_in(scheduler_cases).items())[share::SHARES])
     verdicts = dict(verdicts_on(cibs))
-    flaws = {name: verdict for name, verdict in verdicts.items() if verdict != "ok"}
-    known = {name: kind for name, kind in KNOWN_DIFFERENCES.items() if name in cibs}
-    assert {name: flaw.partition(":")[0] for name, flaw in flaws.items()} == known, flaws
+    found = {name: [] if verdict == "ok" else [verdict] for name, verdict in verdicts.items()}
+    assert [line for name in cibs for line in surprises("scheduler", name, found.get(name, []))] == []
     assert len(verdicts) >= 20
 
 

@@ -1,0 +1,97 @@
+"""Reads tests/data/exceptions.txt, and holds each check to it: a case must have the listed differences, and no other."""
+
+import re
+from typing import NamedTuple
+
+import pytest
+
+from tests.support.paths import ROOT
+
+FILE = "tests/data/exceptions.txt"
+VERDICTS = ("right", "vaguer", "wrong")
+INVARIANTS = ("read", "agree", "quotes", "wording", "names", "redact", "heal", "cut", "earlier", "file", "routine")
+DISTRIBUTIONS = ("rhel8", "rhel9", "sles15")
+CHECKS = (
+    *INVARIANTS,
+    *DISTRIBUTIONS,
+    *("label", "text", "proofreading", "laws", "no-symptoms", "noise", "blemishes"),
+    *("fewer-files", "hindsight", "together", "share", "no-cibs", "scheduler", "fault"),
+)
+ANYTHING = "..."
+
+
+class Entry(NamedTuple):
+    verdict: str
+    check: str
+    case: str
+    reason: str
+    differences: list[str]
+
+
+def entries_in(text):
+    """Return the entries of a list.  Each has the comment above it as its reason, up to the next blank line."""
+    entries, reason, previous = [], "", ""
+    for number, line in enumerate(text.splitlines(), 1):
+        fields = line.split(" | ", 2)
+        if not line or line.startswith("##"):
+            reason = ""
+        elif line.startswith("#"):
+            reason = f"{reason if previous.startswith('#') else ''}{line[1:]}"
+        elif line.startswith(" ") and previous.startswith((" ", *VERDICTS)):
+            entries[-1].differences.append(line.strip())
+        elif len(fields) == 3 and fields[0] in VERDICTS and fields[1] in CHECKS:
+            entries.append(Entry(*fields, reason.strip(), []))
+        else:
+            raise ValueError(f"{FILE}:{number}: expected VERDICT | CHECK | CASE, or a difference below that: {line}")
+        previous = line
+    for entry in entries:
+        if not (entry.reason and entry.differences):
+            raise ValueError(f"{FILE}: {entry.check} | {entry.case} needs a reason above it, and a difference below")
+    return entries
+
+
+ENTRIES = entries_in((ROOT / FILE).read_text(encoding="utf-8"))
+
+
+def excepted_cases(*checks):
+    return {entry.case for entry in ENTRIES if entry.check in checks}
+
+
+def entries_for(check, case):
+    return [entry for entry in ENTRIES if (entry.check, entry.case) == (check, case)]
+
+
+def matches(listed, difference):
+    return re.fullmatch(".*".join(map(re.escape, listed.split(ANYTHING))), difference)
+
+
+def surprises(check, case, differences):
+    """Return a line for each difference that is not listed, and for each listed one that is gone."""
+    found = [" ".join(str(difference).split()) for difference in differences]
+    listed = [line for entry in entries_for(check, case) for line in entry.differences]
+    new = [difference for difference in found if not any(matches(line, difference) for line in listed)]
+    gone = [line for line in listed if not any(matches(line, difference) for difference in found)]
+    return [
+        *(f"{check} | {case}: {difference}" for difference in new),
+        *(f"{check} | {case}: no longer has this, so take it off {FILE}: {line}" for line in gone),
+    ]
+
+
+def hold_all_to_list(case, differences_by_check):
+    """Fail for any surprise.  Otherwise, end as an expected failure if the case is listed as vaguer or wrong."""
+    lines = [line for check, found in differences_by_check.items() for line in surprises(check, case, found)]
+    if lines:
+        pytest.fail("\n".join(lines), pytrace=False)
+    entries = (entry for check in differences_by_check for entry in entries_for(check, case))
+    if faults := [f"{entry.verdict}: {entry.reason}" for entry in entries if entry.verdict != "right"]:
+        pytest.xfail(" ".join(faults))
+
+
+def hold_to_list(check, case, differences):
+    hold_all_to_list(case, {check: differences})
+
+
+def hold_verdict_to_list(check, case, verdict):
+    """Like `hold_to_list`, for what a scorer says of a labelled case."""
+    result, reason = verdict
+    hold_to_list(check, case, [] if result == "right" else [f"{result}: {reason}"])
