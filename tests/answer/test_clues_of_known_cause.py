@@ -90,6 +90,12 @@ def test_a_message_with_several_causes_states_none(tmp_path, message):
     assert finding.basis in (Basis.QUOTED, Basis.NONE)
 
 
+def test_a_failed_lookup_is_quoted_if_the_host_cannot_be_picked_out(tmp_path):
+    finding, *_ = diagnosed(failed_start(tmp_path, "no route to db7:5432 (Name or service not known)"))
+    assert finding.basis is Basis.QUOTED
+    assert "db7" in finding.title
+
+
 @pytest.mark.parametrize(
     "remark",
     [

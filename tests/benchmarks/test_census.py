@@ -64,6 +64,16 @@ def test_a_failure_can_be_shown_as_the_only_one(tmp_path):
     assert "unknown entry 'pm.ma_xchildren'" in PlainComparison(files, truth, case).view()
 
 
+def test_a_generic_message_does_not_hide_the_object_that_a_probe_suspects(tmp_path):
+    truth = Truth.of(WAVES / "open-05")
+    case = next(case for case in truth.failures if case.resource == "postgrey")
+    files, times = read_bundle(WAVES / "open-05" / BUNDLE)
+    write_bundle(alone(files, truth, case), times, tmp_path / "bundle.tar.xz", preset=0)
+    title = next(finding["title"] for finding in report_on(tmp_path)["findings"] if finding["resource"] == "postgrey")
+    assert "/var/lib/postgrey is full" in title
+    assert "No space left on device" in title
+
+
 def test_the_failures_of_the_test_set_are_not_listed():
     result = CliRunner().invoke(main, ["score", "test", "--each"])
     assert (result.exit_code, "only for the open set" in result.output) == (2, True)

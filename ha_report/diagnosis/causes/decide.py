@@ -7,12 +7,12 @@ from ha_report.diagnosis.cause import Cause, CauseKind, Decision, ProgramMessage
 from ha_report.diagnosis.causes.node_causes import node_causes
 from ha_report.diagnosis.causes.preceding_events import failure_before, preceding_job_cause
 from ha_report.diagnosis.causes.probed_causes import probed_causes
-from ha_report.diagnosis.causes.row_causes import row_cause, without_textbook
+from ha_report.diagnosis.causes.row_causes import as_quotation, row_cause, without_textbook
 from ha_report.diagnosis.messages.deciding_line import stated_wait
 from ha_report.diagnosis.messages.quotations import Testimony, is_service_reason, testimony_of
 from ha_report.diagnosis.messages.service_endings import is_beside_kill, signal_cause
 from ha_report.diagnosis.messages.symptom_search import symptom_for
-from ha_report.diagnosis.symptom_match import FoundSymptom
+from ha_report.diagnosis.symptom_match import FoundSymptom, fits_any_program
 from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
@@ -104,6 +104,8 @@ def _offers(
     candidates: list[Cause] = []
     if match:
         row, candidates = row_cause(data, trouble, match, result, nodes)
+        if _hides_broken_object(data, trouble, match, row):
+            row = as_quotation(row)
     said = testimony_of(data, trouble, row or result)
     of_instance: list[Cause] = []
     if is_vendor_instance:
@@ -136,6 +138,18 @@ def _offers(
     if not has_reason:
         offers.append(preceding_job_cause(data, trouble))
     return tuple(filter(None, offers)), row, said
+
+
+def _hides_broken_object(data: ClusterData, trouble: Trouble, match: FoundSymptom, row: Cause) -> bool:
+    """Return whether a generic message would be stated as the cause although a probe suspects a particular object.
+
+    The message may then be an effect of that fault, and the headline has to name both.
+    """
+    if row.kind is not CauseKind.ROW or row.basis is not Basis.STATED or not fits_any_program(match):
+        return False
+    probed = probed_causes(data, trouble, testimony_of(data, trouble, row).to_explain)
+    faults = [cause for cause in probed if cause.kind is CauseKind.PROBE and cause.clause]
+    return bool(faults) and all(fault.basis is Basis.NONE for fault in faults)
 
 
 def _wait_to_quote(data: ClusterData, trouble: Trouble, row: Cause | None) -> ProgramMessage | None:

@@ -163,13 +163,13 @@ def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause, *, has_severa
     symptom = match.symptom
     if row.basis is not Basis.CONFIRMED and fits_any_program(match):
         is_login = symptom.error_class == Error.LOGIN.value  # whatever the reason, the credentials are at fault
-        if (is_login or not has_several_causes) and states_cause(inquiry.data, inquiry.trouble, symptom, row):
+        if (is_login or not has_several_causes) and states_cause(inquiry.data, inquiry.trouble, match, row):
             return row
         if _blames_setting_of_service(inquiry, match):
             nodes = inquiry.named["nodes"]
             step = Step(Phrase("On {nodes}, correct that setting in the service's own configuration.", nodes=nodes))
             row = row._replace(culprit=match.groups["parameter"], fix=(step,), verify=(), also_on=())
-        return row._replace(basis=Basis.QUOTED, clause="", details="", restates=False)
+        return as_quotation(row)
     if row.restates:
         return _as_ending(inquiry, row)
     if symptom.is_site_specific and not symptom.error_class:  # with a class, it asks for that class's probe
@@ -179,6 +179,11 @@ def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause, *, has_severa
     if row.confidence in (CAUSE_UNKNOWN, POSSIBLE):
         return row._replace(basis=Basis.NONE)
     return row
+
+
+def as_quotation(row: Cause) -> Cause:
+    """Return a row that only quotes its message, and names no cause."""
+    return row._replace(basis=Basis.QUOTED, clause="", details="", restates=False)
 
 
 def _blames_setting_of_service(inquiry: Inquiry, match: FoundSymptom) -> bool:

@@ -3,9 +3,9 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.cause import Cause, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.symptom_match import FoundSymptom
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, POSSIBLE
-from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_form import LogLevel
 from ha_report.logs.lines.named_things import Error
 
@@ -37,12 +37,15 @@ _WARNING = lazy_compile(r"\bWARN(?:ING)?\b|\bWarning:|\[warn\]")
 _LONGEST_LABEL = 12  # characters
 
 
-def states_cause(data: ClusterData, trouble: Trouble, symptom: Symptom, row: Cause) -> bool:
+def states_cause(data: ClusterData, trouble: Trouble, match: FoundSymptom, row: Cause) -> bool:
     """Return whether the message of a row has one meaning, and is why the operation failed."""
     message = row.message
     if row.confidence in (CAUSE_UNKNOWN, POSSIBLE) or message is None or trouble.failure is None:
         return False
-    return _has_one_meaning(symptom.error_class, message.words) and _has_ended_operation(data, trouble, message)
+    error_class = match.symptom.error_class
+    if error_class == Error.UNRESOLVED.value and not match.groups.get("name"):
+        return False  # the message says more than a sentence that cannot name the host
+    return _has_one_meaning(error_class, message.words) and _has_ended_operation(data, trouble, message)
 
 
 def _has_one_meaning(error_class: str | None, words: str) -> bool:
