@@ -21,7 +21,7 @@ What ha-report can find, and how. `ha-report rules` lists the same, and `ha-repo
 this page from the rules in `ha_report/diagnosis/` and the symptoms in `ha_report/knowledge/`: change these, not this page.
 
 A finding is **certain** if its evidence proves it, **likely** if everything known agrees with it, and **possible** if it is the first
-thing to check. Each failure has one cause: the finding with the highest confidence stays, and `unexplained` is the last resort.
+thing to check; a report tags that as "unconfirmed". Each failure has one cause: the finding with the highest confidence stays, and `unexplained` is the last resort.
 Consequences of a failure are part of its finding.
 
 A cure is **tried** if it has brought a broken resource back with the real agent, in the trials of `tests/cures/`. The others

@@ -43,7 +43,7 @@ METHODS = [("reports/templates/difference.html.j2", "ignore"), ("reports/templat
            ("reports/**.py", "python"), ("ha_report/**.py", "python"),
            ("parsers/choose_year_and_zone.py", "python"), ("collectors/fence_trial.py", "python")]  # fmt: skip
 COUNTED = ("file", "operation", "ping", "time")  # nouns that rules count
-CONFIDENCES, SEVERITIES = ("certain", "likely", "possible"), ("error", "warning", "notice")
+CONFIDENCES, SEVERITIES = ("certain", "likely"), ("error", "warning", "notice")
 
 
 def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:

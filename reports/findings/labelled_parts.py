@@ -9,7 +9,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase, with_words, words_in
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink
-from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
 from reports.summary.answer_data import Headline, finding_of
 from reports.summary.summary_data import Summary
 
@@ -128,11 +128,13 @@ def short_title(title: str, most: int = LONGEST_TITLE) -> str:
 
 
 def certainty_label(finding: Finding) -> str:
-    """Return how sure the cause of a finding is, as a text to translate."""
-    if finding.basis is Basis.QUOTED:
-        return Phrase("unconfirmed")
+    """Return how sure the cause of a finding is, as a text to translate: certain, likely, unconfirmed or not known."""
     if finding.basis is Basis.NONE:
-        return finding.open_question or Phrase("cause not known")
+        if finding.open_question and finding.open_question != WHAT_LED_TO_IT:
+            return finding.open_question  # says which part of the cause is not known
+        return Phrase("cause not known")
+    if finding.basis is Basis.QUOTED or finding.confidence == "possible":
+        return Phrase("unconfirmed")
     return finding.confidence
 
 

@@ -41,10 +41,8 @@ def state_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
 
 
 def confidence_of(headline: Headline, terminal: Terminal) -> str:
-    """Return the labels beside a headline; nothing if it claims no cause and is not a finding."""
-    if headline.finding:
-        return title_labels(headline.finding, terminal)
-    return terminal.say(headline.confidence) if headline.confidence else ""
+    """Return the labels beside a headline; nothing unless it is a finding."""
+    return title_labels(headline.finding, terminal) if headline.finding else ""
 
 
 def title_labels(finding: Finding, terminal: Terminal) -> str:
