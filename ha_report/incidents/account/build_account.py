@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import CONSTRAINT
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROPAGATION_DELAY, ROUNDING
+from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
@@ -184,11 +185,21 @@ def _obstacle_links(
         if fact.kind in OUTAGES or fact.kind is FactKind.CHANGED:
             link = link._replace(node=None)
         if not holds:
-            link = _past_obstacle_link(data, link, fact, fault_us)
+            link = _without_repeated_time(_past_obstacle_link(data, link, fact, fault_us), fact)
             if incident.troubles and _is_earlier_constraint(fact, link):
                 text = Phrase("An earlier change still applied: {what}", what=statement.text)
                 link = link._replace(statement=statement._replace(text=text))
         yield link._replace(holds=holds, states_time=True)
+
+
+def _without_repeated_time(link: AccountLink, obstacle: Fact) -> AccountLink:
+    """Keep the row of a held resource from repeating the time with which it begins."""
+    if obstacle.kind is not FactKind.HELD or link.statement.facts != (obstacle.id,):
+        return link
+    time_us = link.time.time_us
+    if time_us is None or obstacle.time_us is None or time_us // SECOND != obstacle.time_us // SECOND:
+        return link
+    return link._replace(row_text=describe_start([obstacle], None).text)
 
 
 def _is_earlier_constraint(obstacle: Fact, link: AccountLink) -> bool:
