@@ -13,7 +13,6 @@ from ha_report.history.coverage.spans import SpanUs, subtract_spans
 from ha_report.incidents.client_services import service_of, services_of
 from ha_report.wording.times import for_how_long
 from reports.content.report_data import Bar, Report
-from reports.html.panels import drawn_timeline
 from reports.incident_list.model import ServiceAvailability
 from reports.summary.answer_data import StateLine
 from reports.timeline.lane_members import with_members
@@ -92,7 +91,7 @@ def _past_lengths(report: Report) -> Iterator[str]:
 
 def _bars(data: ClusterData, report: Report) -> Iterator[str]:
     """Yield the times in which only one of the timeline and the list has a service down."""
-    timeline, period = drawn_timeline(report), report.overview.period
+    timeline, period = report.timeline, report.overview.period
     if timeline is None or period is None:
         return
     common = max(microseconds(timeline.begin), period[0]), min(microseconds(timeline.end), period[1])
@@ -102,12 +101,14 @@ def _bars(data: ClusterData, report: Report) -> Iterator[str]:
         bars = [bar for lane in lanes if lane.name in parts[row.service] for bar in lane.bars]
         down = [span[:2] for span in row.spans if span.kind == "down"]
         # "busy" stands for more changes than can be drawn.
-        not_serving = _bar_spans(bars, ("down", "not-promoted", "disabled", "unpromoted", "busy"))
+        not_serving = _bar_spans(bars, ("down", "not-promoted", "unserved", "disabled", "unpromoted", "busy"))
         for span in _uncovered(down, not_serving, common):
             middle = instant(sum(span) // 2)
             states = "/".join(sorted({bar.state for bar in bars if bar.begin <= middle < bar.end})) or "nothing"
             yield f"{row.service} is down {_span_text(span)} in the list, where the timeline has {states}"
-        for span in _uncovered(_bar_spans(bars, ("down", "not-promoted")), (span[:2] for span in row.spans), common):
+        for span in _uncovered(
+            _bar_spans(bars, ("down", "not-promoted", "unserved")), (span[:2] for span in row.spans), common
+        ):
             yield f"{row.service} is down {_span_text(span)} in the timeline, but not in the list"
 
 

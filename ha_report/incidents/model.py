@@ -10,6 +10,7 @@ from ha_report.facts.model import Fact, order_of
 from ha_report.facts.specifics import StopCause
 from ha_report.history.coverage.spans import merge_spans
 from ha_report.history.time_bounds import Bounds, first_of
+from ha_report.incidents.segments.model import Segment
 
 
 class ServiceOutage(NamedTuple):
@@ -21,6 +22,7 @@ class ServiceOutage(NamedTuple):
     end: Bounds | None  # None: it is not over when the files end
     length: Bounds  # up to the end of the files; no upper bound if it is not over
     elapsed: Bounds  # the same, but one that is not over counts as ending with the files
+    claims: tuple[Segment, ...] = ()  # what it adds to the segments of its resources and its service
     includes_planned_stop: bool = False  # see `with_planned_stop()`
     stopwatch: Stopwatch = STEADY  # measures any part of it
     # If it may have begun or ended in a long gap of the logs: from and until when these show it.
@@ -129,14 +131,6 @@ def outermost(outages: Sequence[ServiceOutage]) -> list[ServiceOutage]:
 def is_deletion(outage: Fact) -> bool:
     """Say whether a resource was deleted for good.  What no longer exists has no downtime."""
     return outage.stop_cause is StopCause.REMOVED and outage.lasts
-
-
-def certain_span(fact: Fact) -> tuple[int, int] | None:
-    """Return the period in which a fact surely held; None if its bounds leave none."""
-    begin_us, end_us = fact.begin.latest_us, fact.end.earliest_us if fact.end else END_OF_TIME
-    if begin_us is None or end_us is None:
-        return None
-    return (begin_us, end_us) if begin_us < end_us else None
 
 
 def total_length(lengths: Iterable[Bounds]) -> Bounds:

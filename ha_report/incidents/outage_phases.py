@@ -17,8 +17,9 @@ from ha_report.history.coverage.spans import merge_spans
 from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.time_bounds import Bounds, first_of, last_of
 from ha_report.incidents.course_model import PhaseKind
-from ha_report.incidents.model import Incident, ServiceOutage, certain_span, likely_length_us, total_length
+from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, total_length
 from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere
+from ha_report.incidents.segments.model import Served
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
 _RESULTS = ("operation-result", "action-confirmed", "action-failed")
@@ -123,7 +124,8 @@ def _downtimes_in(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> d
 
     A service goes down at some moment of its stop, and comes back at some moment of its start.
     """
-    certain = TimeIndex(merge_spans(_certain_spans(outage)), lambda span: span)
+    down = (claim.span for claim in outage.claims if claim.served is Served.NO)
+    certain = TimeIndex(merge_spans(down), lambda span: span)
     left_us = outage.length.earliest_us or 0
     watch, most = outage.stopwatch, _longest_lengths(stretches, outage)
     least = {}
@@ -132,12 +134,6 @@ def _downtimes_in(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> d
         down_us = sum(watch.least_us(max(begin, part.begin_us), min(end, part.end_us)) for begin, end in spans)
         least[part] = min(left_us, down_us, most[part])
         left_us -= least[part]
-    # The rest lies between a failed monitor and the stop that proves the outage.
-    for part in stretches:
-        since_us = last_of(part.begin_us, outage.begin.latest_us)
-        added_us = min(left_us, max(most[part] - watch.least_us(part.begin_us, since_us) - least[part], 0))
-        least[part] += added_us
-        left_us -= added_us
     return {part: Bounds(least_us, most[part]) for part, least_us in least.items()}
 
 
@@ -148,12 +144,6 @@ def _longest_lengths(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -
         elapsed_us = outage.stopwatch.most_us(stretches[0].begin_us, part.end_us)
         lengths[part], reached_us = elapsed_us - reached_us, elapsed_us
     return lengths
-
-
-def _certain_spans(outage: ServiceOutage) -> Iterator[tuple[int, int]]:
-    for fact in outage.facts:
-        if fact.kind is not FactKind.UNSEEN and (span := certain_span(fact)):
-            yield span
 
 
 def noticed_trouble(incident: Incident, outage: ServiceOutage) -> Fact | None:

@@ -15,7 +15,7 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
 from ha_report.history.run_intervals import RunInterval
 from ha_report.history.time_bounds import Bounds, last_of
-from ha_report.incidents.service_downtime import since_failed_check
+from ha_report.incidents.segments.counted_outages import since_failed_check
 from ha_report.results.downtime_row import DowntimeRow
 
 

@@ -1,48 +1,48 @@
-"""Joins the outages of resources into those of their services."""
+"""Joins the outages of resources into those of their services, and measures them by their segments."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.clocks.steps import joint_stopwatch
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import multi_node_resources, parents_of, resource_of
-from ha_report.cluster.event_lookups import START_OF_TIME, between, events_about
-from ha_report.cluster.time_tolerances import SETTLED
-from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
-from ha_report.facts.effects import OUTAGES
+from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
+from ha_report.cluster.time_tolerances import ONE_MOMENT, SETTLED
 from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.facts.of_runs import last_healthy_us
 from ha_report.facts.planned_stops import planned_stop_before
-from ha_report.facts.seen_spans import seen_span
+from ha_report.facts.seen_spans import seen_from_us, seen_span, seen_until_us
 from ha_report.facts.specifics import Operation, StopCause
-from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import Bounds, at, first_of, within
-from ha_report.history.unobserved_runs import is_observed
+from ha_report.history.coverage.sources import coverage_of
+from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, first_of, within
+from ha_report.history.unlogged_operations import long_gaps
 from ha_report.incidents.client_services import service_of
-from ha_report.incidents.leftover_parts import is_stop_of_leftover
-from ha_report.incidents.model import Incident, ServiceOutage, is_deletion, total_length
-from ha_report.incidents.side_resources import is_beside_service
-from ha_report.incidents.trouble_pieces import is_sign_of_outage, onset_us
-from ha_report.incidents.unproven_recoveries import with_unproven_recoveries
-from ha_report.incidents.unseen_bounds import with_unseen_bounds
-from ha_report.placement.intended_stops import stopped_as_configured
+from ha_report.incidents.model import Incident, ServiceOutage, is_deletion
+from ha_report.incidents.segments.counted_outages import as_counted, counted_outages
+from ha_report.incidents.segments.doubts import time_to_notice_relapse_us, unlogged_doubts
+from ha_report.incidents.segments.model import (
+    Segment,
+    Served,
+    Why,
+    certain_span,
+    clipped,
+    downtime_of,
+    overlay,
+    wanted_in,
+)
+from ha_report.incidents.trouble_pieces import onset_us
 
 
 @per_cluster
 def service_outages(data: ClusterData) -> list[ServiceOutage]:
     """Return the outages of all services in order of time.  A part that is disabled hides no outage of the others."""
     by_service: dict[tuple[str, bool, bool], list[Fact]] = {}
-    for fact in facts_of(data, *OUTAGES):
-        service = fact.resource and service_of(data, fact.resource)
-        if not service or is_beside_service(data, service, fact):
-            continue
-        if _interrupts_service(data, fact):
-            by_service.setdefault((service.name, fact.is_intended, is_deletion(fact)), []).append(fact)
+    for service, fact in counted_outages(data):
+        by_service.setdefault((service, fact.is_intended, is_deletion(fact)), []).append(fact)
     outages: list[ServiceOutage] = []
-    for (name, *_), facts in by_service.items():
+    for (service, *_), facts in by_service.items():
         parts = _joined(data, interruptions(facts, lambda fact: seen_span(data, fact)[1]))
-        own = [_service_outage(data, name, part, spanning_outage(part)) for part in parts]
-        outages += (with_unseen_bounds(data, outage) for outage in with_unproven_recoveries(data, own))
+        for before, part, after in zip([[], *parts], parts, [*parts[1:], []], strict=False):
+            outages.append(_service_outage(data, service, part, before, after))
     return sorted(outages, key=lambda outage: order_of(outage.facts[0]))
 
 
@@ -57,8 +57,8 @@ def with_planned_stop(data: ClusterData, outage: ServiceOutage) -> ServiceOutage
     stops = [fact for fact in planned.facts if stop.span[1] <= fact.span[1] <= end_us and fact.end]
     whole = spanning_outage(interruptions(stops)[0])._replace(end=outage.end)
     whole = whole._replace(stopwatch=joint_stopwatch([whole.stopwatch, outage.stopwatch]))
-    extended = _service_outage(data, outage.service, [*stops, *outage.facts], whole)
-    return extended._replace(includes_planned_stop=True)
+    facts = [*stops, *outage.facts]
+    return _measured(data, outage.service, facts, as_counted(data, facts), whole)._replace(includes_planned_stop=True)
 
 
 @per_cluster
@@ -78,168 +78,94 @@ def _joined(data: ClusterData, parts: Sequence[list[Fact]]) -> list[list[Fact]]:
     return joined
 
 
-def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
-    """Say whether an outage counts: a mere gap in the logs does not, nor does the time before the first start."""
-    if outage.kind is FactKind.UNSEEN:
-        return is_sign_of_outage(data, outage)
-    if outage.lasts and not outage.is_intended:
-        return outage.resource not in stopped_as_configured(data) and not _may_be_meant_to_rest(data, outage)
-    if _failed_start_after_unseen_stop(data, outage):
-        return True
-    if is_stop_of_leftover(data, outage):
-        return False
-    # It ran on a node before, or it failed, or it waited for another resource; else it was just not started yet.
-    was_meant_to_run = (
-        outage.node is not None or outage.follows is not None or outage.stop_cause is StopCause.DEPENDENCY
+def _service_outage(
+    data: ClusterData, service: str, facts: Sequence[Fact], before: Sequence[Fact], after: Sequence[Fact]
+) -> ServiceOutage:
+    """Return the outage that some facts make up, given those of the outages next to it."""
+    counted = as_counted(data, facts)
+    begin = within(spanning_outage(counted).begin.earliest_us, first_of(*(fact.begin.latest_us for fact in counted)))
+    if unproven_us := time_to_notice_relapse_us(data, before, facts, begin):
+        next_us = spanning_outage(after).begin.earliest_us if after else None
+        counted = [_with_unproven_end(data, fact, unproven_us, next_us) for fact in counted]
+    whole, seen = _across_gaps(data, facts, spanning_outage(counted)._replace(begin=begin))
+    return _measured(data, service, facts, counted, whole, seen)
+
+
+def _with_unproven_end(data: ClusterData, outage: Fact, unproven_us: int, next_us: int | None) -> Fact:
+    """Return an outage that may have gone on after its restart.  If the files end before that time, it has no limit."""
+    if outage.end is None or outage.end.latest_us is None:
+        return outage
+    proven_us = min(outage.end.latest_us + unproven_us, next_us or END_OF_TIME)
+    if proven_us <= outage.end.latest_us + ONE_MOMENT:
+        return outage
+    is_covered = proven_us <= (data.window_us[1] or START_OF_TIME)
+    return outage._replace(end=Bounds(outage.end.earliest_us, proven_us if is_covered else None))
+
+
+def _across_gaps(data: ClusterData, facts: Sequence[Fact], whole: Fact) -> tuple[Fact, Bounds]:
+    """Return an outage with bounds that allow for gaps in the logs, and the ends of the long gaps around it."""
+    first = facts[0]
+    if first.time_us is None or not coverage_of(data).has_any_log:
+        return whole, Bounds()
+    from_us = min(seen_from_us(data, fact) or fact.span[0] for fact in facts)
+    until_us = max(seen_until_us(data, fact) or fact.span[1] for fact in facts)
+    beginnings, gaps = unlogged_doubts(data, first, until_us)
+    if beginnings and from_us == START_OF_TIME:
+        from_us = first.time_us
+    begins_us, ends_us = zip(whole.span, *beginnings, *gaps, strict=True)
+    if not any(fact.stop_cause is StopCause.LOST_NODE for fact in facts):  # else it ran until then
+        whole = whole._replace(begin=Bounds(min(begins_us) or None, whole.begin.latest_us))
+    may_have_ended_unseen = whole.end and long_gaps(data, until_us, max(ends_us))
+    if whole.end:
+        earliest_us = until_us if may_have_ended_unseen else whole.end.earliest_us
+        whole = whole._replace(end=Bounds(earliest_us, None if max(ends_us) == END_OF_TIME else max(ends_us)))
+    return whole, Bounds(
+        from_us if from_us - whole.span[0] > SETTLED else None, until_us if may_have_ended_unseen else None
     )
-    return was_meant_to_run and not _is_counted_as_unpromoted(data, outage)
 
 
-def _failed_start_after_unseen_stop(data: ClusterData, outage: Fact) -> Fact | None:
-    """Return the first failed start in a past outage that began before the logs.  It proves the wish to run."""
-    has_known_origin = any((outage.begin.earliest_us, outage.node, outage.follows, outage.stop_cause))
-    is_past_downtime = outage.kind is FactKind.DOWN and not outage.lasts
-    if has_known_origin or not is_past_downtime:
-        return None
-    failures = facts_of_resource(data, str(outage.resource), FactKind.FAILED)
-    starts = (fact for fact in failures if fact.operation is Operation.START)
-    return next((fact for fact in starts if order_of(outage) <= order_of(fact) < outage.span[1]), None)
-
-
-def _since_failed_start(data: ClusterData, outage: Fact) -> Fact:
-    """Count an outage that began before the logs from its failed start: until then, it may have been intended."""
-    start = _failed_start_after_unseen_stop(data, outage)
-    return outage._replace(begin=Bounds(None, start.time_us)) if start else outage
-
-
-def _is_counted_as_unpromoted(data: ClusterData, outage: Fact) -> bool:
-    """Say whether a clone was disabled between an orderly demotion and its next promotion, which is one outage."""
-    if outage.stop_cause is not StopCause.DISABLED or outage.lasts:
-        return False
-    unpromoted = (
-        fact for fact in facts_during(data, outage.span, FactKind.NOT_PROMOTED) if fact.resource == outage.resource
-    )
-    around = (fact for fact in unpromoted if fact.span[0] <= outage.span[0] and outage.span[1] <= fact.span[1])
-    return any(_is_orderly_switch(data, fact) for fact in around)
-
-
-def _is_orderly_switch(data: ClusterData, unpromoted: Fact) -> bool:
-    """Say whether a time without a promoted instance is over, and no failure or lost node had a part in it."""
-    has_known_cause = unpromoted.stop_cause is not None or bool(unpromoted.follows)
-    if unpromoted.lasts or has_known_cause:
-        return False
-    return not facts_during(data, unpromoted.span, FactKind.FAILED)
-
-
-def _may_be_meant_to_rest(data: ClusterData, outage: Fact) -> bool:
-    """Say whether a resource was never seen to run or to fail, and nothing shows that it should run.
-
-    Either another part of its service is disabled, or it is new and its configuration is missing.
-    """
-    name = str(outage.resource)
-    service = service_of(data, name)
-    has_run_or_failed = outage.node or outage.follows
-    if service is None or has_run_or_failed:
-        return False
-    is_unconfigured = outage.begin.earliest_us is None and resource_of(data, name) is None
-    if is_unconfigured and _created_us(data, outage):
-        return True
-    return any(history_of(data).disabled_or_removed(part) == "disabled" for part in service.resources)
-
-
-def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whole: Fact) -> ServiceOutage:
-    # A resource was added, and failed its very first start.
-    has_never_run = whole.begin.earliest_us is None and whole.node is None and whole.follows
-    if has_never_run:
-        whole = whole._replace(begin=Bounds(_created_us(data, whole), whole.begin.latest_us))
-    counted = [since_failed_check(data, _since_failed_start(data, fact)) for fact in facts]
-    if _failed_start_after_unseen_stop(data, facts[0]):
-        whole = whole._replace(begin=counted[0].begin)
-    if dead_since := _failure_without_outage(data, facts):
-        counted[0], whole = counted[0]._replace(begin=dead_since), whole._replace(begin=dead_since)
-    begin = within(
-        whole.begin.earliest_us, first_of(whole.begin.latest_us, *(fact.begin.latest_us for fact in counted))
-    )
-    least_us = _certain_downtime_us(data, counted)
+def _measured(
+    data: ClusterData,
+    service: str,
+    facts: Sequence[Fact],
+    counted: Sequence[Fact],
+    whole: Fact,
+    seen: Bounds = UNKNOWN_TIME,
+) -> ServiceOutage:
+    claims = tuple(_claims(counted, whole, seen))
+    least_us, most_us = downtime_of(clipped(overlay(claims), (START_OF_TIME, _end_of_files_us(data, whole))))
     elapsed = length = Bounds(least_us, whole.length.latest_us)
-    if whole.lasts and begin.earliest_us == onset_us(begin):
-        elapsed = Bounds(least_us, whole._replace(end=at(data.window_us[1])).length.latest_us)
+    if whole.lasts and data.window_us[1] and whole.begin.earliest_us == onset_us(whole.begin):
+        elapsed = Bounds(least_us, most_us)
     return ServiceOutage(
         service=service,
         facts=tuple(facts),
-        begin=begin,
+        begin=whole.begin,
         end=whole.end,
         length=length,
         elapsed=elapsed,
+        claims=claims,
         stopwatch=whole.stopwatch,
+        seen_from_us=seen.earliest_us,
+        seen_until_us=seen.latest_us,
     )
 
 
-def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
-    """Return when a part failed that has no outage of its own, although the cluster stopped others because of it.
-
-    It may have passed its next monitor before its own stop was due.  Or it is one of several promoted instances, and
-    clients reach nothing until the address has moved.
-    """
-    first = facts[0]
-    service, stop_us = service_of(data, str(first.resource)), first.begin.earliest_us
-    if service is None or stop_us is None:
-        return None
-    if first.kind is not FactKind.DOWN or first.is_intended:
-        return None
-    others = set(service.resources) - {fact.resource for fact in facts}
-    needed = {name for name in others if _promotes_several(data, name)}
-    if first.stop_cause is StopCause.DEPENDENCY:
-        needed |= others - multi_node_resources(data)
-    for failure in facts_during(data, (stop_us - SETTLED, stop_us), FactKind.FAILED) if needed else ():
-        is_local = failure.resource in needed and failure.node == first.node
-        is_recent_check = failure.operation is Operation.MONITOR and stop_us - SETTLED <= order_of(failure) <= stop_us
-        if is_local and is_recent_check:
-            return within(last_healthy_us(data, failure), order_of(failure))
-    return None
+def _end_of_files_us(data: ClusterData, whole: Fact) -> int:
+    return (data.window_us[1] or START_OF_TIME) if whole.lasts else END_OF_TIME
 
 
-def _promotes_several(data: ClusterData, name: str) -> bool:
-    limits = (parent.meta.get("promoted-max", parent.meta.get("master-max")) for parent in parents_of(data, name))
-    return any(limit not in (None, "0", "1") for limit in limits)
-
-
-def _created_us(data: ClusterData, outage: Fact) -> int | None:
-    """Return when the resource of an outage had been added, if the logs show it: it was not down before."""
-    added = between(events_about(data, [str(outage.resource)], "resource-added"), START_OF_TIME, order_of(outage))
-    return added[0].time_us if added else None
-
-
-def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
-    """Count an outage from the failed monitor that it followed: the stop that proves it may take minutes."""
-    if outage.follows is None or outage.begin.latest_us is None:
-        return outage
-    cause = fact_with_id(data, outage.follows)
-    if cause.operation in (Operation.STOP, Operation.DEMOTE):
-        cause = _check_before(data, cause, outage) or cause
-    if cause.operation is Operation.MONITOR and outage.span[0] <= cause.span[1] < outage.begin.latest_us:
-        is_unpromoted = outage.kind is FactKind.NOT_PROMOTED and outage.lasts
-        if is_unpromoted and not is_observed(data, str(outage.resource), cause.span[1], outage.begin.latest_us):
-            return outage  # a node whose log is missing may have been promoted in between
-        return outage._replace(begin=Bounds(outage.begin.earliest_us, cause.span[1]))
-    return outage
-
-
-def _check_before(data: ClusterData, failed_stop: Fact, outage: Fact) -> Fact | None:
-    """Return the failed monitor that made the cluster try a stop."""
-    since_us = outage.begin.earliest_us
-    failures = facts_during(data, (since_us, order_of(failed_stop)), FactKind.FAILED) if since_us else []
-    wanted = failed_stop.resource, failed_stop.node, Operation.MONITOR
-    return next((fact for fact in failures if (fact.resource, fact.node, fact.operation) == wanted), None)
-
-
-def _certain_downtime_us(data: ClusterData, facts: Sequence[Fact]) -> int | None:
-    """Return for how long the files show a part to be down."""
-    spans = (
-        spanning_outage(part) for part in interruptions(fact for fact in facts if fact.kind is not FactKind.UNSEEN)
-    )
-    end_of_files = Bounds(data.window_us[1], None)
-    return total_length(span._replace(end=span.end or end_of_files).length for span in spans).earliest_us
+def _claims(counted: Sequence[Fact], whole: Fact, seen: Bounds) -> Iterator[Segment]:
+    """Yield when each part was certainly down, and then when the service may have been."""
+    for fact in sorted(counted, key=lambda fact: fact.kind is FactKind.NOT_PROMOTED):
+        if fact.kind is not FactKind.UNSEEN and (span := certain_span(fact)):
+            yield Segment(*span, Served.NO, Why.OUTAGE, fact.resource, wanted_in(fact), fact)
+    doubts = [Segment(*fact.span, Served.UNKNOWN, Why.OUTAGE, fact.resource, wanted_in(fact), fact) for fact in counted]
+    doubts.append(Segment(*whole.span, Served.UNKNOWN, Why.OUTAGE, None, wanted_in(whole), whole))
+    for doubt in doubts:
+        yield from clipped([doubt], (seen.earliest_us or START_OF_TIME, seen.latest_us or END_OF_TIME))
+    if any(seen):
+        yield from (doubt._replace(why=Why.OUT_OF_SIGHT) for doubt in doubts)
 
 
 def services_without_downtime(data: ClusterData, incident: Incident) -> list[str]:

@@ -184,7 +184,6 @@ class Timeline(NamedTuple):
     quiet_lanes: tuple[Lane, ...]  # all other nodes and resources
     cluster: tuple[Lane, ...]  # partitions, changes of the configuration
     density: tuple[Density, ...]  # from coarse to fine
-    clone_outages: tuple[Fact, ...] = ()  # each from its failed check on; the bars of a clone only count its instances
 
     @property
     def lanes(self) -> tuple[Lane, ...]:

@@ -17,6 +17,11 @@ from reports.timeline.pins import pins_at
 _MAX_SERVICE_LANES, _MAX_NODE_LANES = 12, 4
 _WIDTH = 700  # pixels of the lanes beside the figures
 _MAX_PINS = 30  # the latest: more would overlap
+_IN_LEGEND = ("up", "down", "maybe", "planned", "unmonitored", "unseen", "unused", "standby", "offline")
+_NODE_COLOURS = {
+    **dict.fromkeys(("maintenance", "cut-off", "unclean"), "standby"),
+    **dict.fromkeys(("lost", "fenced", "shutdown", "booted"), "offline"),
+}
 
 
 class OverviewLayout(NamedTuple):
@@ -30,10 +35,10 @@ class OverviewLayout(NamedTuple):
 
     @property
     def legend_kinds(self) -> list[str]:
-        """The states that the lanes of the services have."""
+        """The states that the lanes of the services have, and a state for each colour in those of the nodes."""
         lanes = self.chart.lanes if self.chart else []
-        states = {bar.state for lane in lanes for bar in lane.bars}
-        return [state for state in ("up", "down", "maybe", "planned", "unseen") if state in states]
+        states = {_NODE_COLOURS.get(bar.state, bar.state) for lane in lanes for bar in lane.bars}
+        return [state for state in _IN_LEGEND if state in states]
 
 
 def overview_of(report: Report, timeline: Timeline | None) -> OverviewLayout | None:
@@ -43,7 +48,7 @@ def overview_of(report: Report, timeline: Timeline | None) -> OverviewLayout | N
     if report.incident_count <= 1 and adds_nothing:
         return None
     rows = incident_series(report.incidents)
-    figures = [(row.service, availability_texts(row, compact=True)) for row in services]
+    figures = list(availability_texts(services, compact=True).items())
     return OverviewLayout(
         figures=figures[:_MAX_SERVICE_LANES],
         further_figures=figures[_MAX_SERVICE_LANES:],

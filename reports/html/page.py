@@ -45,7 +45,7 @@ from reports.html.markup import (
     whole_options,
 )
 from reports.html.overview import overview_of
-from reports.html.panels import Panel, drawn_timeline, panels_of
+from reports.html.panels import Panel, panels_of
 from reports.html.placement_table import PlacementTable
 from reports.html.rail import rail_of
 from reports.html.service_table import service_rows
@@ -142,7 +142,7 @@ def render(
 def page_environment(report: Report, say: Language) -> jinja2.Environment:
     """Return the environment with the filters and functions that the page's templates use."""
     row_of_line = event_anchors(report).get
-    day, timeline = common_day(report.window), drawn_timeline(report)
+    day, timeline = common_day(report.window), report.timeline
     panels = panels_of(report, timeline)
     overview = overview_of(report, timeline)
     below = findings_below(report, has_overview=overview is not None)

@@ -17,7 +17,6 @@ from reports.incident_list.entry_texts import compact_length_text
 from reports.incident_list.model import IncidentEntry
 from reports.summary.answer_data import AlikeTroubles, Answer, Block, RelatedTrouble
 from reports.timeline.incident_chart import IncidentChart, incident_chart
-from reports.timeline.stated_outages import with_stated_outages
 
 
 class Panel(NamedTuple):
@@ -50,14 +49,6 @@ class Panel(NamedTuple):
             return ""
         is_own = any(each.service in self.block.services for each in entry.downtimes[:1])
         return compact_length_text(entry.so_far) if is_own and any(entry.so_far) else ""
-
-
-def drawn_timeline(report: Report) -> Timeline | None:
-    """Return the timeline with the outages that the incidents and the state have."""
-    stated = {name for entry in report.incidents for name in entry.facts} | report.wrong_now
-    facts = (fact for fact, _ in report.facts if fact.id in stated)
-    planned = {name for entry in report.overview.planned for name in entry.facts} - stated
-    return with_stated_outages(report.timeline, facts, planned) if report.timeline else None
 
 
 def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.common.times import SECOND, instant
 from ha_report.history.time_bounds import Bounds
 from reports.exports.events_csv import cell_of
-from reports.incident_list.model import IncidentEntry, IncidentList, Overview, ServiceDowntime
+from reports.incident_list.model import IncidentEntry, IncidentList, Overview, ServiceDowntime, Share
 
 
 class _Row(NamedTuple):
@@ -25,6 +25,9 @@ class _Row(NamedTuple):
     description: str | None = None
     recovered_by: str | None = None
     recovery: str | None = None
+    observed_s: str | None = None
+    observed_availability_least: str | None = None
+    observed_availability_most: str | None = None
 
     def with_downtime(self, length: Bounds) -> "_Row":
         least, most = (None if bound_us is None else _number(bound_us / SECOND) for bound_us in length)
@@ -39,6 +42,10 @@ def render(listing: IncidentList) -> str:
 def _rows(listing: IncidentList) -> Iterator[_Row]:
     for entry in (*listing.incidents, *listing.overview.planned):
         yield from _entry_rows(entry)
+    for each in listing.overview.unnoticed:
+        begin, end = _time(each.begin.time_us), _time(each.end.time_us if each.end else None)
+        row = _Row("unnoticed", None, begin, end, "no" if end else "yes", each.service, description=each.sentence)
+        yield row.with_downtime(each.length)
     for gap in listing.replication_gaps:
         yield _Row("replication", begin_utc=_time(gap.begin_us), end_utc=_time(gap.end_us), description=gap.title)
     yield from _total_rows(listing.overview)
@@ -65,9 +72,22 @@ def _entry_rows(entry: IncidentEntry) -> Iterator[_Row]:
 def _total_rows(overview: Overview) -> Iterator[_Row]:
     begin, end = map(_time, overview.period or (None, None))
     for total in overview.used_services:
-        least, most = (None if percent is None else _number(percent) for percent in total.percent)
-        row = _Row("total", begin_utc=begin, end_utc=end, service=total.service)
-        yield row.with_downtime(total.downtime)._replace(availability_least=least, availability_most=most)
+        (least, most), (observed_least, observed_most) = _percentages(total.in_service), _percentages(total.observed)
+        yield _Row(
+            "total",
+            begin_utc=begin,
+            end_utc=end,
+            service=total.service,
+            availability_least=least,
+            availability_most=most,
+            observed_s=_number(total.observed.length_us / SECOND),
+            observed_availability_least=observed_least,
+            observed_availability_most=observed_most,
+        ).with_downtime(total.downtime)
+
+
+def _percentages(share: Share) -> tuple[str | None, str]:
+    return None if share.least is None else _number(share.least), _number(share.most)
 
 
 def _time(time_us: int | None) -> str | None:

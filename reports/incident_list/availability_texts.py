@@ -1,6 +1,7 @@
 """The words for the totals of a service."""
 
 import math
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from ha_report.common.phrases import duration_text
@@ -8,7 +9,7 @@ from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.wording.times import for_how_long, length_text
 from reports.incident_list.entry_texts import compact_length_text
-from reports.incident_list.model import Overview, ServiceAvailability
+from reports.incident_list.model import Overview, ServiceAvailability, Share
 
 _ALWAYS = 100
 _MAX_DECIMALS = 6
@@ -20,24 +21,39 @@ class AvailabilityTexts(NamedTuple):
     downtime: str
     planned: str
     available: str
+    observed: str  # the time that `available` is a share of
 
 
-def availability_texts(row: ServiceAvailability, *, compact: bool = False) -> AvailabilityTexts:
-    """Return the figures of a service."""
+def availability_texts(rows: Sequence[ServiceAvailability], *, compact: bool = False) -> dict[str, AvailabilityTexts]:
+    """Return the figures of each service.  All percentages have the same precision."""
     text_of = compact_length_text if compact else length_text
-    downtime, planned = (text_of(length) if any(length) and for_how_long(length) else "" for length in row.listed)
-    return AvailabilityTexts(downtime, planned, percent_text(*row.percent))
+    decimals = decimals_for(row.observed for row in rows)
+    texts = {}
+    for row in rows:
+        downtime, planned = (text_of(length) if any(length) and for_how_long(length) else "" for length in row.listed)
+        observed = duration_text(row.observed.length_us / SECOND) if row.observed.length_us else ""
+        texts[row.service] = AvailabilityTexts(downtime, planned, percent_text(row.observed, decimals), observed)
+    return texts
 
 
-def percent_text(least: float | None, most: float) -> str:
-    """Return "100%" or "99.91–99.95%".  The bounds are rounded outwards, to two digits of the share that was lost."""
-    if not least and most == _ALWAYS:
-        return Phrase("not known")
-    lost = _ALWAYS - most or _ALWAYS - (least or 0)
-    decimals = min(max(1 - math.floor(math.log10(lost)), 0), _MAX_DECIMALS) if lost else 0
+def decimals_for(shares: Iterable[Share]) -> int:
+    """Return how many decimals show what each share has lost: none for a tenth or more, else at least one."""
+    losses = (_ALWAYS - (share.most if share.least is None else share.least) for share in shares)
+    smallest = min(filter(None, losses), default=_ALWAYS)
+    if smallest >= _ALWAYS / 10:
+        return 0
+    return min(max(-math.floor(math.log10(smallest)), 1), _MAX_DECIMALS)
+
+
+def percent_text(share: Share, decimals: int) -> str:
+    """Return "100%" or "99.91–99.95%".  The bounds are rounded outwards; if they are then neighbours, the lower stands."""
+    _, least, most = share
+    if most == _ALWAYS and least in (None, 0, _ALWAYS):
+        return "100%" if least else Phrase("not known")
     scale = 10**decimals
     lower, upper = math.floor(round((least or 0) * scale, 3)), math.ceil(round(most * scale, 3))
-    low, high = (f"{bound / scale:.10g}" for bound in (lower, upper))
+    lower = min(lower, _ALWAYS * scale - 1)
+    low, high = (f"{bound / scale:.{decimals}f}" for bound in (lower, upper))
     if least is None:
         return Phrase("at most {length}", length=f"{high}%")
     return f"{low}%" if upper - lower <= 1 else f"{low}–{high}%"
@@ -48,11 +64,12 @@ def availability_caveats(overview: Overview) -> list[str]:
     caveats: list[str] = []
     if any(any(row.listed.planned_downtime) for row in overview.used_services):
         caveats.append(Phrase("Planned stops do not reduce availability."))
-    unseen_us = max((row.unseen_us for row in overview.used_services), default=0)
+    unseen_us = max((row.in_service.length_us - row.observed.length_us for row in overview.used_services), default=0)
     if unseen_us >= SECOND:
-        length = duration_text(unseen_us / SECOND)
-        caveats += (
-            Phrase("Not counted: up to {length} in which the files do not show whether a service ran.", length=length),
-            Phrase("The lower bound of availability treats that time as an outage."),
+        caveats.append(
+            Phrase(
+                "Availability leaves out up to {length} in which the files do not show whether a service ran.",
+                length=duration_text(unseen_us / SECOND),
+            )
         )
     return caveats

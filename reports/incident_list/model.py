@@ -13,8 +13,8 @@ from reports.findings.labelled_parts import short_title
 if TYPE_CHECKING:
     from reports.content.replication_data import GapEntry
 
-# "planned" is also the time in which a service was not in use, as before it was created.
-SpanKind = Literal["down", "maybe", "planned", "unseen"]
+# "unused": before the first start of a service, or after its deletion.
+SpanKind = Literal["down", "maybe", "planned", "unused", "unseen", "unmonitored"]
 _MAX_OTHER_FAILURES = 3  # that a row spells out
 
 
@@ -87,8 +87,27 @@ class IncidentEntry(NamedTuple):
         return title
 
 
+class UnnoticedEntry(NamedTuple):
+    """An outage that the cluster did not notice, without the time that another row has."""
+
+    service: str
+    begin: Bounds
+    end: Bounds | None  # None: it lasts
+    length: Bounds  # up to the end of the files
+    is_certain: bool
+    cause: str
+    proof: tuple[Evidence, ...]  # masking needs the lines that the cause quotes
+
+    @property
+    def sentence(self) -> str:
+        """What happened, and how certain that is."""
+        if self.is_certain:
+            return self.cause
+        return Phrase("{service} may have been down: {cause}", service=self.service, cause=self.cause)
+
+
 class ListedTotals(NamedTuple):
-    """The sums of a service's rows in the list."""
+    """The sums of a service's rows in the list, as far as they lie in the period."""
 
     downtime: Bounds
     planned_downtime: Bounds
@@ -101,6 +120,19 @@ class ServiceSpan(NamedTuple):
     end_us: int
     kind: SpanKind
 
+    @property
+    def length_us(self) -> int:
+        """Its length."""
+        return self.end_us - self.begin_us
+
+
+class Share(NamedTuple):
+    """The share of some time that had no unplanned downtime, in per cent."""
+
+    length_us: int  # of that time
+    least: float | None  # None: it is not known
+    most: float
+
 
 class ServiceAvailability(NamedTuple):
     """The totals of a service.  What the files leave open makes them ranges."""
@@ -109,7 +141,8 @@ class ServiceAvailability(NamedTuple):
     incidents: int
     downtime: Bounds
     planned_downtime: Bounds
-    percent: tuple[float | None, float]  # the least, if known, and the most; planned downtime does not count
+    in_service: Share  # of the time in which it existed; its lower bound takes what was not observed for downtime
+    observed: Share  # of the part of that time that the files show
     listed: ListedTotals
     unseen_us: int  # outside its outages, for which the files cannot tell; all upper bounds but `listed` include it
     spans: tuple[ServiceSpan, ...]  # in order, and without overlaps
@@ -121,6 +154,7 @@ class Overview(NamedTuple):
     period: tuple[int, int] | None = None  # that the logs cover; None without logs
     services: tuple[ServiceAvailability, ...] = ()  # the least available first
     planned: tuple[IncidentEntry, ...] = ()
+    unnoticed: tuple[UnnoticedEntry, ...] = ()
 
     @property
     def used_services(self) -> list[ServiceAvailability]:
@@ -128,8 +162,9 @@ class Overview(NamedTuple):
         begin_us, end_us = self.period or (0, 0)
 
         def is_idle_whenever_seen(row: ServiceAvailability) -> bool:
-            has_run = sum(span.end_us - span.begin_us for span in row.spans) < end_us - begin_us
-            return not has_run and {span.kind for span in row.spans} - {"unseen"} == {"planned"}
+            has_run = sum(span.length_us for span in row.spans) < end_us - begin_us
+            kinds = {span.kind for span in row.spans} - {"unseen"}
+            return not has_run and bool(kinds) and kinds <= {"planned", "unused"}
 
         return [row for row in self.services if row.incidents or not is_idle_whenever_seen(row)]
 

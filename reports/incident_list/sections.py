@@ -35,7 +35,8 @@ class ListSection(NamedTuple):
 
 def sections_of(listing: IncidentList) -> list[ListSection]:
     """Return the sections that have something to show."""
-    sections = _incident_section(listing), _planned_section(listing), _gap_section(listing), _total_section(listing)
+    builders = _incident_section, _unnoticed_section, _planned_section, _gap_section, _total_section
+    sections = (build(listing) for build in builders)
     return [section for section in sections if section.rows or section.remark]
 
 
@@ -50,7 +51,7 @@ def _entry_titles(listing: IncidentList) -> tuple[str, ...]:
 def _incident_section(listing: IncidentList) -> ListSection:
     if listing.misses_files and not listing.incidents:
         return ListSection("", remark=Phrase("The files do not cover this period, so its incidents are not known."))
-    if not (listing.incidents or listing.has_other_trouble):
+    if not (listing.incidents or listing.has_other_trouble or listing.overview.unnoticed):
         return ListSection("", remark=Phrase("ha-report found no incident in these files."))
     sentences = Phrase("Cause"), Phrase("Recovery")
     heads = "#", *_entry_titles(listing), *sentences
@@ -91,6 +92,15 @@ def _title_with_fencing(entry: IncidentEntry) -> str:
     return Phrase("{title}; the cluster fenced {nodes}", title=entry.title, nodes=list_text(fenced))
 
 
+def _unnoticed_section(listing: IncidentList) -> ListSection:
+    rows = [
+        (_time_text(entry.begin.time_us, listing.zone), entry.service, length_text(entry.length), entry.sentence)
+        for entry in listing.overview.unnoticed
+    ]
+    heads = *_entry_titles(listing), Phrase("Cause")
+    return ListSection(Phrase("Outages that the cluster did not notice"), heads, rows, sentences=heads[-1:])
+
+
 def _planned_section(listing: IncidentList) -> ListSection:
     """Return a row for each piece of work that stopped a service or led to an incident, and a remark on the rest."""
     planned = [work for work in listing.overview.planned if work.continued_by is None]
@@ -129,8 +139,10 @@ def _total_section(listing: IncidentList) -> ListSection:
         return ListSection("")
     begin_us, end_us = overview.period
     period = window_text((local(begin_us, listing.zone), local(end_us, listing.zone)))
-    titles = Phrase("Service"), Phrase("Incidents"), Phrase("Downtime"), Phrase("Planned"), Phrase("Availability")
-    cells = [(row.service, str(row.incidents), *availability_texts(row)) for row in overview.used_services]
+    figures = Phrase("Downtime"), Phrase("Planned"), Phrase("Availability"), Phrase("Observed")
+    titles = Phrase("Service"), Phrase("Incidents"), *figures
+    texts = availability_texts(overview.used_services)
+    cells = [(row.service, str(row.incidents), *texts[row.service]) for row in overview.used_services]
     columns = [column for column in zip(titles, *cells, strict=True) if any(column[1:])]
     heads, *rows = zip(*columns, strict=True)
     remark = Phrase.joined(availability_caveats(overview))

@@ -48,6 +48,10 @@ STATE_TEXTS = {
     "multi-primary": "promoted on several nodes",
     "promoted-twice": "promoted on several nodes",
     "down": "not running",
+    "not-promoted": "not promoted",
+    "unserved": "running, but failing its clients",
+    "maybe": "may have been down",
+    "planned": "stopped on purpose",
     "possibly": "possibly running on {node}",
     "unsure": "not known to be running",
     "disabled": "stopped on purpose",
@@ -55,8 +59,10 @@ STATE_TEXTS = {
     "twice": "runs on two nodes at once",
     "parted": "the cluster is split: {node}",
 }
-TROUBLE_STATES = frozenset({"lost", "unclean", "fenced", "cut-off", "down", "twice", "promoted-twice", "parted"})
-DOUBTFUL_STATES = frozenset({"possibly", "unsure"})
+TROUBLE_STATES = frozenset(
+    {"lost", "unclean", "fenced", "cut-off", "down", "not-promoted", "unserved", "twice", "promoted-twice", "parted"}
+)
+DOUBTFUL_STATES = frozenset({"maybe", "possibly", "unsure"})
 MARK_TEXTS = {
     "failed": "failed {operation} of {resource} on {node}",
     "not-fenced": "fencing failed",

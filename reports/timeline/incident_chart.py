@@ -18,7 +18,9 @@ _WIDTH = 400  # pixels of the lanes beside the steps
 _REACH = 2  # lengths of the incident: a time that is further away would squeeze it into a corner
 _MARGIN = 0.22  # of the period, on both sides: it shows the states before and after
 _LEAST_LENGTH_S = 30  # a shorter incident gets as much room around it as one of this length
-_GRAVE_STATES = frozenset({"down", "twice", "not-promoted", "lost", "unclean", "fenced", "cut-off", "parted"})
+_GRAVE_STATES = frozenset(
+    {"down", "twice", "not-promoted", "unserved", "lost", "unclean", "fenced", "cut-off", "parted"}
+)
 _CORE_ROLES = (LinkRole.FAULT, LinkRole.OBSTACLE, LinkRole.RESPONSE)
 
 

@@ -36,10 +36,10 @@ SentenceMacro = Callable[..., str]  # of the template; it escapes what it prints
 _SNAPSHOT_SIGNS = {"online": "✓", "offline": "✕"}  # of a node that only one snapshot shows, for no length of time
 HATCHINGS = {
     **dict.fromkeys(("maybe", "possibly", "unsure"), "hatch-down"),
-    **dict.fromkeys(("silent", "busy", "unseen"), "hatch"),
+    **dict.fromkeys(("silent", "busy", "unseen", "unmonitored"), "hatch"),
 }
-_STATES_ON_A_NODE = ("started", "promoted", "unpromoted", "part", "possibly", "maybe")
-_STATES_WITHOUT_TEXT = ("silent", "busy", "maybe", "unseen", "up", "planned")
+_STATES_ON_A_NODE = ("started", "promoted", "unpromoted", "part", "possibly", "maybe", "unserved")
+_STATES_WITHOUT_TEXT = ("silent", "busy", "maybe", "unseen", "up", "planned", "unused", "unmonitored")
 _SECTION_GAP = 11  # pixels between the lanes of nodes and of resources, in timeline_lanes.css
 _SELECTOR_WORDS = ("how",)  # words of a mark that choose its sentence and do not appear in it
 

@@ -1,128 +1,120 @@
-"""Adds up the incidents and the downtime of each service."""
+"""Adds up the incidents and the segments of each service."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from typing import NamedTuple
+from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.grouping import grouped
+from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.time_tolerances import SETTLED
-from ha_report.facts.all_facts import facts_during
-from ha_report.facts.model import FactKind
+from ha_report.history.coverage.spans import SpanUs
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
-from ha_report.incidents.client_services import service_of, services_of
-from ha_report.incidents.model import Incident, ServiceOutage, total_length, without_overlaps
-from ha_report.incidents.planned_work import unmanaged_services
-from ha_report.incidents.service_downtime import service_outages, services_without_downtime
-from ha_report.incidents.shared_downtime import own_downtime, shared_downtime_us
-from ha_report.incidents.unseen_time import unseen_spans
-from ha_report.views.incident_list.service_spans import service_spans
-from reports.incident_list.model import ListedTotals, ServiceAvailability
+from ha_report.incidents.client_services import services_of
+from ha_report.incidents.segments.model import Segment, Served, Why, clipped, downtime_of
+from ha_report.incidents.segments.of_services import service_segments
+from ha_report.incidents.service_downtime import services_without_downtime
+from ha_report.views.incident_list.segment_kinds import SegmentKind, kind_of
+from reports.incident_list.model import ListedTotals, ServiceAvailability, ServiceSpan, Share, SpanKind
+
+_UNPLANNED = (SegmentKind.FAULT, SegmentKind.PERHAPS_PLANNED)
+_UNOBSERVED = (SegmentKind.UNSEEN, SegmentKind.UNMONITORED)
+_SPAN_KINDS: dict[SegmentKind, SpanKind] = {
+    SegmentKind.FAULT_IN_GAP: "unseen",
+    SegmentKind.UNSEEN: "unseen",
+    SegmentKind.UNMONITORED: "unmonitored",
+    SegmentKind.MAINTENANCE: "unmonitored",
+    SegmentKind.PLANNED: "planned",
+    SegmentKind.SWITCHED_OFF: "planned",
+    SegmentKind.NOT_IN_SERVICE: "unused",
+}
 
 
-class _Total(NamedTuple):
-    incidents: int
-    least_us: int
-    most_us: int
-
-
-def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceAvailability]:
-    """Return the totals of all services in a period, the least available first."""
-    services = {service.name: service for service in services_of(data)}
-    names, length_us = list(services), period[1] - period[0]
-    doubtful = [incident for incident in incidents_of(data) if incident.may_be_planned]
-    work = [*planned_work_of(data), *doubtful]
-    planned = _totals(data, work, names, period)
-    unmeasured = Counter(name for each in incidents_of(data) for name in services_without_downtime(data, each))
-    unmonitored = _services_in_maintenance(data, period)
-    outages = grouped(service_outages(data), lambda outage: outage.service)
-    listed, listed_work = _lengths_in_rows(data, incidents_of(data)), _lengths_in_rows(data, planned_work_of(data))
+def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailability]:
+    """Return the totals of all services in a period, those with the most downtime first."""
+    incidents = incidents_of(data)
+    hit = Counter(name for incident in incidents for name in {outage.service for outage in incident.outages})
+    unmeasured = Counter(name for incident in incidents for name in services_without_downtime(data, incident))
+    has_work = bool(planned_work_of(data)) or any(incident.may_be_planned for incident in incidents)
     rows = []
-    for name, (count, least_us, seen_us) in _totals(data, incidents_of(data), names, period).items():
-        unseen = unseen_spans(data, services[name], period, _counted_spans(outages.get(name, ())))
-        unseen_us = sum(end_us - begin_us for begin_us, end_us in unseen)
-        most_us = min(seen_us + unseen_us, length_us)
-        if unmeasured[name]:
-            downtime, least_percent = Bounds(least_us, None), None
-        else:
-            downtime, least_percent = Bounds(least_us, most_us), 100 * (1 - most_us / length_us)
-        is_unknown = name in unmonitored or (unseen_us > 0 and not work)
-        most_planned_us = None if is_unknown else min(planned[name].most_us + unseen_us, length_us)
-        rows.append(
-            ServiceAvailability(
-                service=name,
-                incidents=count + unmeasured[name],
-                downtime=downtime,
-                planned_downtime=Bounds(planned[name].least_us, most_planned_us),
-                percent=(least_percent, 100 * (1 - least_us / length_us)),
-                listed=ListedTotals(
-                    downtime=total_length([*listed.get(name, ()), *[Bounds()] * unmeasured[name]]),
-                    planned_downtime=total_length(listed_work.get(name, ())),
-                ),
-                unseen_us=unseen_us,
-                spans=service_spans(data, services[name], period, unseen),
-            )
-        )
-    return rows
+    for service in services_of(data):
+        segments = clipped(service_segments(data, service), period)
+        row = _totals(data, service.name, segments, has_work=has_work)
+        if unmeasured[service.name]:
+            row = _without_upper_bounds(row)
+        rows.append(row._replace(incidents=hit[service.name] + unmeasured[service.name]))
+    return sorted(rows, key=lambda row: -sum(span.length_us for span in row.spans if span.kind in ("down", "maybe")))
 
 
-def _lengths_in_rows(data: ClusterData, incidents: Sequence[Incident]) -> dict[str, list[Bounds]]:
-    by_service = grouped((outage for incident in incidents for outage in incident.outages), lambda each: each.service)
-    return {
-        service: [without_overlaps(total_length(own_downtime(data, outage) for outage in outages), outages)]
-        for service, outages in by_service.items()
-    }
+def _totals(data: ClusterData, service: str, segments: Sequence[Segment], *, has_work: bool) -> ServiceAvailability:
+    kinds = [(kind_of(data, segment), segment) for segment in segments]
+
+    def downtime(*wanted: SegmentKind) -> tuple[int, int]:
+        return downtime_of([segment for kind, segment in kinds if kind in wanted])
+
+    def length_us(*wanted: SegmentKind) -> int:
+        return sum(segment.end_us - segment.begin_us for kind, segment in kinds if kind in wanted)
+
+    least_us, observed_most_us = downtime(SegmentKind.FAULT)[0], downtime(*_UNPLANNED)[1]
+    most_us = downtime(*_UNPLANNED, SegmentKind.FAULT_IN_GAP)[1] + _lead_us(*kinds[0])
+    planned = Bounds(*downtime(SegmentKind.PLANNED))
+    unseen_us = length_us(*_UNOBSERVED)
+    existed_us = length_us(*SegmentKind) - length_us(SegmentKind.NOT_IN_SERVICE)
+    observed_us = existed_us - unseen_us - length_us(SegmentKind.FAULT_IN_GAP)
+    is_new = segments[0].why is Why.MISSING
+    has_never_run = is_new and observed_most_us == existed_us  # a start that failed is no time in service
+    lost_us = existed_us if has_never_run else least_us
+    # Anybody may stop an unmonitored service by hand.  Without any planned work, unseen time is not booked as such.
+    is_planned_unknown = length_us(SegmentKind.UNMONITORED, SegmentKind.MAINTENANCE) or (unseen_us and not has_work)
+    most_planned_us = downtime(SegmentKind.PLANNED, SegmentKind.PERHAPS_PLANNED)[1] + unseen_us
+    return ServiceAvailability(
+        service=service,
+        incidents=0,
+        downtime=Bounds(least_us, most_us + unseen_us),
+        planned_downtime=Bounds(planned.earliest_us, None if is_planned_unknown else most_planned_us),
+        in_service=_share(existed_us, lost_us, most_us + unseen_us),
+        observed=_share(observed_us, lost_us, observed_most_us),
+        listed=ListedTotals(Bounds(least_us, most_us), planned),
+        unseen_us=unseen_us,
+        spans=_spans(kinds),
+    )
 
 
-def _counted_spans(outages: Sequence[ServiceOutage]) -> Iterator[tuple[int, int]]:
-    for outage in outages:
-        for begin_us, end_us in (fact.span for fact in outage.facts):
-            yield max(begin_us, outage.begin.earliest_us or begin_us), end_us
+def _lead_us(kind: SegmentKind, first: Segment) -> int:
+    """Return how long before the period an outage may have begun, if that is brief: the total then agrees with its row."""
+    if kind not in _UNPLANNED or first.fact is None or first.served is Served.NO:
+        return 0
+    lead_us = first.begin_us - first.fact.span[0]
+    return lead_us if 0 < lead_us <= SETTLED else 0
 
 
-def _services_in_maintenance(data: ClusterData, period: tuple[int, int]) -> set[str]:
-    """Return the services that somebody may have stopped by hand while the cluster did not manage them."""
-    names = set(unmanaged_services(data, facts_during(data, period, FactKind.HELD)))
-    for maintenance in facts_during(data, period, FactKind.MAINTENANCE):
-        if maintenance.node is None:
-            return {service.name for service in services_of(data)}
-        for run in facts_during(data, maintenance.span, FactKind.RAN):
-            if run.node == maintenance.node and (service := service_of(data, str(run.resource))):
-                names.add(service.name)
-    return names
+def _share(length_us: int, least_down_us: int, most_down_us: int) -> Share:
+    if not length_us:
+        return Share(0, None, 100)
+    least, most = (100 * max(0, 1 - down_us / length_us) for down_us in (most_down_us, least_down_us))
+    return Share(length_us, least, most)
 
 
-def _totals(
-    data: ClusterData, incidents: Sequence[Incident], names: list[str], period: tuple[int, int]
-) -> dict[str, _Total]:
-    """Return for each service how many of `incidents` hit it, and its least and most downtime within `period`."""
-    counts, least, most = Counter[str](), Counter[str](), Counter[str]()
-    for incident in incidents:
-        counts.update({outage.service for outage in incident.outages})
-        for outage in incident.outages:
-            least_us, most_us = _downtime_within(data, incident, outage, period)
-            least[outage.service] += least_us
-            most[outage.service] += most_us
-    length_us = period[1] - period[0]
-    totals = {name: _Total(counts[name], min(least[name], length_us), min(most[name], length_us)) for name in names}
-    return dict(sorted(totals.items(), key=lambda item: -item[1].most_us))
+def _without_upper_bounds(row: ServiceAvailability) -> ServiceAvailability:
+    """Return the totals of a service that failed, although the files show no outage."""
+    downtime = Bounds(row.downtime.earliest_us, None)
+    return row._replace(
+        downtime=downtime,
+        in_service=row.in_service._replace(least=None),
+        observed=row.observed._replace(least=None),
+        listed=row.listed._replace(downtime=downtime),
+    )
 
 
-def _downtime_within(
-    data: ClusterData, incident: Incident, outage: ServiceOutage, period: tuple[int, int]
-) -> tuple[int, int]:
-    """Return the least and the most of an outage that lies in a period."""
+def _spans(kinds: Sequence[tuple[SegmentKind, Segment]]) -> tuple[ServiceSpan, ...]:
+    """Return the times in which a service is not known to have run.  Neighbours that look alike become one."""
+    spans = (
+        ServiceSpan(*segment.span, _span_kind(kind, segment)) for kind, segment in kinds if kind is not SegmentKind.UP
+    )
+    runs = in_runs(spans, lambda run, span: (run[-1].end_us, run[-1].kind) == (span.begin_us, span.kind))
+    return tuple(run[0]._replace(end_us=run[-1].end_us) for run in runs)
 
-    def clipped(time_us: int | None) -> int:
-        return period[1] if time_us is None else min(max(time_us, period[0]), period[1])
 
-    begin, end = outage.begin, outage.end or Bounds()
-    least_us = outage.stopwatch.least_us(clipped(begin.latest_us), clipped(end.earliest_us))
-    first_us = begin.earliest_us or period[0]
-    # One that may have begun just before the period counts whole, so that the total agrees with its row.
-    is_whole = begin.latest_us == clipped(begin.latest_us) and first_us >= period[0] - SETTLED
-    most_us = outage.stopwatch.most_us(first_us if is_whole else clipped(first_us), clipped(end.latest_us))
-    certain_us = 0 if incident.may_be_planned else outage.length.earliest_us or 0
-    least_shared_us, most_shared_us = shared_downtime_us(data, outage, period)
-    return max(0, min(least_us, certain_us) - least_shared_us), max(0, most_us - most_shared_us)
+def _span_kind(kind: SegmentKind, segment: Segment) -> SpanKind:
+    if kind in _UNPLANNED:
+        return "down" if (kind, segment.served) == (SegmentKind.FAULT, Served.NO) else "maybe"
+    return _SPAN_KINDS[kind]

@@ -10,8 +10,8 @@ from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import facts_of, facts_of_node, facts_of_resource
 from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.history.time_bounds import first_of
+from ha_report.incidents.segments.stays import Stay, stays_of
 from reports.content.report_data import Bar, Lane
 
 _KINDS_BY_STATE: dict[str, tuple[FactKind, ...]] = {
@@ -36,7 +36,9 @@ def with_facts(data: ClusterData, lane: Lane, *, only_outages: bool) -> Lane:
         state: TimeIndex(_facts_of_lane(data, lane, _KINDS_BY_STATE[state]), partial(_drawn_span, data))
         for state in states
     }
-    bars = [_bar_with_facts(bar, indexes[bar.state]) if bar.state in states else bar for bar in lane.bars]
+    bars = [
+        _bar_with_facts(bar, indexes[bar.state]) if bar.state in states and not bar.facts else bar for bar in lane.bars
+    ]
     return lane._replace(
         bars=tuple(_without_shared_outages(bars)),
         members=tuple(with_facts(data, member, only_outages=only_outages) for member in lane.members),
@@ -69,13 +71,13 @@ def _drawn_span(data: ClusterData, fact: Fact) -> tuple[int, int]:
     end_us = (fact.end and fact.end.time_us) or END_OF_TIME
     if fact.kind is FactKind.RAN and fact.resource and fact.end and fact.end.latest_us is None:
         runs = _run_index(data, fact.resource).overlapping(end_us, end_us)  # drawn beyond their last proof
-        end_us = max((run.end_us or END_OF_TIME for run in runs if run.node == fact.node), default=end_us)
+        end_us = max((run.end_us for run in runs if run.node == fact.node), default=end_us)
     return begin_us, end_us
 
 
 @per_cluster
-def _run_index(data: ClusterData, resource: str) -> TimeIndex[RunInterval]:
-    return TimeIndex(run_intervals_of(data, resource), lambda run: (run.begin_us, run.end_us or END_OF_TIME))
+def _run_index(data: ClusterData, resource: str) -> TimeIndex[Stay]:
+    return TimeIndex(stays_of(data).get(resource, ()), lambda stay: (stay.begin_us, stay.end_us))
 
 
 def _bar_with_facts(bar: Bar, index: TimeIndex[Fact]) -> Bar:

@@ -11,22 +11,19 @@ from string import ascii_uppercase
 
 from ha_report.answer.event_importance import event_table_of
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import known_nodes, multi_node_resources
+from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import events_at
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, SETTLED
 from ha_report.common.numerals import natural_sort_key
 from ha_report.common.phrases import listed
 from ha_report.common.times import instant, microseconds, utc
-from ha_report.facts.all_facts import facts_of
-from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.network_episodes import fact_of_partition
 from ha_report.history.model import Span
 from ha_report.history.nodes.partitions import Partition, partitions
 from ha_report.history.periods import history_of
-from ha_report.history.run_intervals import all_run_intervals
 from ha_report.incidents.present_state import present_state
-from ha_report.incidents.service_downtime import since_failed_check
+from ha_report.incidents.segments.stays import stays_of
 from ha_report.views.timeline.affected_lanes import split_off_quiet_lanes
 from ha_report.views.timeline.bar_facts import with_facts
 from ha_report.views.timeline.density import density_of
@@ -42,6 +39,7 @@ from ha_report.views.timeline.marks import (
 )
 from ha_report.views.timeline.node_lanes import Lines, dated_periods, log_gap_bars, node_bars, node_spans
 from ha_report.views.timeline.resource_lanes import LaneData, outage_bars, resource_lanes
+from ha_report.views.timeline.segment_bars import as_listed
 from reports.content.report_data import Bar, Lane, Mark, Timeline
 from reports.text.formatting import message_text
 from reports.timeline.lane_members import with_members
@@ -88,17 +86,11 @@ def build_timeline(
         focus=_focus_window([*nodes, *resources, *quiet], begin, end, focus_time),
         letters=letters,
         nodes=tuple(with_departures(data, nodes, resources)),
-        resources=tuple(resources),
+        resources=tuple(as_listed(data, lane) for lane in resources),
         quiet_lanes=tuple(quiet),
         cluster=tuple(cluster),
         density=density_of(data, errors, begin, end),
-        clone_outages=() if for_terminal else _clone_outages(data),
     )
-
-
-def _clone_outages(data: ClusterData) -> tuple[Fact, ...]:
-    outages, cloned = facts_of(data, FactKind.DOWN, FactKind.NOT_PROMOTED), multi_node_resources(data)
-    return tuple(since_failed_check(data, outage) for outage in outages if outage.resource in cloned)
 
 
 def _window(data: ClusterData) -> tuple[datetime | None, datetime | None]:
@@ -144,7 +136,7 @@ def _node_lanes(data: ClusterData, spans: Mapping[str, Sequence[Span]], lines: L
 
 def _evidence_by_source(data: ClusterData, spans: Mapping[str, Sequence[Span]]) -> Lines:
     """Return the lines that report where resources ran and failed, and the states of the nodes."""
-    sources: set[Source | None] = {run.source for run in all_run_intervals(data)}
+    sources: set[Source | None] = {stay.source for stays in stays_of(data).values() for stay in stays}
     sources |= {source for failed in data.failed_operations for source in failed.sources}
     sources |= {period.source for periods in history_of(data).nodes.values() for period in periods}
     sources |= {span.source for of_node in spans.values() for span in of_node}

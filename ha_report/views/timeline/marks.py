@@ -10,7 +10,6 @@ from datetime import datetime, timedelta
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import (
-    END_OF_TIME,
     TimeIndex,
     distinct_events,
     events_at,
@@ -29,7 +28,7 @@ from ha_report.facts.effects import is_recovery
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.nodes.absences import Onset
-from ha_report.history.run_intervals import RunInterval, all_run_intervals
+from ha_report.incidents.segments.stays import stays_of
 from ha_report.incidents.story.changes import change_steps
 from ha_report.wording.statements import Statement, describe_end, describe_start
 from reports.content.report_data import Mark
@@ -211,10 +210,9 @@ def decision_marks(data: ClusterData, failures: Mapping[str, Sequence[Mark]]) ->
     marks: dict[str, list[Mark]] = defaultdict(list)
     last_plans: dict[str, tuple[object, int]] = {}
     first_activity = _first_activity_times(data, failures)
-    runs: dict[str, list[RunInterval]] = defaultdict(list)
-    for run in all_run_intervals(data):
-        runs[run.resource].append(run)
-    running = {name: TimeIndex(intervals, _run_span) for name, intervals in runs.items()}
+    running = {
+        name: TimeIndex(stays, lambda stay: (stay.begin_us, stay.end_us - 1)) for name, stays in stays_of(data).items()
+    }
     for event in distinct_events(events_of(data, "action-planned")):
         if event.resource is None or not has_time(event) or "#" in event.resource:  # "#011" is a tab in old syslogs
             continue
@@ -233,14 +231,9 @@ def decision_marks(data: ClusterData, failures: Mapping[str, Sequence[Mark]]) ->
     return marks
 
 
-def _run_span(run: RunInterval) -> tuple[int, int]:
-    last_us = END_OF_TIME if run.end_us is None else run.end_us - 1
-    return run.begin_us, last_us
-
-
 def _first_activity_times(data: ClusterData, failures: Mapping[str, Sequence[Mark]]) -> dict[str, int]:
     """Return when each resource ran or failed first."""
     first = {name: microseconds(marks[0].time) for name, marks in failures.items()}
-    for run in all_run_intervals(data):
-        first[run.resource] = min(run.begin_us, first.get(run.resource, run.begin_us))
+    for name, (stay, *_) in stays_of(data).items():
+        first[name] = min(stay.begin_us, first.get(name, stay.begin_us))
     return first

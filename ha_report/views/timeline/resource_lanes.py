@@ -8,29 +8,29 @@ from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
-from itertools import accumulate
 from operator import attrgetter
 from typing import Any, NamedTuple
 
 from ha_report.answer.double_promotions import allows_one_promotion
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name
 from ha_report.common.times import instant
-from ha_report.facts.corrected_runs import corrected_run_intervals
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.facts.specifics import StopCause
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause, State, begin_order
 from ha_report.history.periods import history_of
-from ha_report.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.resource_downtime import outage_periods
+from ha_report.incidents.segments.stays import Stay, possible_stays, second_stays, stays_of
 from ha_report.views.timeline.node_lanes import Lines
+from ha_report.views.timeline.segment_bars import subtract_bars, with_segments
 from reports.content.report_data import Bar, Lane, Mark
 
-RunsByResource = Mapping[str, Sequence[RunInterval]]  # by resource
+RunsByResource = Mapping[str, Sequence[Stay]]  # by resource
 
 NOT_RUNNING_STATES = (
     "down",
@@ -58,10 +58,8 @@ class Container(NamedTuple):
 
 def resource_lanes(data: ClusterData, lane_data: LaneData) -> list[Lane]:
     """Return a lane for each resource that ran or failed; members of a group or clone are folded into its lane."""
-    runs: dict[str, list[RunInterval]] = defaultdict(list)
-    for run in corrected_run_intervals(data):
-        if run.begin_us <= lane_data.end_us:
-            runs[run.resource].append(run)
+    begun = (stay for stays in stays_of(data).values() for stay in stays if stay.begin_us <= lane_data.end_us)
+    runs = grouped(begun, lambda stay: stay.resource)
     members: dict[Container, list[str]] = defaultdict(list)
     in_snapshot = (base_name(resource.id) for resource in data.resources)
     for name in dict.fromkeys([*in_snapshot, *runs, *lane_data.marks]):  # the others in order of time
@@ -69,7 +67,10 @@ def resource_lanes(data: ClusterData, lane_data: LaneData) -> list[Lane]:
         if has_history or any(bar.state == "down" for bar in lane_data.outage_bars.get(name, ())):
             members[_container(data, name)].append(name)
     cloned = multi_node_resources(data)
-    return [_container_lane(data, container, names, cloned, runs, lane_data) for container, names in members.items()]
+    lanes = (_container_lane(data, container, names, cloned, runs, lane_data) for container, names in members.items())
+    return [
+        with_segments(data, lane, names, lane_data.end_us) for lane, names in zip(lanes, members.values(), strict=True)
+    ]
 
 
 def _container(data: ClusterData, name: str) -> Container:
@@ -118,7 +119,7 @@ def _container_lane(
     )
 
 
-def _runs_before_logs(data: ClusterData, names: list[str], runs: Sequence[RunInterval]) -> list[RunInterval]:
+def _runs_before_logs(data: ClusterData, names: list[str], runs: Sequence[Stay]) -> list[Stay]:
     """Return runs, from the group's first known one on, for the members of which the logs show only the end."""
     if not runs:
         return []
@@ -133,7 +134,7 @@ def _runs_before_logs(data: ClusterData, names: list[str], runs: Sequence[RunInt
     ]
 
 
-def _single_lane(data: ClusterData, name: str, runs: Sequence[RunInterval], lane_data: LaneData) -> Lane:
+def _single_lane(data: ClusterData, name: str, runs: Sequence[Stay], lane_data: LaneData) -> Lane:
     """Return the lane of a resource that should run on one node at a time."""
     others = lane_data.outage_bars.get(name, ())
     doubts = [bar for bar in others if bar.state == "possibly"]
@@ -151,10 +152,10 @@ def _single_lane(data: ClusterData, name: str, runs: Sequence[RunInterval], lane
     )
 
 
-def _run_bar(run: RunInterval, lane_data: LaneData) -> Bar:
-    end = lane_data.end_us if run.end_us is None else min(run.end_us, lane_data.end_us)
-    evidence = lane_data.lines.get(run.source)
-    return Bar(instant(run.begin_us), instant(max(end, run.begin_us)), run.role.lower(), run.node, evidence=evidence)
+def _run_bar(run: Stay, lane_data: LaneData) -> Bar:
+    end = max(min(run.end_us, lane_data.end_us), run.begin_us)
+    evidence = run.source and lane_data.lines.get(run.source)
+    return Bar(instant(run.begin_us), instant(end), str(run.role).lower(), run.node, evidence=evidence)
 
 
 def _assign_tracks(bars: Iterable[Bar]) -> Iterator[Bar]:
@@ -182,7 +183,7 @@ def _stack_overlapping(bars: list[Bar]) -> Iterator[Bar]:
 
 
 def _instance_lanes(
-    data: ClusterData, name: str, runs: Sequence[RunInterval], lane_data: LaneData, *, alone: bool
+    data: ClusterData, name: str, runs: Sequence[Stay], lane_data: LaneData, *, alone: bool
 ) -> Iterator[Lane]:
     """Yield the lane of one member of a clone; if it is the only one, a lane for each node that ran it."""
     if not alone:
@@ -197,14 +198,14 @@ def _instance_lanes(
         yield Lane(node, "instance", bars, marks, instance_of=name)
 
 
-def _unchanged_periods(runs: Sequence[RunInterval], end_us: int) -> Iterator[tuple[int, int, list[RunInterval]]]:
+def _unchanged_periods(runs: Sequence[Stay], end_us: int) -> Iterator[tuple[int, int, list[Stay]]]:
     """Yield each period between two starts or stops, with the run intervals that cover it."""
     changes: list[tuple[int, int, int]] = []
     for number, run in enumerate(runs):
-        end = end_us if run.end_us is None else min(run.end_us, end_us)
+        end = min(run.end_us, end_us)
         if end > run.begin_us:
             changes += [(run.begin_us, 1, number), (end, 0, number)]
-    current: dict[int, RunInterval] = {}
+    current: dict[int, Stay] = {}
     previous = 0
     for time_us, begins, number in sorted(changes):
         if current and time_us > previous:
@@ -216,7 +217,7 @@ def _unchanged_periods(runs: Sequence[RunInterval], end_us: int) -> Iterator[tup
         previous = time_us
 
 
-def _group_bars(data: ClusterData, names: Sequence[str], runs: Sequence[RunInterval], end_us: int) -> list[Bar]:
+def _group_bars(data: ClusterData, names: Sequence[str], runs: Sequence[Stay], end_us: int) -> list[Bar]:
     """Return where a group ran: "part" while a member is stopped, "apart" when it is on several nodes."""
     bars: list[Bar] = []
     for begin, end, current in _unchanged_periods(runs, end_us):
@@ -299,7 +300,7 @@ def _without_duplicate_decisions(marks: Sequence[Mark]) -> Iterator[Mark]:
             times.add(mark.time)
 
 
-def _clone_bars(data: ClusterData, runs: Sequence[RunInterval], end_us: int) -> list[Bar]:
+def _clone_bars(data: ClusterData, runs: Sequence[Stay], end_us: int) -> list[Bar]:
     """Return on how many nodes a clone ran, and on which it was promoted."""
     has_one_primary = any(allows_one_promotion(data, name) for name in {run.resource for run in runs})
     with_several = "promoted-twice" if has_one_primary else "multi-primary"
@@ -335,18 +336,18 @@ def outage_bars(data: ClusterData, lines: Lines, end_us: int) -> dict[str, list[
     for name in outage_periods(data).keys() - multi_node_resources(data):
         for outage in outage_periods(data)[name]:
             add(name, outage.begin_us, outage.end_us, _outage_state(outage.fact))
-    for first, second in concurrent_runs(data):
-        until_us = min(first.end_us or end_us, second.end_us or end_us)
-        add(first.resource, second.begin_us, until_us, "twice", quantity=2, evidence=lines.get(second.source))
-    for period in possibly_running_periods(data):
+    for stay in second_stays(data):
         add(
-            period.resource,
-            period.begin_us,
-            period.end_us,
-            "possibly",
-            node=period.node,
-            evidence=lines.get(period.source),
+            stay.resource,
+            stay.begin_us,
+            stay.end_us,
+            "twice",
+            quantity=2,
+            evidence=stay.source and lines.get(stay.source),
         )
+    for stay in possible_stays(data):
+        evidence = stay.source and lines.get(stay.source)
+        add(stay.resource, stay.begin_us, stay.end_us, "possibly", node=stay.node, evidence=evidence)
     return bars
 
 
@@ -354,28 +355,3 @@ def _outage_state(outage: Fact) -> str:
     if outage.is_intended:
         return outage.specifics_as(StopCause).value
     return "down" if outage.kind is FactKind.DOWN else "unsure"
-
-
-def subtract_bars(bars: Iterable[Bar], covers: Sequence[Bar]) -> list[Bar]:
-    """Return the parts of `bars` that no bar of `covers` overlaps."""
-    covers = sorted(covers, key=lambda cover: cover.begin)
-    begins, latest_ends = [cover.begin for cover in covers], list(accumulate((cover.end for cover in covers), max))
-    remaining: list[Bar] = []
-    for bar in bars:
-        parts = [bar]
-        for cover in covers[bisect_right(latest_ends, bar.begin) : bisect_left(begins, bar.end)]:
-            parts[-1:] = _subtract_bar(parts[-1], cover) if parts else ()  # the others end before this cover
-        remaining += parts
-    return remaining
-
-
-def _subtract_bar(bar: Bar, cover: Bar) -> Iterator[Bar]:
-    """Yield the parts of a bar before and after another one, unless the two are of different nodes."""
-    is_elsewhere = None not in (bar.node, cover.node) and bar.node != cover.node
-    if is_elsewhere or bar.begin >= cover.end or bar.end <= cover.begin:
-        yield bar
-        return
-    if bar.begin < cover.begin:
-        yield bar._replace(end=cover.begin)
-    if bar.end > cover.end:
-        yield bar._replace(begin=cover.end)

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.views.incident_tabs import MAX_TABS
 from reports.html.page import render
-from reports.html.panels import drawn_timeline, panels_of
+from reports.html.panels import panels_of
 from reports.html.rail import rail_of
 from reports.summary.answer_data import AlikeTroubles
 from tests.reports.html.logged import two_down
@@ -25,7 +25,7 @@ def report(tmp_path_factory):
 
 
 def rail_in(report):
-    return rail_of(report, panels_of(report, drawn_timeline(report)))
+    return rail_of(report, panels_of(report, report.timeline))
 
 
 def test_each_service_that_is_down_has_its_own_lane_and_steps(report):

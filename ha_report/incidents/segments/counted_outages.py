@@ -1,0 +1,175 @@
+"""Decides which outages of resources interrupt their service, and from when."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import multi_node_resources, parents_of, resource_of
+from ha_report.cluster.event_lookups import START_OF_TIME, between, events_about
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
+from ha_report.facts.effects import OUTAGES
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_runs import last_healthy_us
+from ha_report.facts.specifics import Operation, StopCause
+from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import Bounds, at, within
+from ha_report.history.unobserved_runs import is_observed
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.leftover_parts import is_stop_of_leftover
+from ha_report.incidents.side_resources import is_beside_service
+from ha_report.incidents.trouble_pieces import is_sign_of_outage
+from ha_report.placement.intended_stops import stopped_as_configured
+
+
+def counted_outages(data: ClusterData) -> Iterator[tuple[str, Fact]]:
+    """Yield the outages that interrupt a service, each after the name of that."""
+    for fact in facts_of(data, *OUTAGES):
+        service = service_of(data, str(fact.resource))
+        if service is None or is_beside_service(data, service, fact):
+            continue
+        if _interrupts_service(data, fact):
+            yield service.name, fact
+
+
+def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
+    """Return the outages that make up one interruption, each beginning when its resource stopped serving."""
+    counted = [since_failed_check(data, _since_creation(data, _since_failed_start(data, fact))) for fact in facts]
+    if failure := _failure_without_outage(data, facts):
+        begin, first = within(last_healthy_us(data, failure), order_of(failure)), counted[0]
+        counted.insert(0, first._replace(resource=failure.resource, begin=begin, end=at(first.time_us)))
+    return counted
+
+
+def _since_creation(data: ClusterData, outage: Fact) -> Fact:
+    """Limit the outage of a resource that was added, and failed its very first start."""
+    has_never_run = outage.begin.earliest_us is None and outage.node is None and outage.follows
+    return (
+        outage._replace(begin=outage.begin._replace(earliest_us=_created_us(data, outage))) if has_never_run else outage
+    )
+
+
+def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
+    """Say whether an outage counts: a mere gap in the logs does not, nor does the time before the first start."""
+    if outage.kind is FactKind.UNSEEN:
+        return is_sign_of_outage(data, outage)
+    if outage.lasts and not outage.is_intended:
+        return outage.resource not in stopped_as_configured(data) and not _may_be_meant_to_rest(data, outage)
+    if _failed_start_after_unseen_stop(data, outage):
+        return True
+    if is_stop_of_leftover(data, outage):
+        return False
+    # It ran on a node before, or it failed, or it waited for another resource; else it was just not started yet.
+    was_meant_to_run = (
+        outage.node is not None or outage.follows is not None or outage.stop_cause is StopCause.DEPENDENCY
+    )
+    return was_meant_to_run and not _is_counted_as_unpromoted(data, outage)
+
+
+def _failed_start_after_unseen_stop(data: ClusterData, outage: Fact) -> Fact | None:
+    """Return the first failed start in a past outage that began before the logs.  It proves the wish to run."""
+    has_known_origin = any((outage.begin.earliest_us, outage.node, outage.follows, outage.stop_cause))
+    is_past_downtime = outage.kind is FactKind.DOWN and not outage.lasts
+    if has_known_origin or not is_past_downtime:
+        return None
+    failures = facts_of_resource(data, str(outage.resource), FactKind.FAILED)
+    starts = (fact for fact in failures if fact.operation is Operation.START)
+    return next((fact for fact in starts if order_of(outage) <= order_of(fact) < outage.span[1]), None)
+
+
+def _since_failed_start(data: ClusterData, outage: Fact) -> Fact:
+    """Count an outage that began before the logs from its failed start: until then, it may have been intended."""
+    start = _failed_start_after_unseen_stop(data, outage)
+    return outage._replace(begin=Bounds(None, start.time_us)) if start else outage
+
+
+def _is_counted_as_unpromoted(data: ClusterData, outage: Fact) -> bool:
+    """Say whether a clone was disabled between an orderly demotion and its next promotion, which is one outage."""
+    if outage.stop_cause is not StopCause.DISABLED or outage.lasts:
+        return False
+    unpromoted = (
+        fact for fact in facts_during(data, outage.span, FactKind.NOT_PROMOTED) if fact.resource == outage.resource
+    )
+    around = (fact for fact in unpromoted if fact.span[0] <= outage.span[0] and outage.span[1] <= fact.span[1])
+    return any(_is_orderly_switch(data, fact) for fact in around)
+
+
+def _is_orderly_switch(data: ClusterData, unpromoted: Fact) -> bool:
+    """Say whether a time without a promoted instance is over, and no failure or lost node had a part in it."""
+    has_known_cause = unpromoted.stop_cause is not None or bool(unpromoted.follows)
+    if unpromoted.lasts or has_known_cause:
+        return False
+    return not facts_during(data, unpromoted.span, FactKind.FAILED)
+
+
+def _may_be_meant_to_rest(data: ClusterData, outage: Fact) -> bool:
+    """Say whether a resource was never seen to run or to fail, and nothing shows that it should run.
+
+    Either another part of its service is disabled, or it is new and its configuration is missing.
+    """
+    name = str(outage.resource)
+    service = service_of(data, name)
+    has_run_or_failed = outage.node or outage.follows
+    if service is None or has_run_or_failed:
+        return False
+    is_unconfigured = outage.begin.earliest_us is None and resource_of(data, name) is None
+    if is_unconfigured and _created_us(data, outage):
+        return True
+    return any(history_of(data).disabled_or_removed(part) == "disabled" for part in service.resources)
+
+
+def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Fact | None:
+    """Return the failure of a part that has no outage of its own, although the cluster stopped others because of it.
+
+    It may have passed its next monitor before its own stop was due.  Or it is one of several promoted instances, and
+    clients reach nothing until the address has moved.
+    """
+    first = facts[0]
+    service, stop_us = service_of(data, str(first.resource)), first.begin.earliest_us
+    if service is None or stop_us is None:
+        return None
+    if first.kind is not FactKind.DOWN or first.is_intended:
+        return None
+    others = set(service.resources) - {fact.resource for fact in facts}
+    needed = {name for name in others if _promotes_several(data, name)}
+    if first.stop_cause is StopCause.DEPENDENCY:
+        needed |= others - multi_node_resources(data)
+    for failure in facts_during(data, (stop_us - SETTLED, stop_us), FactKind.FAILED) if needed else ():
+        is_local = failure.resource in needed and failure.node == first.node
+        is_recent_check = failure.operation is Operation.MONITOR and stop_us - SETTLED <= order_of(failure) <= stop_us
+        if is_local and is_recent_check:
+            return failure
+    return None
+
+
+def _promotes_several(data: ClusterData, name: str) -> bool:
+    limits = (parent.meta.get("promoted-max", parent.meta.get("master-max")) for parent in parents_of(data, name))
+    return any(limit not in (None, "0", "1") for limit in limits)
+
+
+def _created_us(data: ClusterData, outage: Fact) -> int | None:
+    """Return when the resource of an outage had been added, if the logs show it: it was not down before."""
+    added = between(events_about(data, [str(outage.resource)], "resource-added"), START_OF_TIME, order_of(outage))
+    return added[0].time_us if added else None
+
+
+def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
+    """Count an outage from the failed monitor that it followed: the stop that proves it may take minutes."""
+    if outage.follows is None or outage.begin.latest_us is None:
+        return outage
+    cause = fact_with_id(data, outage.follows)
+    if cause.operation in (Operation.STOP, Operation.DEMOTE):
+        cause = _check_before(data, cause, outage) or cause
+    if cause.operation is Operation.MONITOR and outage.span[0] <= cause.span[1] < outage.begin.latest_us:
+        is_unpromoted = outage.kind is FactKind.NOT_PROMOTED and outage.lasts
+        if is_unpromoted and not is_observed(data, str(outage.resource), cause.span[1], outage.begin.latest_us):
+            return outage  # a node whose log is missing may have been promoted in between
+        return outage._replace(begin=Bounds(outage.begin.earliest_us, cause.span[1]))
+    return outage
+
+
+def _check_before(data: ClusterData, failed_stop: Fact, outage: Fact) -> Fact | None:
+    """Return the failed monitor that made the cluster try a stop."""
+    since_us = outage.begin.earliest_us
+    failures = facts_during(data, (since_us, order_of(failed_stop)), FactKind.FAILED) if since_us else []
+    wanted = failed_stop.resource, failed_stop.node, Operation.MONITOR
+    return next((fact for fact in failures if (fact.resource, fact.node, fact.operation) == wanted), None)

@@ -1,0 +1,131 @@
+"""A segment of the history of a resource or service, and the arithmetic on segments."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from enum import Enum
+from heapq import heappop, heappush
+from itertools import pairwise
+from operator import attrgetter
+from typing import NamedTuple
+
+from ha_report.cluster.clocks.steps import Stopwatch, joint_stopwatch
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
+from ha_report.cluster.grouping import in_runs
+from ha_report.facts.lapse import Lapse
+from ha_report.facts.model import Fact
+from ha_report.facts.specifics import StopCause
+from ha_report.history.coverage.spans import SpanUs
+
+
+class Served(Enum):
+    """Whether clients were served."""
+
+    YES = "yes"
+    NO = "no"
+    UNKNOWN = "unknown"
+
+
+class Wanted(Enum):
+    """Whether the configuration asked for that."""
+
+    YES = "yes"
+    DISABLED = "disabled"
+    NOT_CONFIGURED = "not configured"
+
+
+class Why(Enum):
+    """What gives a segment its values.  If the parts of a service differ, the earlier reason counts."""
+
+    OUTAGE = "outage"  # that the cluster saw, planned or not
+    LAPSE = "lapse"  # an outage that it did not notice
+    OUT_OF_SIGHT = "out of sight"  # an outage may have begun or ended in this long gap of the logs
+    FROZEN = "frozen"  # its node stood still
+    UNMONITORED = "unmonitored"  # in maintenance mode or unmanaged, and not seen to be well afterwards
+    UNLOGGED = "unlogged"  # no log would show a stop
+    MAINTENANCE = "maintenance"  # not monitored either, but well afterwards, or up to a logged stop
+    NOT_STARTED = "not started"  # it waited for its first start
+    RUNNING = "running"
+    RESTING = "resting"  # not in use, which interrupts no service
+    MISSING = "missing"  # before it was created, or after it was deleted
+
+
+class Segment(NamedTuple):
+    """A time in which nothing changed.  As a *claim*, it is what one piece of evidence says, and may overlap others."""
+
+    begin_us: int
+    end_us: int
+    served: Served
+    why: Why
+    resource: str | None  # for a service, the part that decides; None if it may be any
+    wanted: Wanted = Wanted.YES
+    fact: Fact | None = None  # the evidence, with the node
+    lapse: Lapse | None = None  # the evidence, if the cluster noticed nothing
+
+    @property
+    def span(self) -> SpanUs:
+        """Its beginning and end."""
+        return self.begin_us, self.end_us
+
+    @property
+    def node(self) -> str | None:
+        """Where the resource ran, or had last run; for a clone, one such node."""
+        evidence = self.fact or self.lapse
+        return evidence.node if evidence else None
+
+
+_WANTED = {StopCause.DISABLED: Wanted.DISABLED, StopCause.REMOVED: Wanted.NOT_CONFIGURED}
+
+
+def wanted_in(outage: Fact) -> Wanted:
+    """Return whether a resource was meant to run during an outage."""
+    return _WANTED.get(outage.stop_cause, Wanted.YES) if outage.stop_cause else Wanted.YES
+
+
+def certain_span(evidence: Fact | Lapse) -> SpanUs | None:
+    """Return the period in which something surely held; None if its bounds leave none."""
+    begin_us, end_us = evidence.begin.latest_us, evidence.end.earliest_us if evidence.end else END_OF_TIME
+    if begin_us is None or end_us is None:
+        return None
+    return (begin_us, end_us) if begin_us < end_us else None
+
+
+def overlay(claims: Iterable[Segment]) -> list[Segment]:
+    """Return segments in order and without overlaps.  Of the claims on a time, the one that is given first holds."""
+    ranked = [claim for claim in claims if claim.begin_us < claim.end_us]
+    waiting = sorted(range(len(ranked)), key=lambda rank: -ranked[rank].begin_us)
+    active: list[int] = []
+    pieces: list[tuple[int, int, int]] = []
+    for begin_us, end_us in pairwise(sorted({time_us for claim in ranked for time_us in claim.span})):
+        while waiting and ranked[waiting[-1]].begin_us <= begin_us:
+            heappush(active, waiting.pop())
+        while active and ranked[active[0]].end_us <= begin_us:
+            heappop(active)
+        if active:
+            continues = pieces and pieces[-1][0] == active[0]
+            pieces.append((active[0], pieces.pop()[1] if continues else begin_us, end_us))
+    return [Segment(begin_us, end_us, *ranked[rank][2:]) for rank, begin_us, end_us in pieces]
+
+
+def clipped(segments: Sequence[Segment], period: SpanUs = (START_OF_TIME, END_OF_TIME)) -> list[Segment]:
+    """Return the parts that lie in a period, of segments that are in order and do not overlap."""
+    if period[0] >= period[1]:
+        return []
+    first = bisect_right(segments, period[0], key=attrgetter("end_us"))
+    parts = list(segments[first : bisect_left(segments, period[1], key=attrgetter("begin_us"))])
+    if parts:
+        parts[0] = parts[0]._replace(begin_us=max(parts[0].begin_us, period[0]))
+        parts[-1] = parts[-1]._replace(end_us=min(parts[-1].end_us, period[1]))
+    return parts
+
+
+def downtime_of(segments: Sequence[Segment]) -> tuple[int, int]:
+    """Return the least and the most downtime: the sum of "no", and that with "unknown".  Both allow for clock steps."""
+    down = [segment for segment in segments if segment.served is Served.NO]
+    possibly_down = [segment for segment in segments if segment.served is not Served.YES]
+    return sum(_lengths_us(down, Stopwatch.least_us)), sum(_lengths_us(possibly_down, Stopwatch.most_us))
+
+
+def _lengths_us(segments: Sequence[Segment], measure: Callable[[Stopwatch, int, int], int]) -> Iterator[int]:
+    for run in in_runs(segments, lambda run, segment: run[-1].end_us == segment.begin_us):
+        stopwatch = joint_stopwatch(segment.fact.stopwatch for segment in run if segment.fact)
+        yield measure(stopwatch, run[0].begin_us, run[-1].end_us)

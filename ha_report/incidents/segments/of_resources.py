@@ -1,0 +1,155 @@
+"""Divides all time into the segments of a resource."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
+from ha_report.cluster.grouping import grouped
+from ha_report.facts.all_facts import facts_of, facts_of_resource
+from ha_report.facts.effects import OUTAGES
+from ha_report.facts.lapse import Lapse
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.runs_before_logs import with_run_before_logs
+from ha_report.facts.specifics import Stall, StallSign
+from ha_report.facts.unwatched_stops import unwatched_lines
+from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
+from ha_report.history.unlogged_operations import unlogged_spans
+from ha_report.history.unwatched_periods import has_unwatched_periods, unwatched_periods
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.lapses import lapses_of
+from ha_report.incidents.model import is_deletion
+from ha_report.incidents.segments.doubts import configured_after_us
+from ha_report.incidents.segments.model import Segment, Served, Wanted, Why, certain_span, overlay, wanted_in
+from ha_report.incidents.service_downtime import service_outages
+from ha_report.incidents.side_resources import is_beside_service
+
+
+@per_cluster
+def resource_segments(data: ClusterData, name: str) -> list[Segment]:
+    """Return the segments of a primitive, from START_OF_TIME to END_OF_TIME.
+
+    A clone serves while any instance runs, or is promoted if it has that role.
+    """
+    runs = _serving_runs(data, name)
+    outages = _outage_claims(data).get(name, [])
+    counted = {claim.fact.id for claim in outages if claim.fact}
+    stops = [fact for fact in facts_of_resource(data, name, *OUTAGES) if fact.id not in counted]
+    lapses = [claim for lapse in _lapses(data).get(name, ()) for claim in _lapse_claims(data, lapse)]
+    rests = [claim for fact in stops for claim in _rest_claims(data, fact)]
+
+    def claim(span: SpanUs, served: Served, why: Why, fact: Fact | None = None) -> Segment:
+        return Segment(*span, served, why, name, fact=fact)
+
+    certain_runs = [(span, run) for run in runs if (span := certain_span(run))]
+    before_creation = claim((START_OF_TIME, configured_after_us(data, name)), Served.NO, Why.MISSING)
+    return overlay(
+        [
+            *(each for each in (*outages, *lapses) if each.served is Served.NO),
+            before_creation._replace(wanted=Wanted.NOT_CONFIGURED),
+            *(each for each in (*outages, *lapses) if each.served is Served.UNKNOWN),
+            *(each for each in rests if each.served is Served.NO),
+            *(claim(stall.span, Served.UNKNOWN, Why.FROZEN, stall) for stall in _freezes(data, name)),
+            *(claim(span, Served.UNKNOWN, why) for span, why in _unmonitored_spans(data, name, runs)),
+            *(claim(span, Served.YES, Why.RUNNING, run) for span, run in certain_runs),
+            *(claim(span, Served.UNKNOWN, Why.UNLOGGED) for span in _unlogged_spans(data)),
+            *(each for each in rests if each.served is Served.UNKNOWN),
+            *(claim(span, Served.YES, Why.RUNNING, run) for span, run in _implied_runs(runs)),
+            claim((START_OF_TIME, END_OF_TIME), Served.UNKNOWN, Why.RESTING),
+        ]
+    )
+
+
+def _serving_runs(data: ClusterData, name: str) -> list[Fact]:
+    """Return when a resource had the role in which it serves, with a run of which the logs show only the end."""
+    for kind in (FactKind.PROMOTED, FactKind.RAN):
+        earlier = [run.fact for run in with_run_before_logs(data, kind, name)[:1] if run.first.begin_us is None]
+        if runs := [*earlier, *facts_of_resource(data, name, kind)]:
+            return runs
+    return []
+
+
+def _implied_runs(runs: list[Fact]) -> Iterator[tuple[SpanUs, Fact]]:
+    """Yield the time before a run was first seen.  Where a log would have shown its start, it was running already."""
+    for run in runs:
+        if not run.was_started:
+            yield (run.span[0], run.begin.latest_us or (run.end and run.end.earliest_us) or START_OF_TIME), run
+
+
+@per_cluster
+def _outage_claims(data: ClusterData) -> dict[str | None, list[Segment]]:
+    """Return by resource what the outages of services claim, those that somebody intended last."""
+    outages = sorted(service_outages(data), key=lambda outage: outage.facts[0].is_intended)
+    claims = (
+        claim._replace(why=Why.MISSING) if is_deletion(outage.facts[0]) else claim
+        for outage in outages
+        for claim in outage.claims
+    )
+    return grouped(sorted(claims, key=lambda claim: claim.why is Why.OUT_OF_SIGHT), lambda claim: claim.resource)
+
+
+@per_cluster
+def _lapses(data: ClusterData) -> dict[str, list[Lapse]]:
+    return grouped(lapses_of(data), lambda lapse: lapse.resource)
+
+
+def _lapse_claims(data: ClusterData, lapse: Lapse) -> Iterator[Segment]:
+    """Yield the claims of a lapse.  Without an earliest time, it may have begun with the run in which it was found."""
+    if lapse.is_certain and (span := certain_span(lapse)):
+        yield Segment(*span, Served.NO, Why.LAPSE, lapse.resource, lapse=lapse)
+    if found_us := lapse.begin.time_us:
+        runs = _run_index(data, lapse.resource).overlapping(found_us, found_us)
+        begin_us = lapse.begin.earliest_us or max((run.span[0] for run in runs), default=found_us)
+        end_us = (lapse.end and lapse.end.latest_us) or END_OF_TIME
+        yield Segment(begin_us, end_us, Served.UNKNOWN, Why.LAPSE, lapse.resource, lapse=lapse)
+
+
+def _rest_claims(data: ClusterData, stop: Fact) -> Iterator[Segment]:
+    """Yield the claims of a time without a run that is no outage of a service."""
+    name, span = str(stop.resource), certain_span(stop)
+    if stop.kind is FactKind.UNSEEN:
+        yield Segment(*stop.span, Served.UNKNOWN, Why.UNLOGGED, name, fact=stop)
+        return
+    service = service_of(data, name)
+    is_unused = stop.lasts or stop.is_intended or service is None or is_beside_service(data, service, stop)
+    why = Why.MISSING if is_deletion(stop) else Why.RESTING if is_unused else Why.NOT_STARTED
+    if span:
+        yield Segment(*span, Served.NO, why, name, wanted_in(stop), stop)
+    yield Segment(stop.time_us or stop.span[0], stop.span[1], Served.UNKNOWN, why, name, wanted_in(stop), stop)
+
+
+@per_cluster
+def _run_index(data: ClusterData, name: str) -> TimeIndex[Fact]:
+    return TimeIndex(_serving_runs(data, name), lambda run: run.span)
+
+
+def _freezes(data: ClusterData, name: str) -> Iterator[Fact]:
+    """Yield when the node of a resource stood still.  The cluster does not notice that if the node is its only member."""
+    for stall in facts_of(data, FactKind.STALLED):
+        is_bounded = bool(stall.begin.earliest_us) and not stall.lasts
+        if stall.specifics_as(Stall).sign is StallSign.PAUSED and is_bounded:
+            nodes = {run.node for run in _run_index(data, name).overlapping(*stall.span)}
+            if nodes == {stall.node}:
+                yield stall
+
+
+def _unmonitored_spans(data: ClusterData, name: str, runs: list[Fact]) -> Iterator[tuple[SpanUs, Why]]:
+    """Yield when a resource was meant to be running, but no monitor would have noticed that it was not."""
+    if not has_unwatched_periods(data):
+        return
+    unwatched: list[SpanUs] = []
+    monitored: list[SpanUs] = []
+    for node, own in grouped(runs, lambda run: run.node).items():
+        periods = unwatched_periods(data, name, str(node))
+        spans = [(begin_us or START_OF_TIME, end_us or END_OF_TIME) for begin_us, end_us in periods]
+        unwatched += spans
+        monitored += subtract_spans((run.span for run in own), spans)
+    for span in subtract_spans(unwatched, monitored):
+        met = _run_index(data, name).overlapping(*span)
+        has_survived = any(end_us > span[1] for _, end_us in filter(None, map(certain_span, met)))
+        has_logged_stop = any(not unwatched_lines(data).isdisjoint(run.sources[1:]) for run in met)
+        yield span, Why.MAINTENANCE if has_survived or has_logged_stop else Why.UNMONITORED
+
+
+@per_cluster
+def _unlogged_spans(data: ClusterData) -> list[SpanUs]:
+    return merge_spans(unlogged_spans(data, START_OF_TIME, END_OF_TIME))

@@ -1,0 +1,41 @@
+"""Builds the rows for the outages that the cluster did not notice."""
+
+from collections.abc import Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.facts.lapse import Lapse
+from ha_report.history.coverage.spans import SpanUs
+from ha_report.history.time_bounds import Bounds, last_of
+from ha_report.incidents.client_services import services_of
+from ha_report.incidents.segments.model import Segment, Served, clipped, downtime_of
+from ha_report.incidents.segments.of_services import service_segments
+from reports.incident_list.model import UnnoticedEntry
+
+
+def unnoticed_entries(data: ClusterData, period: SpanUs) -> tuple[UnnoticedEntry, ...]:
+    """Return a row for each lapse that adds to the downtime in a period, in order of time."""
+    entries = []
+    for service in services_of(data):
+        segments = clipped(service_segments(data, service), period)
+        for lapse, own in grouped(segments, lambda segment: segment.lapse).items():
+            if lapse and downtime_of(own)[1] > ROUNDING:
+                entries.append(_entry(data, service.name, lapse, own))
+    return tuple(sorted(entries, key=lambda entry: entry.begin.time_us or period[0]))
+
+
+def _entry(data: ClusterData, service: str, lapse: Lapse, segments: Sequence[Segment]) -> UnnoticedEntry:
+    first_us, last_us = segments[0].begin_us, segments[-1].end_us
+    down = [segment for segment in segments if segment.served is Served.NO]
+    begin_us = down[0].begin_us if down else min(last_of(first_us, lapse.begin.time_us), last_us)
+    return UnnoticedEntry(
+        service=service,
+        begin=Bounds(first_us, begin_us),
+        end=lapse.end and Bounds(down[-1].end_us if down else begin_us, last_us),
+        length=Bounds(*downtime_of(segments)),
+        is_certain=lapse.is_certain,
+        cause=lapse.why,
+        proof=quotes(data, lapse.sources),
+    )
