@@ -96,7 +96,7 @@ def build_timeline(
 def _window(data: ClusterData) -> tuple[datetime | None, datetime | None]:
     """Return the span from the first to the last event or failure, extended to snapshots and log lines soon after.
 
-    Without events it is the time from the first to the last snapshot.
+    Without events it is the time from the first to the last snapshot.  It never begins before the period that was asked for.
     """
     timed = (event.time_us for event in data.event_rows if event.time_us is not None)
     times = [instant(time_us) for time_us in (*islice(timed, 1), *deque(timed, 1))]  # they are in order
@@ -110,7 +110,8 @@ def _window(data: ClusterData) -> tuple[datetime | None, datetime | None]:
     later += [instant(entry.last_time_us) for entry in data.inputs if entry.last_time_us is not None]
     reach_us = CAUSE_TO_EFFECT if present_state(data).unintended_outages else SETTLED  # it is drawn up to its status
     latest_end = end + max((end - begin) / 4, timedelta(microseconds=reach_us))
-    return begin, max([end, *(time for time in later if time <= latest_end)])
+    end = max([end, *(time for time in later if time <= latest_end)])
+    return max(begin, utc(data.asked.begin_us) or begin), end
 
 
 def _resource_marks(data: ClusterData) -> dict[str, list[Mark]]:
