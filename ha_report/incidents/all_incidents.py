@@ -270,7 +270,7 @@ def _is_new_fault(data: ClusterData, piece: TroublePiece, recovered_us: int, las
 
 
 def _is_intended(piece: TroublePiece) -> bool:
-    return piece.outage is not None and piece.outage.facts[0].is_intended
+    return piece.outage is not None and piece.outage.is_intended
 
 
 def _request(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:

@@ -23,6 +23,7 @@ class ServiceOutage(NamedTuple):
     length: Bounds  # up to the end of the files; no upper bound if it is not over
     elapsed: Bounds  # the same, but one that is not over counts as ending with the files
     claims: tuple[Segment, ...] = ()  # what it adds to the segments of its resources and its service
+    is_intended: bool = False  # somebody disabled or deleted a part
     includes_planned_stop: bool = False  # see `with_planned_stop()`
     stopwatch: Stopwatch = STEADY  # measures any part of it
     # If it may have begun or ended in a long gap of the logs: from and until when these show it.

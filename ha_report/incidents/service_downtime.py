@@ -17,11 +17,12 @@ from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, first_of, within
 from ha_report.history.unlogged_operations import long_gaps
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage, is_deletion
-from ha_report.incidents.segments.counted_outages import as_counted, counted_outages
+from ha_report.incidents.segments.counted_outages import as_counted, counted_outages, is_intended
 from ha_report.incidents.segments.doubts import time_to_notice_relapse_us, unlogged_doubts
 from ha_report.incidents.segments.model import (
     Segment,
     Served,
+    Wanted,
     Why,
     certain_span,
     clipped,
@@ -132,7 +133,9 @@ def _measured(
     whole: Fact,
     seen: Bounds = UNKNOWN_TIME,
 ) -> ServiceOutage:
-    claims = tuple(_claims(counted, whole, seen))
+    claims, was_asked_for = tuple(_claims(counted, whole, seen)), is_intended(data, facts)
+    if was_asked_for and not facts[0].is_intended:
+        claims = tuple(claim._replace(wanted=Wanted.DISABLED) for claim in claims)
     least_us, most_us = downtime_of(clipped(overlay(claims), (START_OF_TIME, _end_of_files_us(data, whole))))
     elapsed = length = Bounds(least_us, whole.length.latest_us)
     if whole.lasts and data.window_us[1] and whole.begin.earliest_us == onset_us(whole.begin):
@@ -145,6 +148,7 @@ def _measured(
         length=length,
         elapsed=elapsed,
         claims=claims,
+        is_intended=was_asked_for,
         stopwatch=whole.stopwatch,
         seen_from_us=seen.earliest_us,
         seen_until_us=seen.latest_us,

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, logged_about
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import CLOCK_SKEW
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LASTING_STATE
 from ha_report.common.phrases import abbreviated_list, duration_text, listed
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
@@ -120,7 +120,8 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
         return None
     moves = [transfers[fact.id] for fact in outage.facts if fact.id in transfers]
     arrivals = [arrival] if arrival.kind is FactKind.PROMOTED else _arrived_together(data, outage, arrival, moves)
-    statement = statement_of(describe_start(arrivals, None).text, list(dict.fromkeys([arrival, *moves, *outage.facts])))
+    text = describe_start(_without_early_parts(arrival, moves) or arrivals, None).text
+    statement = statement_of(text, list(dict.fromkeys([arrival, *moves, *outage.facts])))
     link = link_of(LinkRole.RESPONSE, displayed_time(arrival), statement, [arrival._replace(resource=outage.service)])
     if any(fact.kind is not FactKind.UNSEEN for fact in outage.facts):
         link = link._replace(downtime=with_planned_stop(data, outage).length)
@@ -129,6 +130,13 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
     is_whole_group = arrivals[0].resource not in {fact.resource for fact in outage.facts}
     names = [outage.service] if is_whole_group else [str(fact.resource) for fact in arrivals]
     return link._replace(brief=response_summary(arrival, list(dict.fromkeys(names))))
+
+
+def _without_early_parts(arrival: Fact, moves: Sequence[Fact]) -> list[Fact] | None:
+    """Return the parts that came with the last one, if others had gone the same way long before."""
+    alike = [move for move in moves if (move.kind, move.node, move.others) == (arrival.kind, arrival.node, arrival.others)]
+    late = [move for move in alike if arrival.span[1] - move.span[1] <= LASTING_STATE]
+    return sorted(late, key=lambda move: move.span[1]) if len(late) < len(alike) else None
 
 
 def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, moves: Sequence[Fact]) -> list[Fact]:

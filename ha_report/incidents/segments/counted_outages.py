@@ -1,16 +1,17 @@
 """Decides which outages of resources interrupt their service, and from when."""
 
 from collections.abc import Iterator, Sequence
+from itertools import takewhile
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import multi_node_resources, parents_of, resource_of
+from ha_report.cluster.config.lookups import group_of, multi_node_resources, parents_of, primitives_in, resource_of
 from ha_report.cluster.event_lookups import START_OF_TIME, between, events_about
-from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.cluster.time_tolerances import ONE_TRANSITION, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_runs import last_healthy_us
-from ha_report.facts.specifics import Operation, StopCause
+from ha_report.facts.specifics import HoldCause, Operation, StopCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, within
 from ha_report.history.unobserved_runs import is_observed
@@ -29,6 +30,28 @@ def counted_outages(data: ClusterData) -> Iterator[tuple[str, Fact]]:
             continue
         if _interrupts_service(data, fact):
             yield service.name, fact
+
+
+def is_intended(data: ClusterData, facts: Sequence[Fact]) -> bool:
+    """Say whether somebody asked for an interruption.  Disabling a member of a group stops the later ones, too."""
+    return facts[0].is_intended or all(_stopped_with_earlier_member(data, fact) for fact in facts)
+
+
+def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
+    group = group_of(data, str(stop.resource))
+    is_orderly_stop = stop.kind is FactKind.DOWN and stop.node is not None and stop.follows is None
+    if group is None or not is_orderly_stop:
+        return False
+    holds = facts_during(data, (order_of(stop), order_of(stop)), FactKind.HELD)
+    disabled = {
+        hold.resource: hold for hold in holds if hold.hold_cause is HoldCause.DISABLED and hold.begin.earliest_us
+    }
+    earlier = takewhile(lambda name: name != stop.resource, primitives_in(data, group.id) if disabled else ())
+    # If it stays down when that member is back, or fails to start, it has a trouble of its own.
+    came_back_with_it = any(name in disabled and stop.span[1] <= disabled[name].span[1] + ONE_TRANSITION for name in earlier)
+    return came_back_with_it and all(
+        fact.resource != stop.resource for fact in facts_during(data, stop.span, FactKind.FAILED)
+    )
 
 
 def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:

@@ -78,7 +78,7 @@ def _implied_runs(runs: list[Fact]) -> Iterator[tuple[SpanUs, Fact]]:
 @per_cluster
 def _outage_claims(data: ClusterData) -> dict[str | None, list[Segment]]:
     """Return by resource what the outages of services claim, those that somebody intended last."""
-    outages = sorted(service_outages(data), key=lambda outage: outage.facts[0].is_intended)
+    outages = sorted(service_outages(data), key=lambda outage: outage.is_intended)
     claims = (
         claim._replace(why=Why.MISSING) if is_deletion(outage.facts[0]) else claim
         for outage in outages
