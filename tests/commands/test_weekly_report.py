@@ -9,9 +9,9 @@ import pytest
 from ha_report.common.times import SECOND
 from ha_report.history.time_bounds import Bounds
 from ha_report.views.incident_list.overview import overview_of
-from reports.incident_list.availability_texts import percent_text
+from reports.incident_list.availability_texts import decimals_for, percent_text
 from reports.incident_list.entry_texts import compact_length_text
-from reports.incident_list.model import Overview, ServiceAvailability, ServiceSpan
+from reports.incident_list.model import Overview, ServiceAvailability, ServiceSpan, Share
 from reports.terminal.style import display_width
 from tests.incidents.pacemaker_lines import idle, result
 from tests.incidents.small_cluster import cluster, recovery
@@ -32,7 +32,8 @@ def csv_rows(source):
     [
         (100, 100, "100%"),
         (83.4, 87.2, "83–88%"),
-        (99.9123, 99.9456, "99.912–99.946%"),
+        (95.04, 99.96, "95.0–100.0%"),
+        (99.9123, 99.9456, "99.91–99.95%"),
         (99.99999999, 99.99999999, "99.999999%"),
         (60.5, 100, "60–100%"),
         (0, 0, "0%"),
@@ -42,7 +43,13 @@ def csv_rows(source):
     ],
 )
 def test_rounding_never_hides_an_outage(least, most, text):
-    assert percent_text(least, most) == text
+    share = Share(SECOND, least, most)
+    assert percent_text(share, decimals_for([share])) == text
+
+
+def test_all_services_have_one_precision():
+    shares = [Share(SECOND, *bounds) for bounds in ((18.26, 84.1), (99.95, 99.95), (100, 100))]
+    assert [percent_text(share, decimals_for(shares)) for share in shares] == ["18.26–84.10%", "99.95%", "100%"]
 
 
 @pytest.mark.parametrize(("least", "most", "text"), [(72, 80, "72–80 s"), (67, 180, "67 s–3 min"), (5, 5, "5 s")])
@@ -54,7 +61,9 @@ def test_time_that_no_log_shows_is_neither_available_nor_down(tmp_path):
     away = result(900, "stop", name="mail"), result(2000, "start", name="mail")
     with cluster(tmp_path, *recovery(600), *away) as data:
         mail = next(row for row in overview_of(data, data.asked).services if row.service == "mail")
-    assert mail.percent[0] < 100 * 900 / 2000 < 99 < mail.percent[1]
+    assert mail.in_service.least < 100 * 900 / 2000 < 99 < mail.in_service.most
+    assert mail.observed.length_us <= 901 * SECOND
+    assert mail.observed.least > 95
     assert sum(span.end_us - span.begin_us for span in mail.spans if span.kind == "unseen") >= 1099 * SECOND
     assert all(before.end_us <= after.begin_us for before, after in pairwise(mail.spans))
 
@@ -70,7 +79,7 @@ def test_a_service_that_never_ran_has_no_availability(tmp_path):
 @pytest.mark.parametrize(("kind", "is_listed"), [("planned", False), ("unseen", True)])
 def test_a_gap_in_the_logs_gives_a_disabled_service_no_availability(kind, is_listed):
     spans = ServiceSpan(0, 40, "unseen"), ServiceSpan(40, 100, kind)
-    row = ServiceAvailability("spare", 0, Bounds(), Bounds(), (60, 100), None, 40, spans)
+    row = ServiceAvailability("spare", 0, Bounds(), Bounds(), Share(100, 60, 100), Share(60, 100, 100), None, 40, spans)
     assert bool(Overview((0, 100), (row,)).used_services) == is_listed
 
 

@@ -48,8 +48,8 @@ def with_slow_clock(node, path, text):
     return TIME_OF_DAY.sub(earlier, text) if path.parts[0] == node else text
 
 
-def forms_of(bundle, rotation_s, scratch):
-    """Yield the name and the folder of each form."""
+def forms_of(bundle, rotation_s, scratch, without=()):
+    """Yield the name and the folder of each form, except those named in `without`."""
     files = [path.relative_to(bundle) for path in sorted(bundle.rglob("*")) if path.is_file()]
     logs = [path for path in files if path.name in LOGS]
     nodes = sorted({path.parts[0] for path in logs if len(path.parts) == 2})
@@ -64,6 +64,8 @@ def forms_of(bundle, rotation_s, scratch):
     if not logs:
         del forms["logs"]  # it would have no files
     for name, (paths, rewritten) in forms.items():
+        if name in without:
+            continue
         for path in paths:
             copy = scratch / name / "bundle" / path
             copy.parent.mkdir(parents=True, exist_ok=True)

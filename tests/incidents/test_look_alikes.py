@@ -8,13 +8,13 @@ from ha_report.facts.model import FactKind
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.client_services import service_of
 from ha_report.incidents.course import course_of
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.fence_races import race_statements
 from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere
+from ha_report.incidents.segments.model import clipped, downtime_of
+from ha_report.incidents.segments.of_resources import resource_segments
 from ha_report.incidents.service_downtime import service_outages
-from ha_report.incidents.unseen_time import unseen_spans
 from ha_report.results.finding import Finding
 from tests.incidents.pacemaker_lines import idle, plan, result, said
 from tests.incidents.small_cluster import cluster, edit, fenced, links_of, lost
@@ -93,8 +93,8 @@ def test_a_hang_of_another_part_casts_no_doubt_on_the_next_restart(tmp_path):
 )
 def test_a_paused_machine_served_nobody_but_one_with_a_stuck_cpu_may_have(tmp_path, message, seconds):
     with cluster(tmp_path, line(600, message, "blue"), idle(900)) as data:
-        spans = unseen_spans(data, service_of(data, "mail"), (at(100), at(800)), ())
-        assert sum(end - begin for begin, end in spans) == seconds * SECOND
+        segments = clipped(resource_segments(data, "mail"), (at(100), at(800)))
+        assert downtime_of(segments) == (0, seconds * SECOND)
 
 
 @pytest.mark.parametrize(("end", "is_starting"), [(610, True), (5000, False)])

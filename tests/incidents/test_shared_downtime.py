@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.common.times import SECOND
-from ha_report.incidents.all_incidents import planned_work_of
+from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.views.incident_list.availability import availability_of
 from tests.support.all_cases import each_case
 
@@ -23,8 +23,8 @@ def test_a_disabled_member_adds_nothing_to_the_outage_of_those_that_wait_for_it(
 
 
 @each_case(["busy_night/06-disable-dependency"])
-def test_downtime_is_not_counted_as_planned_too(case):
+def test_the_members_that_wait_for_a_disabled_one_are_planned_work_while_they_are_down_too(case):
+    assert incidents_of(case.data)[-1].downtimes.keys() == {"grp_portal"}
     totals = totals_of_cache(case.data)
-    assert seconds(totals.listed.downtime) == [11, 11]
-    assert seconds(totals.listed.planned_downtime) == [10.5, 10.5]  # only the two moves
-    assert totals.planned_downtime.earliest_us == totals.listed.planned_downtime.earliest_us
+    assert totals.listed.downtime == (0, 0)
+    assert seconds(totals.listed.planned_downtime) == [21.5, 21.5]  # with two moves

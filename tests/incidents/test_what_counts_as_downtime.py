@@ -9,13 +9,13 @@ from ha_report.facts.specifics import NodeBan, StopCause
 from ha_report.history.model import BanCause
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.client_services import service_of
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.nowhere_to_run import _had_begun, why_nowhere
 from ha_report.incidents.outage_phases import noticed_trouble, phases_of
 from ha_report.incidents.resource_downtime import downtime_rows
+from ha_report.incidents.segments.model import clipped, downtime_of
+from ha_report.incidents.segments.of_resources import resource_segments
 from ha_report.incidents.service_downtime import service_outages
-from ha_report.incidents.unseen_time import unseen_spans
 from tests.incidents.pacemaker_lines import idle, plan, result, said
 from tests.incidents.small_cluster import CONFIGURATION, cluster, edit, lost, recovery, standby
 from tests.support.timed_logs import at, logs
@@ -86,7 +86,7 @@ def test_a_pause_without_a_time_takes_nothing_from_a_services_uptime(tmp_path):
     with logs(tmp_path, files | {"crm_configure.txt": CONFIGURATION}) as data:
         [stall] = facts_of(data, FactKind.STALLED)
         assert (stall.node, stall.time_us) == ("blue", None)
-        assert unseen_spans(data, service_of(data, "mail"), (at(100), at(800)), ()) == []
+        assert downtime_of(clipped(resource_segments(data, "mail"), (at(100), at(800)))) == (0, 0)
 
 
 @pytest.mark.parametrize(("logs_end", "has_phases"), [(610, True), (5000, False)])

@@ -134,7 +134,9 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
 
 def _without_early_parts(arrival: Fact, moves: Sequence[Fact]) -> list[Fact] | None:
     """Return the parts that came with the last one, if others had gone the same way long before."""
-    alike = [move for move in moves if (move.kind, move.node, move.others) == (arrival.kind, arrival.node, arrival.others)]
+    alike = [
+        move for move in moves if (move.kind, move.node, move.others) == (arrival.kind, arrival.node, arrival.others)
+    ]
     late = [move for move in alike if arrival.span[1] - move.span[1] <= LASTING_STATE]
     return sorted(late, key=lambda move: move.span[1]) if len(late) < len(alike) else None
 

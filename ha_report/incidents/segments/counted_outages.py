@@ -48,7 +48,9 @@ def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
     }
     earlier = takewhile(lambda name: name != stop.resource, primitives_in(data, group.id) if disabled else ())
     # If it stays down when that member is back, or fails to start, it has a trouble of its own.
-    came_back_with_it = any(name in disabled and stop.span[1] <= disabled[name].span[1] + ONE_TRANSITION for name in earlier)
+    came_back_with_it = any(
+        name in disabled and stop.span[1] <= disabled[name].span[1] + ONE_TRANSITION for name in earlier
+    )
     return came_back_with_it and all(
         fact.resource != stop.resource for fact in facts_during(data, stop.span, FactKind.FAILED)
     )

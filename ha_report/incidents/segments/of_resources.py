@@ -1,5 +1,6 @@
 """Divides all time into the segments of a resource."""
 
+from bisect import bisect_right
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -8,7 +9,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.lapse import Lapse
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import Stall, StallSign
 from ha_report.facts.unwatched_stops import unwatched_lines
@@ -53,26 +54,35 @@ def resource_segments(data: ClusterData, name: str) -> list[Segment]:
             *(claim(span, Served.YES, Why.RUNNING, run) for span, run in certain_runs),
             *(claim(span, Served.UNKNOWN, Why.UNLOGGED) for span in _unlogged_spans(data)),
             *(each for each in rests if each.served is Served.UNKNOWN),
-            *(claim(span, Served.YES, Why.RUNNING, run) for span, run in _implied_runs(runs)),
-            claim((START_OF_TIME, END_OF_TIME), Served.UNKNOWN, Why.RESTING),
+            *_remaining_claims(data, name),
         ]
     )
 
 
+@per_cluster
 def _serving_runs(data: ClusterData, name: str) -> list[Fact]:
     """Return when a resource had the role in which it serves, with a run of which the logs show only the end."""
-    for kind in (FactKind.PROMOTED, FactKind.RAN):
-        earlier = [run.fact for run in with_run_before_logs(data, kind, name)[:1] if run.first.begin_us is None]
-        if runs := [*earlier, *facts_of_resource(data, name, kind)]:
-            return runs
-    return []
+    has_role = facts_of_resource(data, name, FactKind.PROMOTED, FactKind.NOT_PROMOTED)
+    kind = FactKind.PROMOTED if has_role else FactKind.RAN
+    earlier = [run.fact for run in with_run_before_logs(data, kind, name)[:1] if run.first.begin_us is None]
+    return [*earlier, *facts_of_resource(data, name, kind)]
 
 
-def _implied_runs(runs: list[Fact]) -> Iterator[tuple[SpanUs, Fact]]:
-    """Yield the time before a run was first seen.  Where a log would have shown its start, it was running already."""
+def _remaining_claims(data: ClusterData, name: str) -> Iterator[Segment]:
+    """Yield the claims on the time that no fact is certain about."""
+    runs = _serving_runs(data, name)
+    gap_ends_us = [START_OF_TIME, *(end_us for _, end_us in _unlogged_spans(data))]
     for run in runs:
-        if not run.was_started:
-            yield (run.span[0], run.begin.latest_us or (run.end and run.end.earliest_us) or START_OF_TIME), run
+        seen_us = run.begin.latest_us or (run.end and run.end.earliest_us)
+        if seen_us and run.begin.earliest_us is None:  # since the last gap, a log would have shown its start
+            since_us = gap_ends_us[bisect_right(gap_ends_us, seen_us) - 1]
+            if run is runs[0] or since_us > runs[0].span[0]:
+                yield Segment(since_us, seen_us, Served.YES, Why.RUNNING, name, fact=run)
+    for first in (runs or facts_of_resource(data, name, FactKind.RAN))[:1]:
+        if first.was_started:
+            yield Segment(first.span[0], order_of(first), Served.UNKNOWN, Why.NOT_STARTED, name, fact=first)
+        yield Segment(first.time_us or START_OF_TIME, END_OF_TIME, Served.UNKNOWN, Why.UNLOGGED, name)
+    yield Segment(START_OF_TIME, END_OF_TIME, Served.UNKNOWN, Why.RESTING, name)
 
 
 @per_cluster

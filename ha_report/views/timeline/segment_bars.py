@@ -31,14 +31,23 @@ def with_segments(data: ClusterData, lane: Lane, names: Sequence[str], end_us: i
     segments = clipped(overlay(sorted(failing, key=lambda each: each.served is not Served.NO)), (START_OF_TIME, end_us))
     stopped = [bar._replace(node=None) for bar in lane.bars if bar.state in _STOPPED_STATES]
     down = subtract_bars((_outage_bar(segment) for segment in segments if segment.served is Served.NO), stopped)
-    if lane.kind != "clone":  # its own bars have its outages, give or take the delay of a line
-        down = [bar for bar in down if _is_visible(bar)]
     doubts = [*filter(_is_visible, _doubt_bars(lane.bars, segments))]
-    covers = [*down, *doubts]
-    if not covers:
+    if not (down or doubts):
         return lane._replace(members=members)
-    bars = [*subtract_bars(lane.bars, [bar._replace(node=None) for bar in covers]), *covers]
+    own = subtract_bars(lane.bars, [bar._replace(node=None) for bar in (*down, *doubts)])
+    bars = [*_with_earlier_begins(own, down), *doubts]
     return lane._replace(bars=tuple(sorted(bars, key=lambda bar: (bar.state == "twice", bar.begin))), members=members)
+
+
+def _with_earlier_begins(bars: Iterable[Bar], outages: Sequence[Bar]) -> Iterator[Bar]:
+    """Yield both kinds of bars.  The time from a failed monitor to the stop becomes part of the bar that follows it."""
+    by_end = {outage.end: outage for outage in outages if outage.state == "down"}
+    for bar in bars:
+        begin = bar.begin
+        while bar.state == "down" and begin in by_end:
+            begin = by_end.pop(begin).begin
+        yield bar._replace(begin=begin)
+    yield from (outage for outage in outages if outage.state != "down" or outage.end in by_end)
 
 
 def _is_trouble(data: ClusterData, segment: Segment) -> bool:

@@ -8,7 +8,6 @@ from ha_report.wording.statements import Statement
 from reports.content.report_data import Lane, Timeline
 from reports.incident_list.model import IncidentEntry, ServiceDowntime
 from reports.timeline.incident_chart import MAX_LANES, incident_chart
-from reports.timeline.stated_outages import with_stated_outages
 from tests.reports.timeline.timelines import bar, second
 
 
@@ -27,7 +26,6 @@ def chart_of(nodes=(), resources=(WEB,), events=(FAULT,), outage=OUTAGE, as_of_u
     timeline = Timeline(second(0), second(9000), None, {}, nodes, resources, (), (), ())
     end_us, downtimes = outage.end and outage.end.time_us, (ServiceDowntime("web", Bounds()),)
     entry = IncidentEntry(1, outage.begin, end_us, outage.lasts, downtimes, "", "web failed", None, (outage.id,))
-    timeline = with_stated_outages(timeline, [outage])
     return incident_chart(timeline, entry, events, {outage.id: outage, OLD_ABSENCE.id: OLD_ABSENCE}, as_of_us)
 
 
@@ -63,18 +61,6 @@ def test_hours_of_a_lasting_outage_do_not_squeeze_its_beginning():
     assert [pin.head_x for pin in chart.pins][1:] == [92, 100]
 
 
-def test_a_clone_shows_when_it_was_certainly_not_promoted():
-    clone = Lane("web", "clone", (bar(0, 9000, "clone"),))
-    vague = Bounds(moment(995).time_us, moment(1000).time_us)
-    [lane] = chart_of(resources=(clone,), outage=OUTAGE._replace(kind=FactKind.NOT_PROMOTED, begin=vague)).lanes
-    assert [(each.begin, each.state) for each in lane.bars] == [
-        (second(0), "clone"),
-        (second(995), "maybe"),
-        (second(1000), "not-promoted"),
-        (second(1100), "clone"),
-    ]
-
-
 def test_an_incident_that_ended_before_the_timeline_has_no_chart():
     assert chart_of(events=(), outage=OUTAGE._replace(begin=moment(-90), end=moment(-50))) is None
 
@@ -96,16 +82,3 @@ def test_a_group_that_is_partly_down_shows_its_members():
     partly, wholly = (Lane("g", "group", web.bars, members=(each, web)) for each in (vip, vip._replace(bars=web.bars)))
     assert names(chart_of(resources=(partly,))) == ["vip", "web"]
     assert names(chart_of(resources=(wholly,))) == ["g"]
-
-
-def test_only_an_outage_of_planned_work_is_drawn_as_a_planned_stop():
-    bars = tuple(bar(begin, begin + 5, "down")._replace(facts=(name,)) for begin, name in ((0, "move"), (9, "crash")))
-    timeline = Timeline(second(0), second(20), None, {}, (), (WEB._replace(bars=bars),), (), (), ())
-    [lane] = with_stated_outages(timeline, (), {"move"}).resources
-    assert [each.state for each in lane.bars] == ["planned", "down"]
-
-
-def test_a_clone_that_only_the_final_status_shows_down_is_in_doubt_since_it_was_last_seen():
-    outage = OUTAGE._replace(begin=Bounds(moment(8990).time_us, moment(9000).time_us), end=None)
-    [lane] = chart_of(resources=(Lane("web", "clone", (bar(0, 8990, "clone"),)),), outage=outage).lanes
-    assert [each.state for each in lane.bars] == ["clone", "unsure"]

@@ -9,7 +9,8 @@ from ha_report.history.periods import history_of
 from ha_report.views.timeline.build_timeline import merge_bars
 from ha_report.views.timeline.marks import failure_marks, merge_marks, node_marks
 from ha_report.views.timeline.node_lanes import log_gap_bars, node_bars, node_spans
-from ha_report.views.timeline.resource_lanes import outage_bars, subtract_bars
+from ha_report.views.timeline.resource_lanes import outage_bars
+from ha_report.views.timeline.segment_bars import subtract_bars
 from reports.content.report_data import Bar, Mark
 from reports.timeline.lane_members import with_members
 from tests.reports.sample_data import BEGIN, BEGIN_US, FAILED_START, NO_ROUTE, START, cluster_data, event, log

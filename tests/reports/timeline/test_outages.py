@@ -63,7 +63,7 @@ def test_a_stopped_resource_is_not_drawn_as_down_while_it_may_have_run_on_a_node
 def test_a_resource_that_no_file_shows_stopped_is_not_called_down():
     events = [start(0, "node02"), node(10, "lost", "node02", "node01"), END]
     made = cluster_data(events, nodes=[NodeState("node01", "online"), NodeState("node02", "UNCLEAN (offline)")])
-    assert bars(timeline_of(made)) == [("started", "node02", 0), ("unsure", None, 10)]
+    assert bars(timeline_of(made)) == [("maybe", "node02", 0), ("unsure", None, 10)]
 
 
 def test_after_a_failed_stop_a_resource_possibly_runs_on_its_node():

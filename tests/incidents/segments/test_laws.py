@@ -1,0 +1,79 @@
+"""The laws of segments, on the stored cases.  `pytest tests/incidents/segments -m cases` checks all of them."""
+
+from datetime import timezone
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import pytest
+
+from benchmarks.field.cases import INCLUDED, cases_in
+from benchmarks.proofread.times import time_flaws
+from ha_report.cluster.cluster_data import Window
+from ha_report.history.coverage.collected_period import covered_period
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.reading.build import build
+from tests.commands.sharing import run
+from tests.incidents.bundle_forms import forms_of
+from tests.incidents.segments.laws import contradictions_of, gaps_and_overlaps, reversals, times_outside_period
+from tests.lab.truth.recording import Recording
+from tests.lab.truth.world import World
+from tests.support.all_cases import FOLDERS, OWN, STAGED, Diagnosed, sampled_cases, zone_of
+from tests.support.cluster_data import data_of, unpack_archives
+
+STORED = {f"field/{name}": FOLDERS[f"field/{name}"] for name in cases_in(INCLUDED)} | STAGED
+BUNDLES = [name for name, folder in STORED.items() if any(folder.glob("*.tar.*"))]
+RECORDED = [name for name, folder in STAGED.items() if (folder.parent / "recording").exists()]
+REWRITTEN_FORMS = ("seconds", "skewed", "rotated")  # the others only lack files
+
+
+def flaws_in(diagnosed):
+    flaws = [f"{kind}: {text}" for kind, text in time_flaws(diagnosed.data, diagnosed.report).items()]
+    return flaws + list(times_outside_period(diagnosed.data, diagnosed.report))
+
+
+@sampled_cases([*OWN, *STORED])
+def test_segments_cover_all_time_exactly_once(case):
+    assert not case.data or list(gaps_and_overlaps(case.data)) == []
+
+
+@pytest.mark.long
+@sampled_cases(RECORDED)
+def test_no_segment_contradicts_the_recording(case):
+    world = World(Recording(STAGED[case.name].parent))
+    assert list(contradictions_of(case.data, world)) == []
+
+
+@pytest.mark.long
+@sampled_cases([name for name in BUNDLES if (STORED[name] / "bundle.tar.xz").exists()])
+def test_fewer_files_only_turn_values_into_unknown(case):
+    faults = []
+    with case.copy() as folder, TemporaryDirectory() as scratch:
+        unpack_archives(folder)
+        [bundle] = (folder / "bundle").iterdir()
+        for name, form in forms_of(bundle, None, Path(scratch), without=REWRITTEN_FORMS):
+            with data_of(form, timezone.utc) as data:
+                faults += (f"{name}: {fault}" for fault in reversals(case.data, data))
+    assert faults == []
+
+
+@pytest.mark.long
+@sampled_cases(BUNDLES)
+def test_all_views_agree_on_the_whole_period_and_on_its_second_half(case):
+    flaws = flaws_in(case) if case.data else []
+    if period := case.data and covered_period(case.data, case.data.asked):
+        second_half = build(case.data.sources, case.readings, Window(sum(period) // 2, None))
+        flaws += (f"--from: {flaw}" for flaw in flaws_in(Diagnosed(case.folder, second_half)))
+    assert flaws == []
+
+
+@pytest.mark.long
+@sampled_cases(BUNDLES)
+def test_all_views_agree_on_the_archive_of_the_first_of_several_incidents(case):
+    """An archive that is not cut tells the story of its source: see tests/masking/test_same_story.py."""
+    if not case.data or len(incidents_of(case.data)) < 2:
+        return
+    with TemporaryDirectory() as scratch:
+        zone = [f"--timezone={zone_of(case.name)}"] if zone_of(case.name) else []
+        run("share", case.folder, "--logs=none", "--incident", 1, "-o", scratch, *zone)
+        with case.read(Path(scratch, "bug-report.tar.gz")) as shared:
+            assert flaws_in(shared) == []
