@@ -166,6 +166,8 @@ def bar_rows(bar: Bar, window: Window, say: Language) -> Iterator[GanttRow]:
             text = say("interrupted")
         elif bar.state == "clone" and bar.quantity == 1:
             text = say("on one node")
+        elif bar.state == "maybe" and bar.node:
+            text = say("on {node} (may have been down)", node=short_name(bar.node))
         yield GanttRow(text, tags_of(bar.state, lasts=end == window[1]), begin, end, bar.outage)
 
 

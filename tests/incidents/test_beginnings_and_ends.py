@@ -139,7 +139,7 @@ def test_nodes_that_are_lost_together_share_a_finding(tmp_path, second, nodes):
 def test_the_totals_have_every_service_and_no_column_without_a_figure(tmp_path):
     given = files(*hang(600), idle(900))
     titles, *rows = listed(tmp_path, given).split("Totals")[1].split("\n\n")[0].splitlines()[1:]
-    assert titles.split() == ["Service", "Incidents", "Downtime", "Availability"]
+    assert titles.split() == ["Service", "Incidents", "Downtime", "Availability", "Observed"]
     assert [row.split()[0] for row in rows if row.startswith(("store", "mail"))] == ["store", "mail"]
     assert len(json.loads(listed(tmp_path, given, "--format", "json"))["services"]) == 2
 

@@ -29,13 +29,14 @@ def with_segments(data: ClusterData, lane: Lane, names: Sequence[str], end_us: i
     members = tuple(with_segments(data, member, [member.name], end_us) for member in lane.members)
     failing = [segment for name in names for segment in resource_segments(data, name) if _is_trouble(data, segment)]
     segments = clipped(overlay(sorted(failing, key=lambda each: each.served is not Served.NO)), (START_OF_TIME, end_us))
-    stopped = [bar._replace(node=None) for bar in lane.bars if bar.state in _STOPPED_STATES]
-    down = subtract_bars((_outage_bar(segment) for segment in segments if segment.served is Served.NO), stopped)
+    down = [_outage_bar(segment) for segment in segments if segment.served is Served.NO]
     doubts = [*filter(_is_visible, _doubt_bars(lane.bars, segments))]
     if not (down or doubts):
         return lane._replace(members=members)
-    own = subtract_bars(lane.bars, [bar._replace(node=None) for bar in (*down, *doubts)])
-    bars = [*_with_earlier_begins(own, down), *doubts]
+    stopped = [bar for bar in lane.bars if bar.state in _STOPPED_STATES]
+    others = (bar for bar in lane.bars if bar.state not in _STOPPED_STATES)
+    uncovered = subtract_bars(others, [bar._replace(node=None) for bar in (*down, *doubts)])
+    bars = [*uncovered, *doubts, *_with_earlier_begins(stopped, subtract_bars(down, stopped))]
     return lane._replace(bars=tuple(sorted(bars, key=lambda bar: (bar.state == "twice", bar.begin))), members=members)
 
 

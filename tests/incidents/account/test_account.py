@@ -8,7 +8,7 @@ from ha_report import demo
 from ha_report.commands.main import main
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import report_of
-from tests.support.all_cases import each_case
+from tests.support.all_cases import STAGED, each_case
 from tests.support.paths import ROOT
 
 MORNING = demo.path("morning")
@@ -91,8 +91,8 @@ def test_a_blocked_service_is_said_to_be_blocked():
 
 
 def test_time_that_the_files_do_not_cover_is_told_beside_the_totals():
-    assert "Not counted: up to" in run("list", LIVE / "standby-forgotten-node-dies/in")
-    assert "Not counted: up to" not in run("list", LIVE / "pingd-gateway-gone/in")
+    assert "leaves out up to" in run("list", STAGED["incidents/second-link-taken-down"])
+    assert "leaves out up to" not in run("list", LIVE / "pingd-gateway-gone/in")
 
 
 def test_the_downtime_of_a_service_that_is_still_down_is_that_so_far():

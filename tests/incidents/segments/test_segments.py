@@ -135,7 +135,7 @@ def test_a_clone_shows_when_it_may_not_have_been_promoted_and_when_it_was_not(tm
     ) as data:
         assert bars_of(data, "db-clone")[1:] == [
             ("promoted", 2),
-            ("maybe", 290),
+            ("maybe", 289),
             ("not-promoted", 300),
             ("promoted", 320),
         ]
