@@ -99,6 +99,7 @@ nav:
       - dev/files.md
       - dev/design.md
       - dev/choosing-causes.md
+      - dev/segments.md
       - Tests and measurements:
           - dev/tests.md
           - dev/labs.md

@@ -87,4 +87,4 @@ def test_the_totals_of_the_list_are_the_sums_of_its_rows(tmp_path):
         rows, totals = wide_list(tmp_path).split("Totals for")
     downtime = only_line(totals, "mail").split(maxsplit=2)[2].partition("  ")[0]
     assert f"  {downtime}  " in rows
-    assert totals.count("Not counted: up to") == 1
+    assert totals.count("leaves out up to") == 1
