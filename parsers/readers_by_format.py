@@ -27,6 +27,7 @@ SYSTEM_READERS = {
     "system-passwd": "system.resource_needs.passwd_and_group",
     "system-accounts": "system.resource_needs.accounts",
     "system-needs": "system.resource_needs.needs",
+    "system-listeners": "system.listeners.read",
     "system-agents": "system.resource_needs.agents",
     "system-service-config": "system.service_files.configurations",
     "system-copied-config": "system.service_files.copied_configuration",

@@ -56,6 +56,7 @@ SCRIPTS = (
     "need_tests.sh",
     "processes.sh",
     "own_processes.sh",
+    "listeners.sh",
     "time_limits.sh",
     "node.sh",
 )

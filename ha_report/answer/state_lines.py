@@ -39,7 +39,7 @@ LABELS = {
 }
 MAX_NAMES_WITH_TIMES = 3
 _FACT_KINDS_BY_TROUBLE = {
-    "down": (FactKind.DOWN,),
+    "down": (FactKind.DOWN, FactKind.UNREACHABLE),
     "runs twice": (FactKind.RAN_TWICE,),
     "not promoted": (FactKind.NOT_PROMOTED,),
     "unsure": (FactKind.UNSEEN,),

@@ -41,6 +41,7 @@ _OBSTACLES_BY_CHECK = {
     "device-placement": ("device-banned",),
     "address-network": ("no-segment", "interface-down", "no-interface"),
     "address-interface": ("no-interface",),
+    "client-path-on-spares": ("no-carrier", "no-default-route", "firewall"),
     "agents-installed": ("no-agent", "unit-masked", "probe-failed"),
     "files-present": ("no-path", "other-content"),
     "accounts-present": ("no-account", "other-ids"),

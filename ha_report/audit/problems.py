@@ -27,6 +27,7 @@ _OBSTACLES_AFTER_START = (
     "other-setting",
     "expired",
     "no-route",
+    "no-default-route",
 )
 _RC_TEXTS = {OcfRc.UNKNOWN_ERROR: "unknown error", OcfRc.NOT_INSTALLED: "not installed", OcfRc.NOT_CONFIGURED: "not configured"}  # fmt: skip
 

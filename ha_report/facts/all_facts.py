@@ -10,6 +10,7 @@ from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.facts import (
     of_changes_and_jobs,
+    of_client_paths,
     of_cluster,
     of_daemons,
     of_failures,
@@ -32,6 +33,7 @@ _BUILDERS: dict[FactKind, Callable[[ClusterData], list[Fact]]] = {
     FactKind.DOWN: partial(of_outages.outages, kind=FactKind.DOWN),
     FactKind.UNSEEN: partial(of_outages.outages, kind=FactKind.UNSEEN),
     FactKind.NOT_PROMOTED: of_outages.unpromoted_facts,
+    FactKind.UNREACHABLE: of_client_paths.unreachable_facts,
     FactKind.MOVED: partial(of_moves.moves, kind=FactKind.MOVED),
     FactKind.RESTARTED: partial(of_moves.moves, kind=FactKind.RESTARTED),
     FactKind.RAN_TWICE: of_moves.double_run_facts,

@@ -41,6 +41,7 @@ class FactKind(Enum):
     DOWN = "down"
     UNSEEN = "unseen"  # the files do not show whether the resource ran
     NOT_PROMOTED = "not-promoted"
+    UNREACHABLE = "unreachable"  # it runs, but no client can get through to it
     MOVED = "moved"
     RESTARTED = "restarted"
     RAN_TWICE = "ran-twice"

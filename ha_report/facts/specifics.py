@@ -4,6 +4,7 @@ from collections.abc import Callable
 from enum import Enum
 from typing import Any, NamedTuple
 
+from ha_report.history.client_path.model import Question
 from ha_report.history.model import BanCause
 from ha_report.history.nodes.absences import Onset
 
@@ -78,6 +79,13 @@ class StopCause(_Choice):
     NO_QUORUM = "no quorum"
     DISABLED = "disabled"
     REMOVED = "removed"
+
+
+class BrokenPath(NamedTuple):
+    """Of UNREACHABLE."""
+
+    question: Question  # the first on the way that fails
+    address: str
 
 
 class NodeBan(NamedTuple):
@@ -219,6 +227,7 @@ Specifics = (
     | Relocation
     | OperationFailure
     | StopCause
+    | BrokenPath
     | NodeBan
     | HoldCause
     | NodeExit
@@ -241,6 +250,7 @@ _COLUMNS_BY_TYPE: dict[type, Callable[[Any], _Columns]] = {
     Run: lambda run: ("started" if run.was_started else "found", None),
     Relocation: lambda move: ("started" if move.is_fully_logged else "found", None),
     OperationFailure: lambda failure: (failure.mode.value, failure.operation_name),
+    BrokenPath: lambda path: (path.question.value, path.address),
     NodeBan: lambda ban: (ban.cause and ban.cause.value, ban.constraint),
     NodeExit: lambda leaving: (leaving.onset.value, leaving.shutdown and leaving.shutdown.value),
     BootedKernel: lambda kernel: (None, kernel.release),

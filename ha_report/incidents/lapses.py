@@ -5,8 +5,9 @@ from collections.abc import Callable, Iterable
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.lapse import Lapse
+from ha_report.facts.of_client_paths import unreachable_lapses
 
-_FINDERS: tuple[Callable[[ClusterData], Iterable[Lapse]], ...] = ()
+_FINDERS: tuple[Callable[[ClusterData], Iterable[Lapse]], ...] = (unreachable_lapses,)
 
 
 @per_cluster

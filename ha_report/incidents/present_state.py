@@ -21,6 +21,7 @@ from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import facts_of, facts_of_resource, facts_of_services
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import StopCause
+from ha_report.history.client_path.unreachable import cuts_of, with_whole_groups
 from ha_report.history.final_resources import FinalResources
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import current_away_periods
@@ -48,6 +49,11 @@ class PresentState(FinalResources):
     def unintended_outages(self) -> frozenset[str]:
         """The resources that are meant to run or to be promoted at the end of the files, and are not known to be."""
         return self.impaired.difference(self.stopped_as_configured)
+
+    @cached_property
+    def unreachable(self) -> frozenset[str]:
+        """The resources that run, but that no client can reach.  They are down to clients, but need no start."""
+        return frozenset(cuts_of(self._data)) - self.down
 
     @cached_property
     def running_twice(self) -> list[str]:
@@ -80,7 +86,10 @@ class PresentState(FinalResources):
     def undated_outages(self) -> tuple[Outage, ...]:
         """The outages, the most severe first, without the times for which all facts must be built."""
         troubles: dict[OutageKind, list[str]] = {
-            "down": [name for name in self.down if self.is_down(name)],
+            "down": [
+                *(name for name in self.down if self.is_down(name)),
+                *with_whole_groups(self._data, self.unreachable),
+            ],
             "runs twice": self.running_twice,
             "not promoted": self.unpromoted,
             "not monitored": self.unmonitored,
@@ -139,6 +148,8 @@ class PresentState(FinalResources):
         if outage.trouble == "runs twice":
             lasting = (second for first, second in concurrent_runs(self._data) if first.end_us is second.end_us is None)
             return outage._replace(since_us=first_of(*(run.begin_us for run in lasting if run.resource in members)))
+        if self.down.isdisjoint(members) and (cuts := self.facts_of_services(members, FactKind.UNREACHABLE)):
+            return outage._replace(since_us=first_of(*(fact.begin.latest_us for fact in cuts)))
         periods = filter(None, (_lasting_period(self._data, member) for member in members))
         first = min(periods, key=lambda period: (not period.has_run, period.begin_us), default=None)
         facts = [first.fact] if first else self.facts_of_services(members, FactKind.DOWN, FactKind.UNSEEN)

@@ -7,6 +7,7 @@ from ha_report.copies.data_warnings import DataWarning
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.incidents.account.model import IncidentAccount
+from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.plan.before_starts import with_faults_repaired, with_settings_corrected
@@ -96,13 +97,21 @@ class _Planner:
             services = [service for service in services if not set(service.resources).isdisjoint(only)]
         self._down = sorted(services, key=lambda service: leading.isdisjoint(service.resources))
         self._ways = Restoration(data, Removals(data, distinct([*findings, *self._shown]), undoing), self._shown)
+        # A service that runs but cannot be reached needs no way: the finding on its path has the steps.
+        cutting = (each for each in self._shown if not present_state(data).unreachable.isdisjoint(each.claim.outages))
+        self._reopening = [
+            step
+            for finding in cutting
+            for step in finding.steps
+            if any(only is None or name in only for name in step.restores)
+        ]
         self._repaired: dict[int | None, Finding] = {}  # those whose procedures are in the plan
 
     def restoring(self) -> list[Step]:
         """Return a way for each service that is down."""
         self._ways.restore(self._down)
         self._repaired |= self._ways.repaired
-        return self._ways.steps
+        return [*self._ways.steps, *self._reopening]
 
     def rejoining(self) -> Steps:
         """Return the steps that bring back the nodes that no service is waiting for."""
@@ -123,7 +132,7 @@ class _Planner:
             key=lambda finding: (finding.claim.over_us is not None, finding.basis is Basis.NONE),
         )
         parts = (follow_up_of(each) if self._is_out_of_the_way(each) else repairs_of(each) for each in findings)
-        steps = joined(map(divided, parts)).steps
+        steps = tuple(step for step in joined(map(divided, parts)).steps if step not in self._reopening)
         is_repaired = any(each.claim.failures and each.number in self._repaired for each in self._own)
         return _for(Purpose.REPAIR, steps if is_repaired else with_undoing(self._undoing, self._own[:1], steps))
 

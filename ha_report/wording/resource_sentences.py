@@ -154,6 +154,10 @@ def _describe_unpromoted_period(slots: Slots) -> Phrase:
     return Phrase("{resources} had no promoted instance {length|}", **slots.words)
 
 
+def _describe_unreachable(slots: Slots) -> Phrase:
+    return Phrase("clients cannot reach {resources} on {node}", **slots.words)
+
+
 def _describe_unpromoted_state(slots: Slots) -> Phrase:
     if slots.since:
         return Phrase.counted(
@@ -279,6 +283,7 @@ START_WORDINGS: dict[FactKind, Wording] = {
     FactKind.DOWN: _describe_outage,
     FactKind.UNSEEN: _describe_unknown_period,
     FactKind.NOT_PROMOTED: _describe_unpromoted_period,
+    FactKind.UNREACHABLE: _describe_unreachable,
     FactKind.MOVED: _describe_move,
     FactKind.RESTARTED: _describe_restart,
     FactKind.RAN_TWICE: _describe_double_run,
@@ -297,6 +302,7 @@ STATE_WORDINGS: dict[FactKind, Wording] = {
     FactKind.DOWN: _describe_ongoing_outage,
     FactKind.UNSEEN: _describe_unknown_state,
     FactKind.NOT_PROMOTED: _describe_unpromoted_state,
+    FactKind.UNREACHABLE: _describe_unreachable,
     FactKind.RAN_TWICE: _describe_ongoing_double_run,
     FactKind.BANNED: _describe_ongoing_ban,
     FactKind.HELD: _describe_ongoing_hold,

@@ -50,11 +50,11 @@ STALE = {
     "no carrier": ([("ip_addr.txt", "UP,LOWER_UP", "UP,NO-CARRIER")], "at risk.*eth0 of node02 has no carrier"),
     "a port of an unknown process": ([("sockets.txt", SOCKETS, SOCKETS + "tcp LISTEN 0 9 0.0.0.0:8080 0.0.0.0:*\n")], "at risk.*another process is using port 8080"),
     "a socket unit": ([("sockets.txt", SOCKETS, SOCKETS + LISTENER.format("systemd", 1))], "at risk.*systemd .pid 1. is using port 8080"),
-    "a closed port": ([("firewall.txt", "8080", "22")], "at risk.*no rule accepts 8080"),
+    "a closed port": ([("firewall.txt", "8080", "22")], "at risk.*firewall of node02 blocks port 8080/tcp of app"),
     "no name": ([("hosts", "ledger", "other")], "at risk.*ledger is in /etc/hosts on node01"),
     "no route": ([("ip_route.txt", "198.51.100.0/24", "203.0.113.0/24")], "at risk.*node01 has a route to 198.51.100.0/24"),
     "another MTU": ([("ip_addr.txt", "mtu 1500", "mtu 1400")], "at risk.*MTU of eth0 is 1400 on node02, and 1500 on node01"),
-    "a rule against the port": ([("firewall.txt", "8080 accept", "8080 drop")], 'at risk.*has the rule ".*tcp dport 8080 drop"'),
+    "a rule against the port": ([("firewall.txt", "8080 accept", "8080 drop")], "at risk.*firewall of node02 blocks port 8080/tcp of app"),
     "SELinux": ([("security.txt", "permissive", "enforcing")], "at risk.*SELinux is enforcing on node02, and permissive on node01"),
     "AppArmor": ([("security.txt", "shop (complain)", "shop (enforce)")], "at risk.*AppArmor shop is enforce on node02"),
 }  # fmt: skip

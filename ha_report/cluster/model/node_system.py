@@ -205,6 +205,19 @@ class Need(NamedTuple):
     source: Source
 
 
+class Listener(NamedTuple):
+    """A row of listeners.txt: a listening socket, and what ties its process to a resource."""
+
+    protocol: str  # "tcp" or "udp"
+    address: str  # "0.0.0.0", "::" or "*": on all addresses
+    port: int
+    source: Source
+    pid: int | None = None  # None also for a socket of the kernel
+    program: str | None = None
+    unit: str | None = None
+    resource: str | None = None
+
+
 class SystemFacts(NamedTuple):
     """The system data in one file, or in all files of a node."""
 
@@ -232,6 +245,7 @@ class SystemFacts(NamedTuple):
     panics: tuple[Panic, ...] = ()
     sap_files: tuple[SapFile, ...] = ()
     undecoded: tuple[Source, ...] = ()
+    listeners: tuple[Listener, ...] = ()  # none unless the list is complete
 
 
 class OutgoingBlock(NamedTuple):

@@ -8,7 +8,7 @@ from typing import Literal
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, resource_of
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.configuration import ListeningPort
+from ha_report.cluster.model.configuration import ConfiguredResource, ListeningPort
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.need_records import (
     EndpointNeed,
@@ -29,7 +29,12 @@ from ha_report.common.times import SECOND
 
 _SECRET_PARAMETER = lazy_compile(r"(?i)pass|pwd|secret|token|key")
 _HOST = lazy_compile(r"(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[A-Za-z][\w.-]{0,200})(?::(\d{1,5}))?(?![\w.-])")
-_PROGRAMS = {"pgsql": ("postgres", "postmaster"), "mysql": ("mysqld", "mariadbd"), "apache": ("apache2", "httpd"), "redis": ("redis-server",)}  # fmt: skip
+_PROGRAMS = {
+    **dict.fromkeys(("pgsql", "pgsqlms"), ("postgres", "postmaster")),
+    **dict.fromkeys(("mysql", "mariadb", "galera"), ("mysqld", "mariadbd")),
+    "apache": ("apache2", "httpd"),
+    "redis": ("redis-server",),
+}
 
 
 class ServiceNeeds:
@@ -110,12 +115,19 @@ def ports_of(data: ClusterData, node: str, resource: str) -> list[ListeningPort]
         return [row for row in listeners_on(data, node) if row.pid in pids]
     if configured is None:
         return []
-    programs = set()
-    if kind := agent_type(configured.agent):
-        kind = kind.removesuffix(".service")
-        programs = {kind, *_PROGRAMS.get(kind, ())}
-    configured_ports = {value for name, value in configured.parameters.items() if name in ("port", "pgport")}
-    return [row for row in listeners_on(data, node) if row.process in programs or str(row.port) in configured_ports]
+    programs, ports = usual_programs(configured), configured_ports(configured)
+    return [row for row in listeners_on(data, node) if row.process in programs or str(row.port) in ports]
+
+
+def usual_programs(resource: ConfiguredResource) -> set[str]:
+    """Return the names that the server of a resource may have, going by its agent."""
+    kind = (agent_type(resource.agent) or "").removesuffix(".service")
+    return {kind, *_PROGRAMS.get(kind, ())} if kind else set()
+
+
+def configured_ports(resource: ConfiguredResource) -> set[str]:
+    """Return the ports in the parameters of a resource."""
+    return {value for name, value in resource.parameters.items() if name in ("port", "pgport")}
 
 
 def possible_hosts(data: ClusterData, node: str, resource: str) -> Iterator[tuple[str, int | None, Source]]:

@@ -31,7 +31,7 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
     names.update(name for subject in subjects for name in _resources_by_blocker(data).get(subject, ()))
     if claim.topic == Topic.LOST_NODE:
         names |= _resources_queued_behind(data, names)
-    outages = tuple(sorted(names & down))
+    outages = tuple(sorted((names & down) | present_state(data).unreachable.intersection(claim.outages)))
     last = (
         fact for name in outages for fact in facts_of_resource(data, name, FactKind.DOWN, FactKind.NOT_PROMOTED)[-1:]
     )

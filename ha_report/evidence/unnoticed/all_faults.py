@@ -14,6 +14,8 @@ from ha_report.evidence.unnoticed.from_node import (
 )
 from ha_report.evidence.unnoticed.from_samples import sampled_faults
 from ha_report.evidence.unnoticed.model import PAUSES, Ailment, UnnoticedFault
+from ha_report.history.client_path.model import Question
+from ha_report.history.client_path.paths import faults_of
 from ha_report.history.nodes.database_samples import database_looks
 from ha_report.history.service_state_model import AilingInstance
 
@@ -57,8 +59,10 @@ def stops_clients(data: ClusterData, resource: str, node: str) -> bool:
 
 def ailing_instances(data: ClusterData) -> tuple[AilingInstance, ...]:
     """Return the instances for the state.  A standby that has only paused its replay still serves."""
-    return tuple(
+    ailing = (
         AilingInstance(resource, node, stops_clients(data, resource, node))
         for (resource, node), fault in unnoticed_faults(data).items()
         if fault.ailment not in PAUSES
     )
+    held_twice = (path for path, _ in faults_of(data, Question.ALONE) if not path.is_cut)
+    return *ailing, *(AilingInstance(path.resource, path.node, stops_clients=False) for path in held_twice)

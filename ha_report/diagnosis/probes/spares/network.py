@@ -21,10 +21,14 @@ from ha_report.diagnosis.advice import networking, repairs
 from ha_report.diagnosis.probes.addresses import address_faults, probe_address, probe_name
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.diagnosis.probes.ports import holder_of, probe_port
+from ha_report.diagnosis.probes.spares.client_path import spare_path_faults
 from ha_report.diagnosis.probes.spares.comparison import SpareComparison
+from ha_report.history.client_path.model import Path, Question
+from ha_report.history.client_path.paths import path_on_spare, paths_to
 from ha_report.logs.lines.named_things import Message
 from ha_report.results.step import Step
 
+_KINDS = {Question.CARRIER: "no-carrier", Question.ROUTE: "no-default-route", Question.FIREWALL: "firewall"}
 _NONLOCAL_BIND = "net.ipv4.ip_nonlocal_bind"
 _FIRST_UNPRIVILEGED_PORT = "net.ipv4.ip_unprivileged_port_start"
 _NO_IPV6 = "net.ipv6.conf.all.disable_ipv6"
@@ -32,15 +36,16 @@ _NO_IPV6 = "net.ipv6.conf.all.disable_ipv6"
 
 def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what would keep the service from listening, from being reached by clients, or from reaching its servers."""
+    spares = _spare_paths(inquiry)
     if inquiry.trouble.agent_type in ADDRESS_AGENTS:
-        yield _link_fault(inquiry)
-        address = inquiry.trouble.named.get("ip", "").partition("/")[0]
-        yield _firewall_fault(inquiry, address, packets_for_address(inquiry.data, address))
+        yield from _address_faults(inquiry, spares)
         return
+    judged = {port for spare in spares for port in spare.check(Question.FIREWALL).ports}
     for port in ports_of(inquiry.data, inquiry.peers[0], inquiry.resource):
         yield _port_in_use_fault(inquiry, port)
         receiver = port.address.strip("[]") if port.address.startswith(("127.", "[::1]")) else None
-        yield _firewall_fault(inquiry, str(port.port), [Packet("in", port.protocol, port.port, receiver=receiver)])
+        if (port.protocol, port.port) not in judged:
+            yield _firewall_fault(inquiry, str(port.port), [Packet("in", port.protocol, port.port, receiver=receiver)])
     hosts = [host for host, _, _ in possible_hosts(inquiry.data, inquiry.peers[0], inquiry.resource)]
     hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
     results = need_tests_on(inquiry.data, inquiry.node)
@@ -63,36 +68,29 @@ def _has_route_resource(inquiry: Inquiry, address: str) -> bool:
     return (ip := ip_of(address)) is not None and any(network and ip in network for network in networks)
 
 
-def _interface(inquiry: Inquiry, node: str) -> Interface | None:
-    """Return the interface that an address takes on a node."""
-    network, parameters = network_at(inquiry.data, node, None), inquiry.trouble.named
-    if network is None:
-        return None
-    if parameters.get("nic"):
-        names = [parameters["nic"]]
-    else:
-        names = [name for name, _ in network.in_segment(parameters.get("ip", ""))]
-    interfaces = [
-        interface
-        for interface in network.interfaces
-        if base_interface_name(interface.name) in map(base_interface_name, names)
-    ]
-    return max(interfaces, key=lambda interface: bool(interface.carrier), default=None)
+def _spare_paths(inquiry: Inquiry) -> list[Path]:
+    """Return the paths that would lead to the resource on the spare node."""
+    paths = paths_to(inquiry.data).get(inquiry.resource, ())
+    return [path_on_spare(inquiry.data, path, inquiry.node) for path in paths if path.node != inquiry.node]
 
 
-def _link_fault(inquiry: Inquiry) -> Fault | None:
-    on_spare, on_active = _interface(inquiry, inquiry.node), _interface(inquiry, inquiry.peers[0])
+def _address_faults(inquiry: Inquiry, spares: list[Path]) -> Iterator[Fault | None]:
+    """Report the faults of an address's path.  Where its ports are not known, a rule that names the address counts."""
+    for spare in spares[:1]:
+        for check, clause, steps in spare_path_faults(inquiry.data, spare):
+            fact = inquiry.fact(Phrase("{sentence}.", sentence=clause), *check.sources)
+            yield inquiry.risk(_KINDS[check.question], check.question.value, fact, *steps)
+        yield _mtu_fault(inquiry, spare.interface)
+    if not any(spare.ports for spare in spares):
+        address = inquiry.trouble.named.get("ip", "").partition("/")[0]
+        yield _firewall_fault(inquiry, address, packets_for_address(inquiry.data, address))
+
+
+def _mtu_fault(inquiry: Inquiry, on_spare: Interface | None) -> Fault | None:
     if on_spare is None:
         return None
-    nic = base_interface_name(on_spare.name)
+    on_active, nic = paths_to(inquiry.data)[inquiry.resource][0].interface, base_interface_name(on_spare.name)
     words = {"nic": nic, "node": inquiry.node, "peer": inquiry.peers[0]}
-    if on_spare.up and on_spare.carrier is False:
-        fact = Phrase(
-            "{nic} of {node} has no carrier: the address would start there, and nobody would reach it.", **words
-        )
-        instruction = Phrase("Check the cable and the switch port of {nic}. This must then show LOWER_UP:", **words)
-        fix = (Step.run(instruction, networking.INTERFACE.fill(nic=nic)),)
-        return inquiry.risk("no-carrier", nic, inquiry.fact(fact, on_spare.source), *fix)
     if on_active and on_spare.mtu and on_active.mtu and on_spare.mtu != on_active.mtu:
         differs = Phrase(
             "The MTU of {nic} is {own} on {node}, and {good} on {peer}.",

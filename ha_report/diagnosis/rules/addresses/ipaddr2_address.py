@@ -1,4 +1,4 @@
-"""Cluster addresses that are alone on their interface, are not where the cluster shows them, or were not announced.
+"""Cluster addresses that are alone on their interface, or were not announced.
 
 Sources: heartbeat/IPaddr2 of resource-agents; sysctl net.ipv4.conf.*.promote_secondaries.
 Sources: `run_send_arp()` and `run_send_ua()` of heartbeat/IPaddr2, resource-agents 1.0 to 4.18.
@@ -11,13 +11,11 @@ from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.ip_addresses import address_resources
-from ha_report.cluster.model.configuration import Address, ConfiguredResource, Interface
-from ha_report.cluster.model.core import Event, Snapshot, Source, base_name
+from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.model.core import Event, Source, base_name
 from ha_report.cluster.nodes.node_network import (
     Ip,
     NodeNetwork,
-    are_collected_together,
-    base_interface_name,
     ip_of,
     last_networks,
     networks_of,
@@ -26,16 +24,14 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import networking, reprobe_command, set_parameter
+from ha_report.diagnosis.advice import networking, set_parameter
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
-from ha_report.diagnosis.findings.trouble_context import lasting_outages
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.history.run_intervals import next_start
 from ha_report.knowledge.actions import Place
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.logs.reader.status_lines import status_line_of
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step
 
@@ -119,154 +115,6 @@ def _only_address_finding(
         ),
         references=(
             'IPaddr2, meta-data: "There must be at least one static IP address, which is not managed by the cluster"',
-        ),
-    )
-    return decided_finding(data, trouble, draft, offer)
-
-
-@rule("status-disagrees")
-def status_disagrees(data: ClusterData) -> Iterator[Finding]:
-    """Say that crm_mon shows an address started on a node that does not have it, or has it on an interface without a link.
-
-    The cluster's state is as old as the last monitor.  Up to resource-agents 4.16, the monitor checks only whether the
-    address exists, not whether the link is up.
-    """
-    snapshot = next(
-        (snapshot for snapshot in reversed(data.snapshots) if snapshot.resources and snapshot.format != "cib"), None
-    )
-    if snapshot is None:
-        return
-    for resource, address in address_resources(data):
-        for state in snapshot.resources:
-            if base_name(state.id) == resource.id and state.role == "Started" and state.node and not state.failed:
-                yield from _compare_with_network(data, snapshot, state.node, resource, address)
-
-
-def _compare_with_network(
-    data: ClusterData, snapshot: Snapshot, node: str, resource: ConfiguredResource, address: str
-) -> Iterator[Finding]:
-    """Yield a finding if a node lacks the address, or has it on an interface that is down or has no carrier."""
-    if (network := _network_at_snapshot(data, snapshot, node)) is None:
-        return
-    if assigned := network.find_address(address):
-        interface = next(
-            (
-                nic
-                for nic in network.interfaces
-                if base_interface_name(nic.name) == base_interface_name(assigned.interface)
-            ),
-            None,
-        )
-        if interface and (interface.up is False or interface.carrier is False):
-            yield _interface_down_finding(data, snapshot, node, resource, assigned, interface)
-    elif network.is_whole and network.addresses:
-        yield _missing_address_finding(data, snapshot, network, resource, address)
-
-
-def _interface_down_finding(
-    data: ClusterData,
-    snapshot: Snapshot,
-    node: str,
-    resource: ConfiguredResource,
-    assigned: Address,
-    interface: Interface,
-) -> Finding:
-    name = base_interface_name(interface.name)
-    if interface.up is False:
-        repair = Step.run(Phrase("Bring {nic} up on {node}:", nic=name, node=node), networking.SET_UP.fill(nic=name))
-    else:
-        repair = Step.run(
-            Phrase("Restore the link of {nic} on {node}. Check its cable and switch port:", nic=name, node=node),
-            networking.INTERFACE_COUNTERS.fill(nic=name),
-            networking.CARRIER.fill(nic=name),
-        )
-    trouble = trouble_of_state(
-        resource=resource.id, node=node, time_us=snapshot.time_us, context=lasting_outages(data, [resource.id])
-    )
-    offer = state_cause(
-        Phrase(
-            "crm_mon shows {resource} started on {node}, but its interface {name} there is down: {address} cannot be"
-            " reached",
-            resource=resource.id,
-            node=node,
-            name=name,
-            address=assigned.address,
-        ),
-        CERTAIN,
-        Phrase(
-            "The address is still on the interface, and the agent's monitor checks only that. In resource-agents 4.17"
-            " and later it also checks the link (check_link_status)."
-        ),
-    )
-    draft = Finding(
-        evidence=(*status_line_of(data, resource.id, node), *quotes(data, [interface.source, assigned.source])),
-        steps=(
-            repair,
-            Step(
-                Phrase(
-                    "To have the cluster notice it, monitor the link (a clone of ocf:heartbeat:ethmonitor or ocf:pacemaker:ping,"
-                    " and a location rule), or use a bond."
-                )
-            ).with_purpose(Purpose.PREVENT),
-        ),
-        checks=(
-            Step.run(
-                Phrase("Check on each node that the interface is UP:"),
-                networking.INTERFACE.fill(nic=name).on(Place.EACH_NODE),
-            ),
-        ),
-    )
-    return decided_finding(data, trouble, draft, offer)
-
-
-def _network_at_snapshot(data: ClusterData, snapshot: Snapshot, node: str) -> NodeNetwork | None:
-    """Return the network of `node` that was collected together with the snapshot."""
-    folder = snapshot.file.rpartition("/")[0].rpartition("/")[0]
-    for network in networks_of(data, node):
-        if network.collection == folder and are_collected_together([snapshot.time_us, network.time_us]):
-            return network
-    return None
-
-
-def _missing_address_finding(
-    data: ClusterData, snapshot: Snapshot, network: NodeNetwork, resource: ConfiguredResource, address: str
-) -> Finding:
-    node = network.node
-    elsewhere = [other.node for other in last_networks(data) if other.find_address(address) and other.node != node]
-    status_lines = status_line_of(data, resource.id, node)
-    lines = quotes(data, [assigned.source for assigned in network.addresses if assigned.scope in ("global", None)][:3])
-    # A single file may lack a line, but two files that agree are a proof.
-    files = {assigned.source.file for assigned in network.addresses}
-    title = Phrase(
-        "crm_mon shows {resource} started on {node}, but {node} does not have {address}",
-        resource=resource.id,
-        node=node,
-        address=address,
-    )
-    if elsewhere:
-        title += Phrase("; {elsewhere} has it", elsewhere=listed(elsewhere))
-    cause = Phrase("The cluster relies on the last monitor")
-    if any(operation.name == "monitor" and operation.interval_ms for operation in resource.operations):
-        cause += Phrase(", which has not run since the address was lost, or checks the wrong place.")
-    else:
-        cause += Phrase(": none is configured, so it never checks again.")
-    trouble = trouble_of_state(
-        resource=resource.id, node=node, time_us=snapshot.time_us, context=lasting_outages(data, [resource.id])
-    )
-    offer = state_cause(title, CERTAIN if status_lines and len(files) > 1 else LIKELY, cause)
-    draft = Finding(
-        evidence=(*status_lines, *lines, *quotes(data, [resource.parameter_sources["ip"]])),
-        steps=(
-            Step.run(
-                Phrase("Let the cluster check {resource} again:", resource=resource.id),
-                reprobe_command(data, resource.id),
-            ),
-        ),
-        checks=(
-            Step.run(
-                Phrase("On the node that runs {resource}, this must show the address:", resource=resource.id),
-                networking.ADDRESS_HELD.fill(ip=address).on(Place.UNKNOWN),
-            ),
         ),
     )
     return decided_finding(data, trouble, draft, offer)

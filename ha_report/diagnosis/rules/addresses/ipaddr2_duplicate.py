@@ -7,14 +7,12 @@ import re
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import configurations, multi_node_resources, parameters_of
+from ha_report.cluster.config.lookups import configurations, parameters_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.ip_addresses import address_resources, duplicate_addresses
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.nodes.node_network import (
-    NodeNetwork,
-    are_collected_together,
     base_interface_name,
     ip_of,
     last_networks,
@@ -22,23 +20,21 @@ from ha_report.cluster.nodes.node_network import (
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import locate, networking, set_parameter, status_check
-from ha_report.diagnosis.advice.nodes import remove_stray_address
+from ha_report.diagnosis.advice import networking, set_parameter, status_check
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.address_attempts import attempt_of
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import finding_from, related_failures
 from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.held_twice import held_twice_findings, one_holder_check
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.addresses.route_steps import has_worked
 from ha_report.evidence.troubles.from_states import trouble_of_state
-from ha_report.history.conflicting_memberships import separated_nodes
-from ha_report.history.nodes.partitions import partitions
+from ha_report.history.client_path.network import check_alone, holders_of
 from ha_report.history.operations.address_failures import is_address, monitor_found_stopped, preceding_address_stop
 from ha_report.history.operations.folded_failures import lines_of_agent
 from ha_report.history.operations.model import Failure
-from ha_report.knowledge.actions import Place
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.results.command import Blank, Command
 from ha_report.results.finding import Basis, Claim, ClaimScope, Finding
@@ -68,11 +64,7 @@ def duplicate_address(data: ClusterData) -> Iterator[Finding]:
         ]
         if collided:
             yield _collision_finding(data, collided)
-    for resource, address in address_resources(data):
-        holders = _holders(data, address)
-        is_up_twice = _is_up_twice(data, holders) and _are_simultaneous([network for network, _ in holders])
-        if is_up_twice and resource.id not in shared and resource.id not in multi_node_resources(data):
-            yield _up_twice_finding(data, resource, address, holders)
+    yield from held_twice_findings(data)
 
 
 def _shared_address_findings(data: ClusterData, address: str, resources: list[ConfiguredResource]) -> Iterator[Finding]:
@@ -108,9 +100,9 @@ def _shared_address_conclusion(
         confidence=CERTAIN if stops else LIKELY,
         clause=Phrase("{others} is configured with the same address {address}", others=others, address=address),
         details=Phrase.joined([*(_removal_sentence(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
-        evidence=quotes(data, (*stops, *_ip_sources(resources), *(source for _, source in _holders(data, address)))),
+        evidence=quotes(data, (*stops, *_ip_sources(resources), *(row.source for _, row in holders_of(data, address)))),
         fix=tuple(_change_address_steps(data, resources)),
-        verify=(*_verify_steps(address), status_check(data)),
+        verify=(*one_holder_check(address), status_check(data)),
         references=(_REFERENCE,),
     )
 
@@ -134,15 +126,6 @@ def _ip_sources(resources: list[ConfiguredResource]) -> list[Source]:
     return [resource.parameter_sources["ip"] for resource in resources]
 
 
-def _holders(data: ClusterData, address: str) -> list[tuple[NodeNetwork, Source]]:
-    """Return the nodes that have `address`, with the lines that show it."""
-    return [(network, held.source) for network in last_networks(data) if (held := network.find_address(address))]
-
-
-def _is_up_twice(data: ClusterData, holders: list[tuple[NodeNetwork, Source]]) -> bool:
-    return len(holders) > 1 and not partitions(data) and separated_nodes(data) is None
-
-
 def _change_address_steps(data: ClusterData, resources: list[ConfiguredResource]) -> Steps:
     """Return the steps to give the resources different addresses. It is not known which one is wrong."""
     last = resources[-1].id
@@ -157,19 +140,10 @@ def _change_address_steps(data: ClusterData, resources: list[ConfiguredResource]
     )
 
 
-def _verify_steps(address: str) -> Steps:
-    return (
-        Step.run(
-            Phrase("Check on each node; only one of them should have the address:"),
-            networking.ADDRESS_HELD.fill(ip=address).on(Place.EACH_NODE),
-        ),
-    )
-
-
 def _shared_address_risk_finding(data: ClusterData, address: str, resources: list[ConfiguredResource]) -> Finding:
     """Return the finding about a shared address without a failure; it is an error if two nodes have the address now."""
-    holders = _holders(data, address)
-    is_up_twice, nodes = _is_up_twice(data, holders), listed(network.node for network, _ in holders)
+    check = check_alone(data, resources[0].id, address)
+    is_up_twice, nodes = check.is_fault, listed(check.nodes)
     held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=nodes) if is_up_twice else ""
     trouble = trouble_of_state(resource=resources[0].id)
     offer = state_cause(
@@ -183,9 +157,9 @@ def _shared_address_risk_finding(data: ClusterData, address: str, resources: lis
     )
     draft = Finding(
         severity="error" if is_up_twice else "warning",
-        evidence=quotes(data, [*_ip_sources(resources), *(source for _, source in holders)]),
+        evidence=quotes(data, [*_ip_sources(resources), *check.sources]),
         steps=_change_address_steps(data, resources),
-        checks=_verify_steps(address),
+        checks=one_holder_check(address),
         references=(_REFERENCE,),
         claim=Claim(scope=ClaimScope(setting="ip")),
     )
@@ -238,46 +212,3 @@ def _collision_finding(data: ClusterData, failures: list[Failure]) -> Finding:
         references=("IPaddr2: run_arping; duplicate address detection of IPv6",),
     )
     return finding_from(data, failures, conclusion)
-
-
-def _are_simultaneous(networks: list[NodeNetwork]) -> bool:
-    """Say whether the files were collected together, so that they show the same moment."""
-    one_folder = len({network.collection for network in networks}) == 1
-    return one_folder and are_collected_together(network.time_us for network in networks)
-
-
-def _up_twice_finding(
-    data: ClusterData, resource: ConfiguredResource, address: str, holders: list[tuple[NodeNetwork, Source]]
-) -> Finding:
-    nodes = listed(network.node for network, _ in holders)
-    trouble = trouble_of_state(resource=resource.id, node=holders[0][0].node, time_us=holders[0][0].time_us)
-    offer = state_cause(
-        Phrase("{address} of {resource} is up on {nodes} at once", address=address, resource=resource.id, nodes=nodes),
-        CAUSE_UNKNOWN,
-        Phrase(
-            "Both nodes answer for it, so connections may reach either one. The cluster runs it on one node. The other"
-            " node has it from a failed stop, or from its own network configuration."
-        ),
-    )
-    draft = Finding(
-        evidence=quotes(data, [source for _, source in holders]),
-        steps=(
-            Step.run(
-                Phrase(
-                    "Check where the cluster runs {resource}. Do not remove the address from that node:",
-                    resource=resource.id,
-                ),
-                locate(data, resource.id),
-            ),
-            Step.run(
-                Phrase(
-                    "Remove {address} on a node only if the cluster is not running it there. This interrupts"
-                    " connections to that node:",
-                    address=address,
-                ),
-                *remove_stray_address(data, resource.id, address, [network for network, _ in holders]),
-            ),
-        ),
-        checks=_verify_steps(address),
-    )
-    return decided_finding(data, trouble, draft, offer)

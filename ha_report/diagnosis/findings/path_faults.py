@@ -1,0 +1,317 @@
+"""Words the faults on the path to a started address, and chooses the steps that let the clients through again.
+
+Sources: heartbeat/IPaddr2 of resource-agents.
+"""
+
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, Window
+from ha_report.cluster.config.lookups import multi_node_resources, resource_of
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.nodes.node_network import base_interface_name
+from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import TimeWord
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice import add_monitor, locate, networking, reprobe_command
+from ha_report.diagnosis.advice.client_path import (
+    colocation_step,
+    firewall_steps,
+    link_step,
+    listener_steps,
+    route_step,
+)
+from ha_report.diagnosis.advice.resources import restart
+from ha_report.diagnosis.cause import Cause
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.moving_away import steps_to_move
+from ha_report.diagnosis.findings.trouble_context import lasting_outages
+from ha_report.diagnosis.probes.spares.client_path import firewall_clause, no_route_clause
+from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.facts.model import FactKind
+from ha_report.history.client_path.model import Check, Path, Question
+from ha_report.history.client_path.node_look import network_now, rows_by_resource
+from ha_report.history.client_path.paths import faults_of
+from ha_report.history.client_path.ties import tie_of
+from ha_report.history.client_path.unreachable import cuts_of, onset_of, resources_behind, start_of
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.present_state import present_state
+from ha_report.knowledge.actions import Place
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
+from ha_report.logs.reader.merged_logs import log_reader
+from ha_report.logs.reader.status_lines import status_line_of
+from ha_report.results.finding import Aspect, Claim, Finding, Part, StateAtEnd
+from ha_report.results.step import Purpose, Step, Steps
+
+_NETWORK_STOP = lazy_compile(
+    r"Stopp(?:ing|ed) (?:(?:networking|network|NetworkManager|systemd-networkd|wicked)\.service"
+    r"|Raise network interfaces|LSB: Bring up/down networking|Network (?:Manager|Configuration|Service))"
+)
+_MAX_SOCKETS = 3  # in a sentence
+
+
+class _Fault(NamedTuple):
+    """One fault, with all addresses that it concerns."""
+
+    data: ClusterData
+    paths: Sequence[Path]
+    check: Check
+
+    @property
+    def path(self) -> Path:
+        return self.paths[0]
+
+    @property
+    def words(self) -> dict[str, str]:
+        return {
+            "resource": listed(path.resource for path in self.paths),
+            "address": listed(path.address for path in self.paths),
+            "node": self.path.node,
+            "service": listed(self.check.services),
+            "others": listed(self.check.nodes),
+        }
+
+
+def path_findings(data: ClusterData, *questions: Question) -> Iterator[Finding]:
+    """Yield a finding for each fault that answers one of the questions."""
+    for alike in grouped(faults_of(data, *questions), lambda pair: _cause_key(*pair)).values():
+        yield _finding(_Fault(data, [path for path, _ in alike], alike[0][1]))
+
+
+def _cause_key(path: Path, check: Check) -> Hashable:
+    subject = {Question.HELD: path.resource, Question.CARRIER: path.interface}.get(check.question)
+    return path.node, subject, check._replace(sources=())
+
+
+def _finding(fault: _Fault) -> Finding:
+    data, paths, check = fault
+    behind = dict.fromkeys(name for path in paths for name in resources_behind(path, check))
+    outages = tuple(sorted(name for name in behind if name in present_state(data).unreachable))
+    facts = tuple(fact.id for fact in present_state(data).facts_of_services(outages, FactKind.UNREACHABLE))
+    resource = check.services[0] if check.services else fault.path.resource
+    is_missing = check.question is Question.HELD and resource not in multi_node_resources(data)
+    cause = _CAUSES[check.question](fault)
+    draft = Finding(
+        severity="error" if check.cuts or is_missing else "warning",
+        evidence=quotes(data, check.sources),
+        parts=cause.parts,
+        claim=Claim(
+            resources=tuple(path.resource for path in paths[1:]),
+            stated=facts,
+            outages=outages,
+            at_end=StateAtEnd(is_live_warning=not outages),
+        ),
+    )
+    trouble = trouble_of_state(
+        resource=resource,
+        node=fault.path.node,
+        context=lasting_outages(data, [resource]) if check.question in (Question.HELD, Question.CARRIER) else (),
+    )
+    steps = _with_restoring(data, cause.fix, outages)
+    return decided_finding(data, trouble, draft, cause._replace(fix=steps, parts=()))
+
+
+def _with_restoring(data: ClusterData, steps: Steps, outages: tuple[str, ...]) -> Steps:
+    """Say which resources the steps bring back.  If none is down, they are mere repairs."""
+    purpose = Purpose.RESTORE if outages else Purpose.REPAIR
+    services = (service.name if (service := service_of(data, name)) else name for name in outages)
+    subject = listed(dict.fromkeys(services)) if outages else None
+    return tuple(
+        replace(step, purpose=purpose, restores=outages, subject=subject) if step.purpose is Purpose.RESTORE else step
+        for step in steps
+    )
+
+
+def _restoring(*steps: Step) -> Steps:
+    return tuple(step.with_purpose(Purpose.RESTORE) for step in steps)
+
+
+def _repair_or_move(fault: _Fault, *repairs: Step) -> Steps:
+    """Return the repairs if commands do them at once; otherwise, move the services first where that helps."""
+    is_quick = all(step.actions for step in repairs)
+    by_tie = {tie_of(fault.data, path.resource): path for path in reversed(fault.paths) if path.resource in cuts_of(fault.data)}  # fmt: skip
+    moves = [] if is_quick else [steps_to_move(fault.data, path) for path in reversed(by_tie.values())]
+    found = [move for move in moves if move]
+    if not found:
+        return _restoring(*repairs)
+    rest = repairs if len(found) == len(moves) else _restoring(*repairs)
+    return *_restoring(*dict.fromkeys(away for away, _ in found)), *rest, *dict.fromkeys(back for _, back in found)
+
+
+def _status_lines(fault: _Fault) -> tuple[Evidence, ...]:
+    return tuple(status_line_of(fault.data, fault.path.resource, fault.path.node))
+
+
+def _not_held(fault: _Fault) -> Cause:
+    data, path, check = fault.data, fault.path, fault.check
+    resource, network = resource_of(data, path.resource), network_now(data, path.node)
+    if network and network.find_address(path.address):
+        return _refused_as_duplicate(fault)
+    title = Phrase("crm_mon shows {resource} started on {node}, but {node} does not have {address}", **fault.words)
+    if check.nodes:
+        title += Phrase("; {elsewhere} has it", elsewhere=listed(check.nodes))
+    details = Phrase("The cluster relies on the last monitor")
+    steps = _restoring(_step_to_hold(fault))
+    if resource and any(operation.name == "monitor" and operation.interval_ms for operation in resource.operations):
+        details += Phrase(", which has not run since the address was lost, or checks the wrong place.")
+    else:
+        details += Phrase(": none is configured, so it never checks again.")
+        monitor = Step.run(Phrase("Give {resource} a monitor:", **fault.words), *add_monitor(data, path.resource))
+        steps += (monitor.with_purpose(Purpose.PREVENT),)
+    # A pasted file may lack a line, but a collected one is a proof, and so are two that agree.
+    is_proved = data.collected or len({row.source.file for row in (network.addresses if network else ())}) > 1
+    verify = Step.run(
+        Phrase("On the node that runs {resource}, this must show the address:", **fault.words),
+        networking.ADDRESS_HELD.fill(ip=path.address).on(Place.UNKNOWN),
+    )
+    return state_cause(title, CERTAIN if is_proved else LIKELY, details)._replace(
+        evidence=_status_lines(fault), parts=tuple(_removal_parts(data, path)), fix=steps, verify=(verify,)
+    )
+
+
+def _step_to_hold(fault: _Fault) -> Step:
+    """Return the step that brings a missing address back.  The cluster does not start one that it does not manage."""
+    data, path = fault.data, fault.path
+    resource = resource_of(data, path.resource)
+    is_unmanaged = any(row.managed is False for row in rows_by_resource(data)[path.resource])
+    if not (is_unmanaged and resource) or fault.check.nodes:
+        sentence = Phrase("Let the cluster check {resource} again:", **fault.words)
+        return Step.run(sentence, reprobe_command(data, path.resource))
+    command = networking.ADD_ADDRESS.fill(
+        node_address=path.address,
+        cidr_netmask=resource.parameters.get("cidr_netmask"),
+        nic=base_interface_name(path.interface.name) if path.interface else None,
+    )
+    sentence = Phrase("The cluster does not manage {resource}. Unless the address was removed on purpose, add it again:", **fault.words)  # fmt: skip
+    return Step.run(sentence, command.on(path.node))
+
+
+def _removal_parts(data: ClusterData, path: Path) -> Iterator[Part]:
+    """Yield the line on the removal of an address, or else on the last stop of the network since it was started."""
+    begin, source = onset_of(data, path, Question.HELD)
+    if source and begin.time_us:
+        sentence = Phrase("The address was removed at {time}.", time=TimeWord(begin.time_us))
+        yield Part(Aspect.CHANGED, sentence, quotes(data, [source]), is_trigger=True)
+        return
+    period = Window(start_of(data, path), path.time_us)
+    messages = log_reader(data).messages(period, [path.node], near_words=("stopp",), backwards=True)
+    if stop := next((each for each in messages if _NETWORK_STOP.match(each.text)), None):
+        words = {"node": path.node, "time": TimeWord(stop.time_us)}
+        sentence = Phrase("The networking service of {node} was stopped or restarted at {time}, which can remove addresses.", **words)  # fmt: skip
+        yield Part(Aspect.CHANGED, sentence, stop.lines[:1], is_trigger=True)
+
+
+def _refused_as_duplicate(fault: _Fault) -> Cause:
+    data, path = fault.data, fault.path
+    title = Phrase("{node} does not use {address} of {resource}: another host answered for it first", **fault.words)
+    steps = (
+        Step(Phrase("Remove {address} from the other host.", **fault.words)),
+        Step.run(Phrase("Restart {resource}:", **fault.words), *restart(data, path.resource, path.node)),
+    )
+    details = Phrase(
+        "The kernel lists the address, so the monitor passes, but it has marked it as a duplicate (dadfailed)."
+    )
+    return state_cause(title, CERTAIN, details)._replace(fix=_restoring(*steps))
+
+
+def _no_link(fault: _Fault) -> Cause:
+    interface = fault.path.interface
+    words = {"nic": base_interface_name(interface.name) if interface else "", **fault.words}
+    if interface and interface.up is False:
+        title = Phrase("{nic} of {node} is down", **words)
+    else:
+        title = Phrase("{nic} of {node} has no carrier", **words)
+    if fault.check.cuts:
+        title = Phrase("{fault}, so {address} cannot be reached", fault=title, **words)
+    else:
+        title = Phrase("{fault}, so {address} may not be reachable there", fault=title, **words)
+    details = Phrase(
+        "The address is still on the interface, and the agent's monitor checks only that. In resource-agents 4.17"
+        " and later it also checks the link (check_link_status)."
+    )
+    prevention = Phrase(
+        "To have the cluster notice it, monitor the link (a clone of ocf:heartbeat:ethmonitor or ocf:pacemaker:ping,"
+        " and a location rule), or use a bond."
+    )
+    verify = Step.run(
+        Phrase("Check on each node that the interface is UP:"),
+        networking.INTERFACE.fill(nic=words["nic"]).on(Place.EACH_NODE),
+    )
+    return state_cause(title, CERTAIN, details)._replace(
+        evidence=(*quotes(fault.data, fault.check.sources[:1]), *_status_lines(fault)),
+        fix=(*_repair_or_move(fault, link_step(fault.path)), Step(prevention, purpose=Purpose.PREVENT)),
+        verify=(verify,),
+    )
+
+
+def _no_route(fault: _Fault) -> Cause:
+    title = no_route_clause(fault.path, fault.check)
+    details = Phrase("Clients of {address} get no answer unless {node} has another route to them.", **fault.words)
+    return state_cause(title, CERTAIN, details)._replace(fix=(route_step(fault.data, fault.path, fault.check),))
+
+
+def _apart(fault: _Fault) -> Cause:
+    data, path, check = fault.data, fault.path, fault.check
+    title = Phrase("{resource} and {service} run on different nodes", **fault.words)
+    details = Phrase("{address} is on {node}, but {service} listens on {others}.", **fault.words)
+    if tie_of(data, path.resource).services:
+        why = Phrase("Their colocation does not keep them on the same node.")
+    else:
+        why = Phrase("No group or colocation keeps them on the same node.")
+    verify = Step.run(
+        Phrase("Both must name the same node:"), locate(data, path.resource), locate(data, check.services[0])
+    )
+    return state_cause(title, LIKELY if check.cuts else POSSIBLE, Phrase.joined([details, why]))._replace(
+        fix=_restoring(colocation_step(data, path.resource, check.services)), verify=(verify,)
+    )
+
+
+def _not_listening(fault: _Fault) -> Cause:
+    data, path, check = fault.data, fault.path, fault.check
+    sockets = dict.fromkeys(
+        f"[{each.address}]:{each.port}" if ":" in each.address else f"{each.address}:{each.port}"
+        for each in check.listeners
+    )
+    title = Phrase.counted(
+        "{service} listens on {sockets}, but not on {address}",
+        "{service} listen on {sockets}, but not on {address}",
+        len(check.services),
+        sockets=listed(sockets, _MAX_SOCKETS),
+        **fault.words,
+    )
+    details = Phrase("Nothing on {node} passes the clients of {address} on to it.", **fault.words)
+    if not check.cuts:
+        details = Phrase("That is in order only if no client connects to it through {address}.", **fault.words)
+    steps = (step for service in check.services for step in listener_steps(data, path, check, service))
+    verify = Step.run(
+        Phrase("On the node that runs {service}, this must show it on {address} or on all addresses:", **fault.words),
+        networking.LISTENERS.on(Place.UNKNOWN),
+    )
+    return state_cause(title, CERTAIN, details)._replace(fix=_restoring(*steps), verify=(verify,))
+
+
+def _blocked(fault: _Fault) -> Cause:
+    check = fault.check
+    title = firewall_clause(fault.path, check)
+    details = (
+        Phrase("The firewall of {others} lets its clients through.", **fault.words)
+        if check.cuts and check.nodes
+        else ""
+    )
+    steps = _repair_or_move(fault, *firewall_steps(fault.data, fault.path, check))
+    return state_cause(title, CERTAIN if check.cuts else POSSIBLE, details)._replace(fix=steps)
+
+
+_CAUSES: dict[Question, Callable[[_Fault], Cause]] = {
+    Question.HELD: _not_held,
+    Question.CARRIER: _no_link,
+    Question.ROUTE: _no_route,
+    Question.TOGETHER: _apart,
+    Question.LISTENER: _not_listening,
+    Question.FIREWALL: _blocked,
+}

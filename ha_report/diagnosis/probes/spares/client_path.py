@@ -1,0 +1,48 @@
+"""Words the faults that the path of an address may have on any node, and finds those of a spare one."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.nodes.node_network import base_interface_name
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice.client_path import firewall_steps, link_step, route_step
+from ha_report.history.client_path.model import Check, Path, Question
+from ha_report.results.step import Steps
+
+_MAX_PORTS = 4
+
+
+def _port_names(check: Check) -> str:
+    """Return "port 80/tcp", or a list of ports."""
+    names = listed((f"{port.number}/{port.protocol}" for port in check.ports), _MAX_PORTS)
+    return Phrase.counted("port {names}", "ports {names}", len(check.ports), names=names)
+
+
+def spare_path_faults(data: ClusterData, spare: Path) -> Iterator[tuple[Check, str, Steps]]:
+    """Yield what is wrong with the node of a spare path, each with its sentence and its repair."""
+    for check in spare.faults:
+        if check.question is Question.CARRIER and spare.interface and spare.interface.up:  # else it does not start
+            nic = base_interface_name(spare.interface.name)
+            yield check, Phrase("{nic} of {node} has no carrier", nic=nic, node=spare.node), (link_step(spare),)
+        elif check.question is Question.ROUTE:
+            yield check, no_route_clause(spare, check), (route_step(data, spare, check),)
+        elif check.question is Question.FIREWALL:
+            yield check, firewall_clause(spare, check), firewall_steps(data, spare, check)
+
+
+def no_route_clause(path: Path, check: Check) -> Phrase:
+    """Say that a node lacks the default route of others."""
+    return Phrase("{node} has no default route, unlike {others}", node=path.node, others=listed(check.nodes))
+
+
+def firewall_clause(path: Path, check: Check) -> Phrase:
+    """Say which ports a node does not admit."""
+    words = {"node": path.node, "ports": _port_names(check), "service": listed(check.services)}
+    if check.cuts or not check.nodes:
+        return Phrase("The firewall of {node} blocks {ports} of {service}", **words)
+    return Phrase(
+        "The firewall of {node} does not admit {ports} of {service} as that of {others} does",
+        others=listed(check.nodes),
+        **words,
+    )

@@ -1,0 +1,46 @@
+"""Facts on resources that run, but that no client can reach."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.translation import Phrase
+from ha_report.facts.lapse import Lapse
+from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
+from ha_report.facts.specifics import BrokenPath
+from ha_report.history.client_path.model import Question
+from ha_report.history.client_path.unreachable import Cut, cuts_of, onset_of
+
+_REASONS = {
+    Question.HELD: Phrase("its node lacked the address"),
+    Question.CARRIER: Phrase("the interface of its address had no link"),
+    Question.TOGETHER: Phrase("the address and its service ran on different nodes"),
+    Question.LISTENER: Phrase("it did not listen on its address"),
+    Question.FIREWALL: Phrase("the firewall blocked its ports"),
+}
+
+
+def unreachable_facts(data: ClusterData) -> list[Fact]:
+    """Return what was unreachable at the last look at the nodes."""
+    return sorted_with_ids(_fact_of(data, cut) for cut in cuts_of(data).values())
+
+
+def _fact_of(data: ClusterData, cut: Cut) -> Fact:
+    begin, line = onset_of(data, cut.path, cut.check.question)
+    return Fact(
+        FactKind.UNREACHABLE,
+        begin,
+        None,
+        cut.resource,
+        cut.path.node,
+        specifics=BrokenPath(cut.check.question, cut.path.address),
+        sources=distinct_sources(*cut.check.sources, line),
+    )
+
+
+def unreachable_lapses(data: ClusterData) -> Iterator[Lapse]:
+    """Yield the same as downtime."""
+    for fact in unreachable_facts(data):
+        why = _REASONS[fact.specifics_as(BrokenPath).question]
+        yield Lapse(
+            str(fact.resource), fact.begin, None, is_certain=True, why=why, node=fact.node, sources=fact.sources
+        )

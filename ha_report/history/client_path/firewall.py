@@ -1,0 +1,90 @@
+"""Asks whether a node's firewall lets clients reach the ports of a service."""
+
+from collections.abc import Iterable, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.node_system import Listener
+from ha_report.cluster.nodes.port_access import Access, peer_openings, port_access
+from ha_report.history.client_path.model import Check, Port, Question, Verdict
+from ha_report.history.client_path.sockets import WEB_PORTS, Listening, takes, translates_addresses
+from ha_report.history.client_path.ties import Tie
+
+_MAX_PORTS = 20  # of one service; each is a walk through the rules of every node
+_ADMITTED = (Access.OPEN, Access.RESTRICTED)
+
+
+def ports_of(sockets: Iterable[Listener]) -> list[Port]:
+    """Return the distinct ports of some sockets, those of TCP first."""
+    return sorted({Port(each.protocol, each.port) for each in sockets})
+
+
+class _Firewall:
+    """The firewall of one node, for clients of one address."""
+
+    def __init__(self, data: ClusterData, node: str, address: str) -> None:
+        self._data, self._node, self._address = data, node, address
+
+    def access(self, port: Port, node: str | None = None) -> Access:
+        return port_access(self._data, node or self._node, *port, self._address).access
+
+    def drops_all(self, ports: Sequence[Port]) -> bool:
+        return len(ports) <= _MAX_PORTS and all(self.access(port) is Access.DROPPED for port in ports)
+
+    def is_opened_only_by_peer(self, port: Port) -> bool:
+        return bool(peer_openings(self._data, self._node, *port, self._address))
+
+    def fault(self, verdict: Verdict, ports: dict[str, list[Port]], peers: Sequence[str]) -> Check:
+        """Return the check on blocked ports.  If the peers admit some of them, the others are closed on purpose."""
+        blocked = sorted({port for own in ports.values() for port in own})
+        admitting = {port: [peer for peer in peers if self.access(port, peer) in _ADMITTED] for port in blocked}
+        blocked = [port for port in blocked if admitting[port]] or blocked
+        rules = [rule for port in blocked for rule in port_access(self._data, self._node, *port, self._address).rules]
+        for port in blocked:
+            rules += list(peer_openings(self._data, self._node, *port, self._address).values())[:1]
+        return Check(
+            Question.FIREWALL,
+            verdict,
+            tuple(dict.fromkeys(rule.source for rule in rules)),
+            services=tuple(name for name, own in ports.items() if not set(own).isdisjoint(blocked)),
+            nodes=tuple(peer for peer in peers if all(peer in admitting[port] for port in blocked)),
+            ports=tuple(blocked),
+        )
+
+
+def check_firewall(
+    data: ClusterData, tie: Tie, listening: Listening, node: str, address: str, peers: Sequence[str]
+) -> Check:
+    """Ask the firewall of `node` about the ports on which the services listen where they run.
+
+    A closed port beside an open one may be a backend's or an administrator's, so only a peer's rule makes it suspect.
+    """
+    ports = {name: ports_of(sockets) for name, sockets in listening.serving(address).items()}
+    firewall = _Firewall(data, node, address)
+    dropped = {name: own for name, own in ports.items() if firewall.drops_all(own)}
+    fronts = [each for each in listening.fronts if takes(each, address) and not firewall.drops_all(ports_of([each]))]
+    is_shut = len(dropped) == len(ports) and set(fronts).isdisjoint(listening.likely_fronts)
+    blocked = firewall.fault(Verdict.BROKEN, dropped, peers)
+    if dropped and blocked.nodes:
+        is_no_backend = any(port.number in WEB_PORTS for port in blocked.ports) and not any(fronts)
+        if is_shut or is_no_backend:
+            return blocked
+    elif dropped and is_shut:
+        has_other_use = fronts or tie.may_serve_without_socket or translates_addresses(data, node)
+        if not has_other_use:
+            is_sure = any(port.protocol == "tcp" for port in blocked.ports) and not listening.has_silent_service
+            return blocked if is_sure else blocked._replace(verdict=Verdict.DIFFERS)
+    return _check_of_single_ports(firewall, {name: own[:_MAX_PORTS] for name, own in ports.items()}, peers)
+
+
+def _check_of_single_ports(firewall: _Firewall, ports: dict[str, list[Port]], peers: Sequence[str]) -> Check:
+    def is_suspect(port: Port) -> bool:
+        is_web_port_dropped = port.number in WEB_PORTS and firewall.access(port) is Access.DROPPED
+        is_open_on_peer = is_web_port_dropped and any(firewall.access(port, peer) in _ADMITTED for peer in peers)
+        return is_open_on_peer or firewall.is_opened_only_by_peer(port)
+
+    suspects = {name: lacking for name, own in ports.items() if (lacking := list(filter(is_suspect, own)))}
+    if suspects:
+        return firewall.fault(Verdict.DIFFERS, suspects, peers)
+    accesses = {firewall.access(port) for own in ports.values() for port in own}
+    is_open = Access.UNKNOWN not in accesses and not accesses.isdisjoint(_ADMITTED)
+    return Check(Question.FIREWALL, Verdict.HOLDS if is_open else Verdict.UNKNOWN)

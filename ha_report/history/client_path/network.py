@@ -1,0 +1,156 @@
+"""Asks the nodes' networks: is an address on its node and on no other, has it a link, and is there a default route?"""
+
+from collections.abc import Iterable
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import agent_type, configurations, multi_node_resources
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.configuration import Address, ConfiguredResource, Interface, NetworkFacts, Route
+from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.nodes.node_network import (
+    NodeNetwork,
+    are_collected_together,
+    base_interface_name,
+    ip_of,
+    last_networks,
+    network_at,
+)
+from ha_report.history.client_path.model import Check, Question, Verdict
+from ha_report.history.client_path.node_look import sampled_status
+from ha_report.history.client_path.ties import tie_of
+from ha_report.history.conflicting_memberships import separated_nodes
+from ha_report.history.nodes.partitions import partitions
+
+_MAX_LINES = 3  # of the addresses that a node has instead
+_DEFAULTS = ("default", "0.0.0.0/0", "::/0")
+
+
+def check_held(data: ClusterData, network: NodeNetwork, resource: ConfiguredResource, address: str) -> Check:
+    """Ask whether a node has an address.  The kernel lists, but does not use, one that failed IPv6's test for duplicates."""
+    if assigned := network.find_address(address):
+        is_refused = ":" in address and any(" dadfailed" in line.text for line in _lines_on(data, network, address))
+        return Check(Question.HELD, Verdict.BROKEN if is_refused else Verdict.HOLDS, (assigned.source,))
+    listed = _listed_by_ip(data, network.node, network.collection)
+    # ifconfig shows a second IPv4 address of an interface only if that has a label.
+    has_label = agent_type(resource.agent) == "IPaddr" or bool(resource.parameters.get("iflabel"))
+    if not (network.is_whole and network.addresses and (listed or has_label)):
+        return Check(Question.HELD)
+    others = [row.source for row in listed or network.addresses if row.scope in ("global", None)]
+    elsewhere = tuple(other.node for other, _ in holders_of(data, address) if other.node != network.node)
+    has_all_interfaces = any(row.interface == "lo" for row in network.addresses)
+    status = sampled_status(data)
+    if not has_all_interfaces and (status is None or status.format == "cib"):  # two excerpts, of any two times
+        return Check(Question.HELD)
+    verdict = Verdict.BROKEN if has_all_interfaces else Verdict.DIFFERS
+    return Check(Question.HELD, verdict, tuple(others[:_MAX_LINES]), nodes=elsewhere)
+
+
+@per_cluster
+def _listed_by_ip(data: ClusterData, node: str, collection: str) -> list[Address]:
+    """Return the addresses in the outputs of ip, as opposed to those of ifconfig."""
+    by_ifconfig = {entry.path for entry in data.inputs if entry.format == "ifconfig"}
+    own = (file for file in data.facts if file.node == node and file.file.startswith(collection))
+    outputs = (file.facts for file in own if file.file not in by_ifconfig and isinstance(file.facts, NetworkFacts))
+    return [row for facts in outputs for row in facts.addresses]
+
+
+def _lines_on(data: ClusterData, network: NodeNetwork, address: str) -> tuple[Evidence, ...]:
+    rows = _listed_by_ip(data, network.node, network.collection)
+    return quotes(data, [row.source for row in rows if ip_of(row.address) == ip_of(address)])
+
+
+def holders_of(data: ClusterData, address: str) -> list[tuple[NodeNetwork, Address]]:
+    """Return the nodes that answer for an address.  One on the loopback interface is there for a load balancer."""
+    held = ((network, network.find_address(address)) for network in last_networks(data))
+    return [(network, row) for network, row in held if row and base_interface_name(row.interface) != "lo"]
+
+
+@per_cluster
+def check_alone(data: ClusterData, resource: str, address: str) -> Check:
+    """Ask whether only one node has an address.  In a split cluster, the split is the fault."""
+    if resource in multi_node_resources(data) or tie_of(data, resource).is_balanced:
+        return Check(Question.ALONE)
+    holders = [(network, row) for network, row in holders_of(data, address) if not _is_cut_off(network, row)]
+    sources, nodes = tuple(row.source for _, row in holders), tuple(network.node for network, _ in holders)
+    if len(holders) <= 1:
+        return Check(Question.ALONE, Verdict.HOLDS if len(last_networks(data)) > 1 else Verdict.UNKNOWN, sources)
+    is_one_collection = len({network.collection for network, _ in holders}) == 1
+    is_one_moment = is_one_collection and are_collected_together(network.time_us for network, _ in holders)
+    if not is_one_moment or partitions(data) or separated_nodes(data) is not None:
+        return Check(Question.ALONE)
+    return Check(Question.ALONE, Verdict.BROKEN, sources, nodes=nodes)
+
+
+def _is_cut_off(network: NodeNetwork, assigned: Address) -> bool:
+    interface = interface_named(network, assigned.interface)
+    return interface is not None and interface.up is False
+
+
+def interface_named(network: NodeNetwork, name: str) -> Interface | None:
+    """Return an interface by its name or label."""
+    wanted = base_interface_name(name)
+    return next((each for each in network.interfaces if base_interface_name(each.name) == wanted), None)
+
+
+def interface_for(network: NodeNetwork, resource: ConfiguredResource, address: str) -> Interface | None:
+    """Return the interface that an address would get on a spare node."""
+    if "nic" in resource.by_rule:
+        return None
+    nic = resource.parameters.get("nic")
+    names = [nic] if nic else [name for name, _ in network.in_segment(address)]
+    interfaces = filter(None, (interface_named(network, name) for name in names))
+    return max(interfaces, key=lambda interface: bool(interface.carrier), default=None)
+
+
+def check_carrier(network: NodeNetwork, interface: Interface | None, address: str) -> Check:
+    """Ask whether the interface of an address has a link.
+
+    Linux answers for its addresses on all interfaces, so another one in the same network may stand in.
+    """
+    if interface is None:
+        return Check(Question.CARRIER)
+    assigned = network.find_address(address)
+    sources = (interface.source, *([assigned.source] if assigned else []))
+    if interface.carrier:
+        return Check(Question.CARRIER, Verdict.HOLDS, sources)
+    if interface.up is not False and (interface.carrier is None or _has_old_flags(network)):
+        return Check(Question.CARRIER)
+    in_segment = [interface_named(network, name) for name, _ in network.in_segment(address)]
+    has_stand_in = any(other and other.carrier for other in in_segment)
+    is_routed = assigned is not None and assigned.prefix in (32, 128) and not in_segment and interface.up is True
+    return Check(Question.CARRIER, Verdict.DIFFERS if has_stand_in or is_routed else Verdict.BROKEN, sources)
+
+
+def _has_old_flags(network: NodeNetwork) -> bool:
+    """Say whether ip is too old to print LOWER_UP, which the loopback interface always has."""
+    loopback = interface_named(network, "lo")
+    return loopback is not None and loopback.carrier is False
+
+
+def check_route(data: ClusterData, network: NodeNetwork, address: str, peers: Iterable[str]) -> Check:
+    """Ask whether a node lacks a default route that its peers have, for the family of an address."""
+    is_ipv6 = ":" in address
+    if own := _default_route(network, is_ipv6=is_ipv6):
+        return Check(Question.ROUTE, Verdict.HOLDS, (own.source,))
+    listed = [route for route in network.routes if (":" in route.destination) == is_ipv6]
+    if not (listed and network.is_whole) or _cluster_sets_default_route(data):
+        return Check(Question.ROUTE)
+    networks = filter(None, (network_at(data, peer, None) for peer in peers))
+    routes = {other.node: route for other in networks if (route := _default_route(other, is_ipv6=is_ipv6))}
+    if not routes:
+        return Check(Question.ROUTE)
+    route = next(iter(routes.values()))
+    return Check(Question.ROUTE, Verdict.DIFFERS, (route.source, listed[0].source), nodes=tuple(routes), route=route)
+
+
+def _default_route(network: NodeNetwork, *, is_ipv6: bool) -> Route | None:
+    """Return a default route of any table.  One without a gateway does not show its family, and counts for both."""
+    defaults = (route for route in network.routes if route.destination in _DEFAULTS and route.interface != "lo")
+    return next((route for route in defaults if route.gateway is None or (":" in route.gateway) == is_ipv6), None)
+
+
+@per_cluster
+def _cluster_sets_default_route(data: ClusterData) -> bool:
+    latest = next(configurations(data), None)
+    routes = (each for each in (latest.resources if latest else ()) if agent_type(each.agent) == "Route")
+    return any(route.parameters.get("destination") in _DEFAULTS for route in routes)

@@ -1,0 +1,108 @@
+"""What the nodes showed when the last status was taken: their networks, and the sockets of their resources."""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import resource_of
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.model.core import ResourceState, Snapshot, base_name
+from ha_report.cluster.model.node_system import Listener
+from ha_report.cluster.nodes.node_lookups import listeners_on
+from ha_report.cluster.nodes.node_network import NodeNetwork, are_collected_together, networks_of
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.service_needs import configured_ports, needs_by_resource, usual_programs
+from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.history.final_status import last_status
+from ha_report.history.nodes.last_look import is_current
+
+_FIRST_EPHEMERAL_PORT = 32768  # a UDP socket from here on is a client's
+_CLUSTER_UNITS = ("pacemaker", "corosync", "heartbeat", "user@")  # su moves a server into the account's own
+
+
+@per_cluster
+def sampled_status(data: ClusterData) -> Snapshot | None:
+    """Return the last output of crm_mon that lists resources, or else the CIB of a running cluster."""
+    outputs = (each for each in reversed(data.snapshots) if each.resources and each.format != "cib")
+    status = last_status(data)
+    return next(outputs, status.snapshot if status and status.snapshot.input_name is None else None)
+
+
+@per_cluster
+def network_now(data: ClusterData, node: str) -> NodeNetwork | None:
+    """Return the network of a node, if it was collected together with the status."""
+    if (status := sampled_status(data)) is None:
+        return None
+    collection = status.file.rpartition("/")[0].rpartition("/")[0]
+    status_us = None if status.format == "cib" else status.time_us  # a CIB has the time of its last change
+    together = (each for each in networks_of(data, node) if each.collection == collection)
+    return next((each for each in together if are_collected_together([status_us, each.time_us])), None)
+
+
+@per_cluster
+def rows_by_resource(data: ClusterData) -> dict[str, list[ResourceState]]:
+    """Return the instances of each resource at the end of the files."""
+    return grouped(data.resources, lambda row: base_name(row.id))
+
+
+@per_cluster
+def resources_on(data: ClusterData, node: str) -> dict[str, ConfiguredResource]:
+    """Return the primitives that run on a node."""
+    names = (base_name(row.id) for row in data.resources if row.node == node and row.runs)
+    return {name: resource for name in names if (resource := resource_of(data, name))}
+
+
+@per_cluster
+def sockets_on(data: ClusterData, node: str) -> list[Listener]:
+    """Return all sockets on which a node waits for clients, each with the resource that it belongs to, if any."""
+    if network_now(data, node) is None:
+        return []
+    listed = list(system_of(data, node).listeners) or _from_socket_table(data, node)
+    owners = _Owners(data, node)
+    return [
+        row._replace(resource=owners.of(row))
+        for row in listed
+        if is_current(data, row.source.file) and (row.protocol == "tcp" or row.port < _FIRST_EPHEMERAL_PORT)
+    ]
+
+
+def _from_socket_table(data: ClusterData, node: str) -> list[Listener]:
+    """Return what ss or netstat has printed, for bundles without listeners.txt."""
+    whole = {entry.path for entry in data.inputs if entry.is_whole}
+    return [
+        Listener(row.protocol, _plain_address(row.address), row.port, row.source, row.pid, row.process)
+        for row in listeners_on(data, node)
+        if row.source.file in whole
+    ]
+
+
+def _plain_address(text: str) -> str:
+    return text.partition("%")[0].strip("[]").removeprefix("::ffff:")
+
+
+class _Owners:
+    """Finds the resource behind a socket, among those that run on its node."""
+
+    def __init__(self, data: ClusterData, node: str) -> None:
+        self._running = running = resources_on(data, node)
+        self._by_unit = {unit_name(resource.agent): name for name, resource in running.items()}
+        needs = needs_by_resource(data, node)
+        self._by_pid = {pid: name for name in running if name in needs for pid in needs[name].pids}
+        with_processes = set(self._by_pid.values())
+        unseen = [resource for name, resource in running.items() if name not in with_processes]
+        self._by_program = grouped(((name, each) for each in unseen for name in usual_programs(each)), lambda p: p[0])
+
+    def of(self, socket: Listener) -> str | None:
+        """Return the resource whose unit, environment or recorded processes show that it owns the socket."""
+        if socket.unit and socket.unit in self._by_unit:
+            return self._by_unit[socket.unit]
+        if socket.resource:
+            return name if (name := base_name(socket.resource)) in self._running else None
+        return self._by_pid.get(socket.pid or 0) or self._by_name(socket)
+
+    def _by_name(self, socket: Listener) -> str | None:
+        """Go by the name of the program, for a server that has overwritten its environment with a title."""
+        if socket.unit and not socket.unit.startswith(_CLUSTER_UNITS):
+            return None
+        alike = [resource for _, resource in self._by_program.get(socket.program or "", ())]
+        if len(alike) > 1:
+            alike = [resource for resource in alike if str(socket.port) in configured_ports(resource)]
+        return alike[0].id if len(alike) == 1 else None

@@ -1,0 +1,148 @@
+"""Puts the answers together, for each started address on its node and on each spare node."""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import is_disabled, multi_node_resources, resource_of
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.ip_addresses import address_resources
+from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.model.core import TRUE, base_name
+from ha_report.cluster.nodes.node_network import NodeNetwork, network_at
+from ha_report.history.client_path.firewall import check_firewall, ports_of
+from ha_report.history.client_path.model import Check, Path, Question, Verdict
+from ha_report.history.client_path.network import (
+    check_alone,
+    check_carrier,
+    check_held,
+    check_route,
+    interface_for,
+    interface_named,
+)
+from ha_report.history.client_path.node_look import network_now, resources_on, rows_by_resource, sampled_status
+from ha_report.history.client_path.sockets import check_listener, listening_for
+from ha_report.history.client_path.ties import Tie, tie_of
+from ha_report.history.client_path.together import check_kept_together, check_together
+from ha_report.history.last_state import cluster_nodes
+from ha_report.history.pending_operations import OPERATIONS_BY_ROLE
+from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import is_later
+
+
+@per_cluster
+def present_paths(data: ClusterData) -> list[Path]:
+    """Return the path of each address that the last status shows as started, and that the logs have not moved since."""
+    if not address_resources(data) or (status := sampled_status(data)) is None:
+        return []
+    shown = {(base_name(row.id), row.node) for row in status.resources if row.role == "Started" and not row.failed}
+    return [
+        _present_path(data, resource, address, node)
+        for resource, address in address_resources(data)
+        for node in dict.fromkeys(row.node for row in rows_by_resource(data).get(resource.id, ()) if row.runs)
+        if node and (resource.id, node) in shown and _is_plain_address(resource)
+    ]
+
+
+@per_cluster
+def paths_to(data: ClusterData) -> dict[str, list[Path]]:
+    """Return the present paths by their addresses, and by the services that listen on them."""
+    pairs = ((name, path) for path in present_paths(data) for name in (path.resource, *path.services))
+    return {name: [path for _, path in own] for name, own in grouped(pairs, lambda pair: pair[0]).items()}
+
+
+def _is_plain_address(resource: ConfiguredResource) -> bool:
+    """Say whether the parameter ip is the address that the node's own network gets."""
+    is_unique = resource.parameters.get("unique_clone_address", "").lower() in TRUE
+    return not (is_unique or resource.parameters.get("network_namespace") or "ip" in resource.by_rule)
+
+
+def _present_path(data: ClusterData, resource: ConfiguredResource, address: str, node: str) -> Path:
+    network, tie = network_now(data, node), tie_of(data, resource.id)
+    if network is None or _is_changing(data, tie, resource.id, network):
+        last = network_at(data, node, None)
+        interface = interface_for(last, resource, address) if last else None
+        return Path(resource.id, address, node, interface, (), (), ())
+    assigned, listening = network.find_address(address), listening_for(data, tie, node)
+    interface = interface_named(network, assigned.interface) if assigned else None
+    if assigned is None:
+        interface = interface_for(network, resource, address)
+    peers = _other_nodes(data, node)
+    checks = [
+        _allowing_for_move(data, check_held(data, network, resource, address), tie, node),
+        check_alone(data, resource.id, address),
+        check_carrier(network, interface if assigned else None, address),
+        check_route(data, network, address, peers),
+        check_together(data, resource.id, node, address),
+        check_listener(data, tie, node, address),
+        check_firewall(data, tie, listening, node, address, peers),
+    ]
+    if resource.id in multi_node_resources(data):  # another instance may serve
+        checks = [check._replace(verdict=Verdict.DIFFERS) if check.cuts else check for check in checks]
+    serving = listening.serving(address)
+    ports = tuple(ports_of(each for sockets in serving.values() for each in sockets))
+    return Path(resource.id, address, node, interface, tuple(serving), ports, tuple(checks), _time_of(data, network))
+
+
+def _time_of(data: ClusterData, network: NodeNetwork) -> int | None:
+    status = sampled_status(data)
+    return status.time_us if status and status.format != "cib" and status.time_us else network.time_us
+
+
+def _is_changing(data: ClusterData, tie: Tie, resource: str, network: NodeNetwork) -> bool:
+    """Say whether the cluster was at work on the service, so that the node may have been seen in another state."""
+    if _has_pending_operation(data, tie):
+        return True
+    run = history_of(data).last(resource).get(network.node)
+    if run and run.is_exact and is_later(run.begin_us, _time_of(data, network) or END_OF_TIME):
+        return True
+    is_managed = all(row.managed is not False for row in rows_by_resource(data)[resource])
+    is_leaving = any(node.name == network.node and node.lowercase_state.startswith("standby") for node in data.nodes)
+    return is_managed and (is_leaving or is_disabled(data, resource))
+
+
+@per_cluster
+def _has_pending_operation(data: ClusterData, tie: Tie) -> bool:
+    return any(row.role in OPERATIONS_BY_ROLE for name in tie.members for row in rows_by_resource(data).get(name, ()))
+
+
+def _allowing_for_move(data: ClusterData, held: Check, tie: Tie, node: str) -> Check:
+    """Doubt a missing address if a move may have begun between the status and the look: its service has left, too."""
+    if held.verdict is not Verdict.BROKEN:
+        return held
+    single = tie.services - multi_node_resources(data)
+    has_stayed = not single.isdisjoint(listening_for(data, tie, node).own)
+    is_being_stopped = bool(single) and single.isdisjoint(resources_on(data, node))
+    may_have_moved = not has_stayed and (held.nodes or is_being_stopped)
+    return held._replace(verdict=Verdict.DIFFERS) if may_have_moved else held
+
+
+def _other_nodes(data: ClusterData, node: str) -> list[str]:
+    return [other for other in cluster_nodes(data) if other != node]
+
+
+def spare_paths(data: ClusterData, path: Path) -> list[Path]:
+    """Return what the path would be on each other node."""
+    return [path_on_spare(data, path, node) for node in _other_nodes(data, path.node)]
+
+
+@per_cluster
+def path_on_spare(data: ClusterData, path: Path, node: str) -> Path:
+    """Return what the path would be on another node, if the service listened there as it does now."""
+    network, resource, tie = network_at(data, node, None), resource_of(data, path.resource), tie_of(data, path.resource)
+    peers = [path.node, *(other for other in _other_nodes(data, node) if other != path.node)]
+    checks = [
+        check_kept_together(data, path.resource, path.address),
+        check_firewall(data, tie, listening_for(data, tie, path.node), node, path.address, peers),
+    ]
+    interface = interface_for(network, resource, path.address) if network and resource else None
+    if network:
+        checks = [
+            check_carrier(network, interface, path.address),
+            check_route(data, network, path.address, peers),
+            *checks,
+        ]
+    return path._replace(node=node, interface=interface, checks=tuple(checks))
+
+
+def faults_of(data: ClusterData, *questions: Question) -> list[tuple[Path, Check]]:
+    """Return the present faults that answer some of the questions, each with its path."""
+    return [(path, check) for path in present_paths(data) for check in path.faults if check.question in questions]

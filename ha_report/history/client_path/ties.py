@@ -1,0 +1,92 @@
+"""Finds the resources that groups and colocations tie to an address, and what their agents say of its purpose."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.constraint_graph import constraint_edges, outermost_resource
+from ha_report.cluster.config.lookups import (
+    agent_of,
+    agent_type,
+    is_promotable,
+    is_user_service,
+    multi_node_resources,
+    primitives_in,
+)
+from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
+from ha_report.common.safe_regex import lazy_compile
+
+# With these, a cloud or a load balancer decides where packets go, so several nodes may have the address.
+_BALANCERS = lazy_compile(r"(?i)(?:azure-lb|aws|gcp-|aliyun|openstack|powervs|ibm-cloud|oci).*|ldirectord|keepalived")
+# With these, the address may be a gateway or a source, or belong to a server without a socket of its own on the node.
+_WITHOUT_SOCKETS = lazy_compile(
+    r"(?i)IPsrcaddr|Route|conntrackd|ipsec|VirtualDomain|Xen|docker.*|podman.*|lxc|lxd.*|nfs.*|exportfs|iSCSI.*|nvmet.*"
+)
+_SUPPORTING = lazy_compile(
+    r"IP(?:addr2?|v6addr|srcaddr)|SendArp|Route|Filesystem|LVM.*|lvmlockd|drbd|controld|Raid1|iscsi|sfex|symlink|portblock"
+    r"|pingd?|ethmonitor|MailTo|Delay|Dummy|iface-.*"
+)
+
+
+@dataclass(frozen=True, eq=False)
+class Tie:
+    """Primitives that are meant to run on one node."""
+
+    members: tuple[str, ...]
+    addresses: frozenset[str]  # the members that are addresses
+    services: frozenset[str]  # those that clients may connect to
+    is_balanced: bool
+    may_serve_without_socket: bool
+
+
+def tie_of(data: ClusterData, resource: str) -> Tie:
+    """Return what is tied to a resource, itself included."""
+    top = outermost_resource(data, resource)
+    return _tie(data, _components(data).get(top, (top,)))
+
+
+def runs_everywhere(data: ClusterData, resource: str) -> bool:
+    """Say whether a resource is cloned, with no instance that stands out."""
+    return resource in multi_node_resources(data) and not is_promotable(data, resource)
+
+
+@per_cluster
+def _tie(data: ClusterData, tops: tuple[str, ...]) -> Tie:
+    agents = {name: agent_type(agent_of(data, name)) or "" for top in tops for name in primitives_in(data, top)}
+    helpers = {name for name, agent in agents.items() if _SUPPORTING.fullmatch(agent) or _BALANCERS.fullmatch(agent)}
+    return Tie(
+        members=tuple(agents),
+        addresses=frozenset(name for name, agent in agents.items() if agent in ADDRESS_AGENTS),
+        services=frozenset(name for name in agents if name not in helpers and is_user_service(data, name)),
+        is_balanced=any(map(_BALANCERS.fullmatch, agents.values())),
+        may_serve_without_socket=any(map(_WITHOUT_SOCKETS.fullmatch, agents.values())),
+    )
+
+
+@per_cluster
+def _components(data: ClusterData) -> dict[str, tuple[str, ...]]:
+    """Map each outermost resource to those that colocations lead to.  A plain clone does not join its users."""
+    neighbours: dict[str, list[str]] = defaultdict(list)
+    for edge in constraint_edges(data):
+        if edge.kind == "colocation" and edge.constraint:
+            dependent, needed = (outermost_resource(data, name) for name in (edge.dependent, edge.needed))
+            neighbours[dependent].append(needed)
+            neighbours[needed].append(dependent)
+    clones = {top for top in neighbours if _is_shared_clone(data, top)}
+    components: dict[str, tuple[str, ...]] = {}
+    for first in neighbours:
+        if first in components or first in clones:
+            continue
+        reached, seen = [first], {first}
+        for top in reached:
+            new = [] if top in clones else [other for other in dict.fromkeys(neighbours[top]) if other not in seen]
+            seen.update(new)
+            reached += new
+        components |= dict.fromkeys(seen - clones, tuple(reached))
+    return components
+
+
+def _is_shared_clone(data: ClusterData, top: str) -> bool:
+    names = primitives_in(data, top)
+    has_address = any(agent_type(agent_of(data, name)) in ADDRESS_AGENTS for name in names)
+    return not has_address and any(runs_everywhere(data, name) for name in names)

@@ -1,0 +1,104 @@
+"""Asks whether an address is on the node of its service, and whether the configuration keeps it there."""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.constraint_graph import is_linked
+from ha_report.cluster.config.lookups import configurations, multi_node_resources, resource_of
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.ip_addresses import address_resources
+from ha_report.cluster.model.configuration import BANS_OF_STATUS, TYPED_COMMANDS
+from ha_report.cluster.model.core import PROMOTED
+from ha_report.cluster.model.node_system import Listener
+from ha_report.history.client_path.model import Check, Question, Verdict
+from ha_report.history.client_path.node_look import resources_on, rows_by_resource, sockets_on
+from ha_report.history.client_path.sockets import is_on_all_addresses, listening_for, takes, translates_addresses
+from ha_report.history.client_path.ties import runs_everywhere, tie_of
+
+_Servers = dict[tuple[str, str], list[Listener]]  # by resource and node
+
+
+def check_together(data: ClusterData, resource: str, node: str, address: str) -> Check:
+    """Ask whether the service of an address runs on its node.
+
+    Nothing names the service of an address that has no constraint.  It is taken to be one that has no address either.
+    """
+    tie = tie_of(data, resource)
+    if any(name in resources_on(data, node) for name in tie.services):
+        return Check(Question.TOGETHER, Verdict.HOLDS)
+    servers = _possible_servers(data, resource, address)
+    if not servers or any(own_node == node for _, own_node in servers):
+        return Check(Question.TOGETHER)
+    listening = listening_for(data, tie, node)
+    answering = [each for each in listening.likely_fronts if each.resource not in {name for name, _ in servers}]
+    if answering or not sockets_on(data, node) or translates_addresses(data, node):
+        return Check(Question.TOGETHER)
+    is_only_pair = len({tie_of(data, name) for name, _ in servers}) == 1 and len(_lone_addresses(data)) <= 1
+    is_meant = tie.services or is_only_pair or _ordered_with(data, resource, servers)
+    return _check_on(data, resource, Verdict.BROKEN if is_meant and not listening.fronts else Verdict.DIFFERS, servers)
+
+
+def check_kept_together(data: ClusterData, resource: str, address: str) -> Check:
+    """Ask whether the configuration would take an address and its service to the same spare node."""
+    if tie_of(data, resource).services:
+        return Check(Question.TOGETHER, Verdict.HOLDS)
+    servers = _possible_servers(data, resource, address, may_have_address=True)
+    return _check_on(data, resource, Verdict.DIFFERS, servers) if servers else Check(Question.TOGETHER)
+
+
+def _possible_servers(data: ClusterData, resource: str, address: str, *, may_have_address: bool = False) -> _Servers:
+    """Return the running services that an address may be for.  One that is beside another lone address may use that."""
+    tie, latest = tie_of(data, resource), next(configurations(data), None)
+    has_constraints = latest is not None and latest.source_format not in (BANS_OF_STATUS, TYPED_COMMANDS)
+    has_other_use = tie.is_balanced or tie.may_serve_without_socket or resource in multi_node_resources(data)
+    if has_other_use or not has_constraints:
+        return {}
+    others = _lone_addresses(data) - {resource}
+    servers = {
+        (name, node): serving
+        for (name, node), sockets in _servers(data).items()
+        if (name in tie.services if tie.services else not tie_of(data, name).addresses)
+        and (serving := [each for each in sockets if takes(each, address)])
+        and (may_have_address or others.isdisjoint(resources_on(data, node)))
+        and not is_linked(data, "anti-colocation", resource, name)
+    }
+    bound = {key: sockets for key, sockets in servers.items() if not all(map(is_on_all_addresses, sockets))}
+    return bound or _ordered_with(data, resource, servers) or servers
+
+
+def _ordered_with(data: ClusterData, resource: str, servers: _Servers) -> _Servers:
+    return {
+        (name, node): sockets
+        for (name, node), sockets in servers.items()
+        if is_linked(data, "order", name, resource) or is_linked(data, "order", resource, name)
+    }
+
+
+@per_cluster
+def _servers(data: ClusterData) -> _Servers:
+    """Return the sockets of the services that have one place: they are not cloned, or are promoted."""
+    sockets = ((each, node.name) for node in data.nodes for each in sockets_on(data, node.name))
+    own = grouped((pair for pair in sockets if _is_main_instance(data, *pair)), lambda p: (str(p[0].resource), p[1]))
+    return {key: [socket for socket, _ in pairs] for key, pairs in own.items()}
+
+
+def _is_main_instance(data: ClusterData, socket: Listener, node: str) -> bool:
+    name = socket.resource
+    if name is None or name not in tie_of(data, name).services or runs_everywhere(data, name):
+        return False
+    return any(row.node == node and row.role in ("Started", *PROMOTED) for row in rows_by_resource(data)[name])
+
+
+@per_cluster
+def _lone_addresses(data: ClusterData) -> frozenset[str]:
+    return frozenset(each.id for each, _ in address_resources(data) if not tie_of(data, each.id).services)
+
+
+def _check_on(data: ClusterData, resource: str, verdict: Verdict, servers: _Servers) -> Check:
+    configured = resource_of(data, resource)
+    sources = [*(sockets[0].source for sockets in servers.values()), *([configured.source] if configured else [])]
+    return Check(
+        Question.TOGETHER,
+        verdict,
+        tuple(sources),
+        services=tuple(dict.fromkeys(name for name, _ in servers)),
+        nodes=tuple(dict.fromkeys(node for _, node in servers)),
+    )
