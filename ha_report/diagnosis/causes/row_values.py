@@ -30,6 +30,7 @@ from ha_report.history.nodes.path_users import describe_processes, path_users, s
 from ha_report.knowledge.model import Symptom
 from ha_report.knowledge.templates import concrete_values, fill_template
 from ha_report.logs.lines.message_form import clause_of
+from ha_report.results.command import Blank
 
 _DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if the parameters are known
 
@@ -62,6 +63,9 @@ def placeholder_values(
             ", such as {processes}, which the agent tried to end,", processes=describe_processes(signalled)
         )
     subject = fill_template(symptom.subject, concrete_values(names))
+    is_path_of_any_program = symptom.error_class and symptom.subject == "{path}"
+    if is_path_of_any_program and subject and not subject.startswith("/"):
+        names["full_path"] = Blank("FULL_PATH")  # only the program knows its working directory
     return {**names, "subject": subject} if subject else names
 
 

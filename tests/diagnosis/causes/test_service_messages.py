@@ -40,3 +40,19 @@ def test_the_words_of_another_service_do_not(tmp_path):
 def test_they_explain_nothing_when_it_started(tmp_path):
     [case, *_] = WORDS
     assert symptom_of(tmp_path, *case, result=RESULT.replace("error", "ok")) is None
+
+
+@pytest.mark.parametrize(
+    ("message", "path"),
+    [
+        ('could not open file "spool/0E": Permission denied', "spool/0E"),
+        ("open ./spool/0E: No such file or directory", "./spool/0E"),
+        ("cannot open file=/srv/spool/0E: Permission denied", "/srv/spool/0E"),
+        ("open(/srv/spool/0E): Permission denied", "/srv/spool/0E"),
+    ],
+)
+def test_a_path_stays_as_relative_or_absolute_as_it_was_logged(tmp_path, message, path):
+    symptom_of(tmp_path, "app", f"app[2158]: {message}")
+    finding = diagnosed(tmp_path)[0]
+    assert {word for line in finding.remedy for word in line.rstrip(".").split() if word.endswith("0E")} == {path}
+    assert (f"$ namei -l {path}" in finding.remedy) == path.startswith("/")
