@@ -115,8 +115,9 @@ def _failure_times(data: ClusterData, resource: str, node: str | None) -> list[t
 
 
 def clean_ups(data: ClusterData) -> list[Fact]:
-    """Return when the records of a resource on a node were erased on request."""
-    events = (event for event in distinct_events(events_of(data, "resource-cleaned")) if _is_about_resource(event))
+    """Return when the records of a resource on a node were erased on request, and not because it was deleted."""
+    erased = (event for event in distinct_events(events_of(data, "resource-cleaned")) if _is_about_resource(event))
+    events = (event for event in erased if not history_of(data).is_removed(event.base_resource, event.time_us))
     facts = []
     for (resource, node), clean_up_events in grouped(events, _cleaned_resource_and_node).items():
         for first, *_ in in_runs(clean_up_events, lambda run, event: follows_within(run[0], event, ONE_MOMENT)):
@@ -294,6 +295,9 @@ def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailC
         return []
     observations += _erasures(data, resource, failed_on)
     observations += _start_observations(data, resource, node)
+    if failed_on and not node:  # the scheduler may repeat a fatal error just before the start that disproves it
+        starts = _start_observations(data, resource, failed_on)
+        observations += (start._replace(time=start.time._replace(earliest_us=START_OF_TIME)) for start in starts)
     node_failures = failures_at(data, resource, failed_on)
     if node_failures and all(is_cleaned_up(data, failure) for failure in node_failures):
         observations.append(switch_in_status(data.window_us[1], None, is_on=False))

@@ -48,6 +48,11 @@ class History(NamedTuple):
         spans = self.disabled_spans.get(resource)
         return spans[-1].what if spans and spans[-1].lasts else None
 
+    def is_removed(self, resource: str, time_us: int | None) -> bool:
+        """Say whether a resource had been deleted at a time, by the clock of any node."""
+        spans = (span for span in self.disabled_spans.get(resource, ()) if span.what == REMOVED)
+        return time_us is not None and any(span.begin_us - CLOCK_SKEW <= time_us < span.end_us for span in spans)
+
 
 @per_cluster
 def history_of(data: ClusterData) -> History:
