@@ -26,7 +26,7 @@ from ha_report.cluster.model import changes as model
 from ha_report.common import translation
 from ha_report.common.phrases import _UNITS
 from ha_report.diagnosis.checks.run import SUBJECTS
-from ha_report.knowledge.base import built_in_symptoms, known_issues
+from ha_report.knowledge.base import built_in_symptoms, known_issues, refusals
 from ha_report.knowledge.checks import check_texts
 from ha_report.knowledge.first_checks import all_first_checks
 from ha_report.knowledge.recipes import RECIPE_FILES
@@ -80,6 +80,7 @@ def texts_of_diagnosis() -> Iterator[tuple[str, str | tuple[str, str]]]:
         yield from ((f"ha_report/knowledge/data/{row.file}", text) for text in row.sentences)
     checks = (step for steps in all_first_checks().values() for step in steps)
     yield from (("ha_report/knowledge/data/first_checks.toml", step.sentence) for step in checks)
+    yield from (("ha_report/knowledge/data/refusals.toml", text) for row in refusals() for text in (row.why, row.step))
     yield from (("ha_report/knowledge/data/known_issues.toml", issue.what) for issue in known_issues())
     yield from (("ha_report/diagnosis/rules", (f"{{count}} {noun}", f"{{count}} {noun}s")) for noun in COUNTED)
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.answer.subject import Subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.time_tolerances import WIDEST_RANGE
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.effects import OUTAGES
@@ -46,7 +47,8 @@ def headline_on(finding: Finding) -> Headline:
 def opening_statement(account: IncidentAccount) -> Statement:
     """Return the fault; if nothing failed, with what cost the quorum or left the service with nowhere to run."""
     fault, course = account.fault.link, account.course
-    if fault.kind in OUTAGES and course.obstacles:
+    has_obstacle = course.obstacles and not _came_and_went_unexplained(account)
+    if fault.kind in OUTAGES and has_obstacle:
         last = course.obstacles[-1]
         return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
     has_clue = course.ended_by is not None or account.has_trigger  # what somebody did before it or to end it
@@ -61,6 +63,13 @@ def opening_statement(account: IncidentAccount) -> Statement:
         )
         return fault.statement._replace(text=text)
     return fault.statement
+
+
+def _came_and_went_unexplained(account: IncidentAccount) -> bool:
+    """Say whether an outage began in a long gap of the logs and ended by itself, so that its obstacles are those of any start."""
+    is_held_up = any(link.holds for link in account.links if link.role is LinkRole.OBSTACLE)
+    has_begun_unseen = (account.fault.link.time.width_us or 0) > WIDEST_RANGE
+    return has_begun_unseen and not (is_held_up or account.course.ended_by)
 
 
 def related_troubles_of(data: ClusterData, subject: Subject, fault: Finding | None) -> Iterator[RelatedTrouble]:

@@ -143,6 +143,11 @@ class Series:
             return bisect_left(self.earlier, snapshot.time_us, key=lambda bundle: bundle.time_us)
         return self.positions.get(snapshot.file, len(self.earlier))
 
+    def was_collected_before(self, file: str, time_us: int) -> bool:
+        """Say whether a file belongs to a bundle that was complete by a time, and so ends for no other reason."""
+        position = self.positions.get(file, len(self.earlier))
+        return position < len(self.earlier) and self.earlier[position].time_us < time_us
+
     def with_copies(self, files: set[str]) -> set[str]:
         """Return some files together with those that were skipped in their favour."""
         return files | {copy for copy, (kept, _) in self.copies.items() if kept in files}

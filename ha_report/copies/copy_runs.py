@@ -4,6 +4,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.runs_before_logs import with_run_before_logs
+from ha_report.history.coverage.sources import coverage_of
 
 
 def runs_during(data: ClusterData, resource: str, span: tuple[int, int], kind: FactKind) -> list[Fact]:
@@ -14,6 +15,12 @@ def runs_during(data: ClusterData, resource: str, span: tuple[int, int], kind: F
 def running_nodes(data: ClusterData, resource: str, time_us: int) -> set[str]:
     """Return the nodes on which a resource may have been running at a time."""
     return {run.node for run in runs_during(data, resource, (time_us, time_us), FactKind.RAN) if run.node}
+
+
+def has_ended_unseen(data: ClusterData, run: Fact) -> bool:
+    """Say whether a run was going on when all logs broke off, as they do at the end of a bundle, and ended in that gap."""
+    first_us, last_us = run.end or (None, None)
+    return bool(first_us and last_us and coverage_of(data).has_long_gap(first_us, last_us))
 
 
 @per_cluster

@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.time_tolerances import ONE_COLLECTION, REPLICA_RETRIES, REPLICATION_REPORTED, ROUNDING, SETTLED
 from ha_report.copies.agent_tables import HANA
-from ha_report.copies.copy_runs import running_nodes, runs_during
+from ha_report.copies.copy_runs import has_ended_unseen, running_nodes, runs_during
 from ha_report.copies.drbd_health import diskless_nodes
 from ha_report.copies.model import BROKEN, Copy, CopyState, ReplicationGap
 from ha_report.copies.replicated import replicated_resources
@@ -103,7 +103,10 @@ def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: 
         # However short, a gap matters if the primary ended in it.
         outlasts_primary = promotion.span[1] < min(lapse.end_us or END_OF_TIME, run.span[1])
         least_us = ROUNDING if had_followed and outlasts_primary and table.is_judged_by_primary else SETTLED
-        is_brief = min(end_us, last_us) - begin_us < least_us
+        is_cut_short = any(
+            fact.end and fact.end.earliest_us == end_us and has_ended_unseen(data, fact) for fact in (run, promotion)
+        )
+        is_brief = min(end_us, last_us) - begin_us < least_us and not is_cut_short
         if is_brief or was_catching_up or _is_planned(data, begin_us, (run.node, promotion.node)):
             return None
     return ReplicationGap(

@@ -15,10 +15,11 @@ from ha_report.copies.directories import is_directory_gone
 from ha_report.copies.model import BROKEN, Copy, CopyState
 from ha_report.copies.redis_restarts import last_restart
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.states import copies_at, copy_at, copy_history, states_between
+from ha_report.copies.states import copies_at, copy_at, copy_history, is_unconfirmed_since_gap, states_between
 from ha_report.copies.witnesses import position_of
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.final_resources import final_resources
 
 _REPLICA_STATES = (CopyState.IN_SYNC, CopyState.CATCHING_UP, CopyState.STALE)
@@ -97,6 +98,8 @@ def _setback_at(data: ClusterData, resource: str, promotion: Fact, latest: Mappi
     former = max(latest.values(), key=lambda fact: fact.span[1])
     if former.span[1] > order_of(promotion):  # it joined a primary that still ran
         return None
+    if coverage_of(data).has_long_gap((former.end and former.end.earliest_us) or END_OF_TIME, order_of(promotion)):
+        return None  # any copy may have caught up, or been promoted, in between
     table = replicated_resources(data)[resource]
     if table is GALERA:
         return _stale_bootstrap(data, resource, promotion, latest)
@@ -111,6 +114,8 @@ def _stale_promotion(data: ClusterData, resource: str, promotion: Fact, former: 
     copy = _last_described(data, resource, node, judged_us)
     later = states_between(data, resource, node, judged_us, time_us)
     if any(each.state is CopyState.IN_SYNC for each in later):
+        return None
+    if is_unconfirmed_since_gap(data, resource, copy, time_us):
         return None
     if copy.state in (*BROKEN, CopyState.CATCHING_UP):
         since_us, sources = copy.since_us if copy.state in BROKEN else None, copy.sources[:1]

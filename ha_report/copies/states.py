@@ -15,6 +15,7 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.witnesses import readings_of
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind, order_of
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.final_resources import final_resources
 from ha_report.logs.reader.status_lines import status_lines_with_marks
 
@@ -36,6 +37,21 @@ def copy_at(data: ClusterData, resource: str, node: str, time_us: int = END_OF_T
     states = copy_history(data, resource).get(node, [])
     index = bisect_right(states, time_us, key=_TIME)
     return states[index - 1] if index else Copy(node)
+
+
+def is_unconfirmed_since_gap(data: ClusterData, resource: str, copy: Copy, time_us: int) -> bool:
+    """Say whether the state of a copy at a time is known only from before a long gap in all logs."""
+    if not coverage_of(data).has_long_gap(copy.time_us, time_us):
+        return False
+    times_us = _reading_times(data, resource).get(copy.node, [])
+    index = bisect_right(times_us, time_us)
+    return coverage_of(data).has_long_gap(times_us[index - 1] if index else copy.time_us, time_us)
+
+
+@per_cluster
+def _reading_times(data: ClusterData, resource: str) -> dict[str, list[int]]:
+    known = (reading for reading in readings_of(data, resource) if reading.state is not CopyState.UNKNOWN)
+    return {node: sorted(map(_TIME, own)) for node, own in grouped(known, lambda reading: reading.node).items()}
 
 
 def states_between(data: ClusterData, resource: str, node: str, after_us: int, until_us: int) -> list[Copy]:

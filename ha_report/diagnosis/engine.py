@@ -63,6 +63,7 @@ def diagnosis_of(
     claims.run_rules()
     claims.drop_redundant()
     claims.take_earlier_causes(postponed)
+    claims.keep_past_lapses()
     claims.explain_the_rest()
     claims.limit_to_window(whole)
     claims.merge_repeats()
@@ -125,6 +126,18 @@ class _ClaimGraph:
         for number, finding in self._kept.items():
             if not postponed.issuperset(finding.claim.facts):
                 self._kept[number] = self._all[number] = with_earlier_cause(self._data, finding, _claims_on_troubles)
+
+    def keep_past_lapses(self) -> None:
+        """Given several bundles, keep what an earlier one found.  That replaces what the logs alone say of the same time."""
+        if not self._data.series.earlier:
+            return
+        from ha_report.diagnosis.claims.earlier_lapses import claims_on_past_lapses, is_about  # noqa: PLC0415 - rarely needed
+
+        for lapse, finding in claims_on_past_lapses(self._data, _claims_on_troubles):
+            past = {number: each for number, each in self._kept.items() if each.claim.over_us}
+            for number in (number for number, each in past.items() if is_about(each, lapse)):
+                del self._kept[number]
+            self._add([finding])
 
     def explain_the_rest(self) -> None:
         """Run the rules that look at what no claim explains."""

@@ -16,3 +16,4 @@ class Lapse(NamedTuple):
     why: str  # a sentence for the list
     node: str | None = None
     sources: tuple[Source, ...] = ()
+    kind: str = ""  # tells the faults of one instance apart, so that each is recognised in another bundle

@@ -40,7 +40,6 @@ def _fact_of(data: ClusterData, cut: Cut) -> Fact:
 def unreachable_lapses(data: ClusterData) -> Iterator[Lapse]:
     """Yield the same as downtime."""
     for fact in unreachable_facts(data):
-        why = _REASONS[fact.specifics_as(BrokenPath).question]
-        yield Lapse(
-            str(fact.resource), fact.begin, None, is_certain=True, why=why, node=fact.node, sources=fact.sources
-        )
+        question = fact.specifics_as(BrokenPath).question
+        lapse = Lapse(str(fact.resource), fact.begin, None, is_certain=True, why=_REASONS[question], node=fact.node)
+        yield lapse._replace(sources=fact.sources, kind=question.name)

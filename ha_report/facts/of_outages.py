@@ -326,6 +326,8 @@ def _unpromoted_periods(data: ClusterData, name: str) -> Iterator[Fact]:
                 sources=run.fact.sources[:1],
             )
             yield _with_cause(data, gap, last)
+        elif last and end:
+            yield from _unpromoted_before_gap(data, last, end, run.fact.time_us)
         if last is None or run_end_us(run) >= run_end_us(last):
             last = run
     end = last.fact.end if last else None
@@ -334,9 +336,22 @@ def _unpromoted_periods(data: ClusterData, name: str) -> Iterator[Fact]:
         shown_us = _last_state_us(data)
         is_logged = begin.latest_us and (shown_us is None or is_observed(data, name, begin.latest_us, shown_us))
         if not is_logged:
-            begin = within(begin.earliest_us, shown_us)
+            before = list(_unpromoted_before_gap(data, last, end, shown_us)) if last and end else []
+            yield from before
+            begin = within(last_of(begin.earliest_us, *(fact.end.earliest_us for fact in before if fact.end)), shown_us)
         fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=final_resources(data).location(name).sources[:1])
         yield _with_cause(data, fact, last) if last else fact
+
+
+def _unpromoted_before_gap(data: ClusterData, last: BoundedRun, end: Bounds, until_us: int | None) -> Iterator[Fact]:
+    """Yield the time without a promoted instance that the logs show before they all break off, as at the end of a bundle."""
+    name, demoted_us = last.first.resource, end.latest_us
+    if not (demoted_us and until_us):
+        return
+    gap_us = coverage_of(data).first_long_gap_us(demoted_us, until_us)
+    if gap_us and gap_us > demoted_us and is_observed(data, name, demoted_us, gap_us):
+        begin = _since_failure_of_peer(data, last, end)
+        yield _with_cause(data, Fact(FactKind.NOT_PROMOTED, begin, Bounds(gap_us, until_us), name), last)
 
 
 def _since_failure_of_peer(data: ClusterData, last: BoundedRun, end: Bounds) -> Bounds:

@@ -20,7 +20,7 @@ from ha_report.cluster.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ON
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.specifics import Run
-from ha_report.facts.unwatched_stops import unwatched_lines
+from ha_report.facts.unwatched_stops import last_seen_stopped_us, unwatched_lines
 from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.mode_switches import cluster_maintenance
@@ -163,7 +163,7 @@ def _begin_bounds(data: ClusterData, kind: FactKind, before: ResourcePeriod | No
         return within(before.begin_us, first.begin_us)
     if before and kind is FactKind.PROMOTED and before.operation == "promote":  # it failed, but may have taken effect
         return within(_requested_us(data, before, None), first.begin_us)
-    return Bounds(None, first.begin_us)
+    return Bounds(last_seen_stopped_us(data, first), first.begin_us)
 
 
 def end_bounds(
@@ -232,7 +232,7 @@ def _last_known_running_us(data: ClusterData, last: ResourcePeriod, after: Resou
     if not has_exact_begin(after) or after.operation is None:
         return _last_monitored_us(data, last, last.confirmed_us)
     if after.operation == "monitor":
-        if after.source in _unit_exit_sources(data):
+        if after.source in _unit_exit_sources(data) or after.source in unwatched_lines(data):
             return after.begin_us
         return _last_good_monitor_us(data, last, after)
     if after.cause == PeriodCause.FAILURE and after.state == State.POSSIBLY_RUNNING and after.operation != "stop":

@@ -109,7 +109,7 @@ def _updated_rows(
     last = history_of(data).last(name)
     kept = [row for row in old_rows if row.runs and _is_unchanged_since(last.get(row.node or ANY_NODE), since_us)]
     kept = [row for row in kept if (name, row.node) not in unnoticed_failed_starts(data)]
-    dead = {stop.node for stop in history_of(data).unwatched_stops if stop.resource == name and stop.start is None}
+    dead = {stop.node for stop in history_of(data).unwatched_stops if stop.resource == name and stop.lasts}
     kept = [row for row in kept if row.node not in dead]
     added = [
         old_rows[0]._replace(

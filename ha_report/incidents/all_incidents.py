@@ -18,6 +18,7 @@ from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.specifics import Operation, StopCause
+from ha_report.facts.unwatched_stops import was_left_stopped
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.operations.found_running import was_active_twice
 from ha_report.history.operations.model import Failure
@@ -311,6 +312,8 @@ def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
     if _is_intended(group[0]):
         return True
     if any(piece.trouble or piece.lasts for piece in group) or _began_unseen(group):
+        return False
+    if was_left_stopped(data, group[0].shared[0]):
         return False
     if any(was_active_twice(data, stop.resource, stop.time_us) for stop in group[0].shared if stop.resource):
         return False

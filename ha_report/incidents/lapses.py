@@ -1,17 +1,21 @@
 """Gathers the outages that the cluster did not notice.  Any further evidence of downtime enters the segments here."""
 
-from collections.abc import Callable, Iterable
-
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.evidence.unnoticed.as_lapses import ailment_lapses, with_refusals
 from ha_report.facts.lapse import Lapse
 from ha_report.facts.of_client_paths import unreachable_lapses
+from ha_report.incidents.series_lapses import Finder, lapses_in_all_bundles
 
-_FINDERS: tuple[Callable[[ClusterData], Iterable[Lapse]], ...] = (unreachable_lapses,)
+# These read the logs, which are merged from all bundles.
+_FINDERS: tuple[Finder, ...] = ()
+# These judge only the last look at the nodes, so each bundle of a series is asked.
+_PRESENT_FINDERS: tuple[Finder, ...] = (ailment_lapses, unreachable_lapses)
 
 
 @per_cluster
 def lapses_of(data: ClusterData) -> list[Lapse]:
     """Return the lapses of all resources, in order of time.  They may overlap."""
-    lapses = (lapse for find in _FINDERS for lapse in find(data))
+    lapses = [lapse for find in _FINDERS for lapse in find(data)]
+    lapses += with_refusals(data, list(lapses_in_all_bundles(data, _PRESENT_FINDERS)))
     return sorted(lapses, key=lambda lapse: lapse.begin.time_us or END_OF_TIME)

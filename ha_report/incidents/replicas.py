@@ -15,7 +15,7 @@ from ha_report.copies.hana_replication import (
 from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState
 from ha_report.copies.network_changes import network_change_before
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.states import copies_at, copy_at
+from ha_report.copies.states import copies_at, copy_at, is_unconfirmed_since_gap
 from ha_report.evidence.vendors.enqueue_replicas import enqueue_replicas, replica_during
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -49,6 +49,8 @@ def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iter
         is_behind = copy.state not in CURRENT and bool(copy.readings)
         has_caught_up = is_behind and copy_at(data, resource, copy.node, lost_us).state in CURRENT
         if copy.node == outage.node or has_caught_up:
+            continue
+        if is_unconfirmed_since_gap(data, resource, copy, judged_us):
             continue
         text = _hana_sentence(data, outage, copy, successor) if table is HANA else None
         if text := text or _copy_sentence(data, outage, copy, successor):

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from functools import cache, lru_cache, wraps
 from typing import Any, TypeVar, cast
 
-from ha_report.knowledge.model import Affected, CausalLink, KnownIssue, Pattern, Symptom, symptom_from
+from ha_report.knowledge.model import Affected, CausalLink, KnownIssue, Pattern, Refusal, Symptom, symptom_from
 from ha_report.knowledge.row_steps import Shell, parse_built_in_command
 from ha_report.knowledge.toml_files import INDEX
 
@@ -115,6 +115,12 @@ def needs_service(command: str) -> bool:
 def causal_links() -> tuple[CausalLink, ...]:
     """Return the cause-and-effect links between rules."""
     return tuple(CausalLink(tuple(row["causes"]), tuple(row["effects"]), row["test"]) for row in _index()["links"])
+
+
+@cache
+def refusals() -> tuple[Refusal, ...]:
+    """Return the lines with which databases turn clients away."""
+    return tuple(Refusal(**row) for row in _index()["refusals"])
 
 
 def decisive_words() -> list[str]:

@@ -55,6 +55,7 @@ def index_text() -> str:
         "links": read_data_file("links.toml")["link"],
         "decisive": read_data_file("decisive.toml")["words"],
         "harmless": read_data_file("harmless.toml")["regexes"],
+        "refusals": read_data_file("refusals.toml")["refusal"],
         "known_issues": read_data_file("known_issues.toml")["issue"],
     }
     return "{\n" + ",\n".join(f'"{name}": [\n{_json_lines(rows)}\n]' for name, rows in parts.items()) + "\n}\n"

@@ -309,6 +309,22 @@ def _parse_candidate(entry: Table) -> CandidateCause:
     return CandidateCause(**values)
 
 
+class Refusal(NamedTuple):
+    """A row of `data/refusals.toml`, which describes the fields."""
+
+    id: str
+    services: list[str]
+    anchors: list[str]
+    regex: str
+    why: str
+    step: str
+    example: str
+    command: str = ""
+    limit: str = ""
+    unless: str = ""
+    admitted: str = ""
+
+
 class CausalLink(NamedTuple):
     """A row of links.toml: findings of the rules or symptoms in `causes` cause findings of the rules in `effects`."""
 

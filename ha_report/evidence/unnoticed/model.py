@@ -19,6 +19,7 @@ class Ailment(Enum):
     NOT_READY = "not ready"
     NO_SLOTS = "no slots"
     SILENT = "silent"
+    REFUSES_CLIENTS = "refuses clients"  # as only its log shows
     SETTING_TOO_LOW = "setting too low"  # so the standby has paused its replay
     REPLAY_PAUSED = "replay paused"
 

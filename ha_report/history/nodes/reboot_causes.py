@@ -187,10 +187,14 @@ def _classify_boot_end(data: ClusterData, boot: Boot, departure: Departure | Non
 
 
 def _is_end_logged(data: ClusterData, boot: Boot) -> bool:
-    """Say whether a journal of the machine has the last entry that the list of boots gives."""
+    """Say whether a journal of the machine has the last entry that the list of boots gives.
+
+    In a bundle from before the boot, both end only because they were collected.
+    """
     if boot.last_us is None:
         return False
-    node_files = (file for file in data.inputs if file.node == boot.node)
+    later = (file for file in data.inputs if not data.series.was_collected_before(file.path, boot.time_us))
+    node_files = (file for file in later if file.node == boot.node)
     journals = (file for file in node_files if "journal" in file.path or file.path.endswith("boot_ends.txt"))
     return any(
         file.first_time_us - ROUNDING <= boot.last_us <= file.last_time_us

@@ -18,8 +18,10 @@ from ha_report.cluster.model.core import Evidence, ResourceState, Source, base_n
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on, with_unit_name
 from ha_report.cluster.time_tolerances import LONGEST_OPERATION, ONE_COLLECTION, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import RUNNING_STATES, Observation, PeriodCause, State
 from ha_report.history.nodes.last_look import is_current, process_lines, running_programs
+from ha_report.history.results import result_observations
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import is_later, last_of
 from ha_report.history.unwatched_periods import has_unwatched_periods, unwatched_periods
@@ -61,43 +63,88 @@ class UnwatchedStop(NamedTuple):
     node: str
     role: str
     stop: Sighting
-    start: Sighting | None = None  # None: it is still stopped
+    start: Sighting | None = None  # a line that shows it started by hand
+    # Without such a line: the time from which the cluster's record is right again.  None: it is still stopped.
+    until_us: int | None = None
+    seen_us: int | None = None  # if it may have been started by hand before then: when it was last seen stopped
+
+    @property
+    def lasts(self) -> bool:
+        """Whether it is still stopped when the files end."""
+        return self.start is None and self.until_us is None
+
+    @property
+    def failed_us(self) -> int | None:
+        """When a monitor found it stopped."""
+        return None if self.seen_us else self.until_us
+
+    @property
+    def span(self) -> tuple[int, int]:
+        """The time in which the cluster was wrong about it."""
+        end_us = self.start.time_us if self.start else self.until_us
+        return self.stop.time_us or START_OF_TIME, end_us or END_OF_TIME
 
     def refutes(self, running: Observation) -> bool:
         """Say whether a status or the scheduler is wrong to show the service as running."""
-        time_us, end_us = running.time_us, self.start.time_us if self.start else None
+        time_us, (begin_us, end_us) = running.time_us, self.span
         if running.operation:
             return False
         if time_us is None:
-            return end_us is None
-        since_us = (self.stop.time_us or START_OF_TIME) - (ROUNDING if self.stop.is_exact else ONE_COLLECTION)
-        return since_us <= time_us < (end_us or END_OF_TIME)
+            return end_us == END_OF_TIME
+        return begin_us - (ROUNDING if self.stop.is_exact else ONE_COLLECTION) <= time_us < end_us
 
     def observations(self) -> Iterator[Observation]:
         """Yield what the history has to know."""
         state = State.PROMOTED if self.role == "Promoted" else State.RUNNING
         running = Observation(None, self.resource, self.node, state, self.stop.source, role=self.role)
         stopped = running._replace(time_us=self.stop.time_us, state=State.STOPPED, role=None)
+        if self.failed_us:
+            stopped = stopped._replace(operation="monitor", cause=PeriodCause.FAILURE)
         if self.stop.is_exact and self.stop.time_us:
             yield running._replace(time_us=self.stop.time_us - ROUNDING - 1, is_exact=False)
-            yield stopped._replace(operation="stop", cause=PeriodCause.REQUEST)
+            yield stopped if self.failed_us else stopped._replace(operation="stop", cause=PeriodCause.REQUEST)
         else:
             yield stopped._replace(is_exact=False)
         if self.start:
             yield running._replace(time_us=self.start.time_us, source=self.start.source, operation="start")
+        elif self.seen_us:
+            yield stopped._replace(time_us=self.seen_us, is_exact=False)
+            yield stopped._replace(time_us=self.seen_us + 1, state=State.UNKNOWN, source=None, is_exact=False)
 
 
 def find_unwatched_stops(data: ClusterData, results: Sequence[Observation]) -> Iterator[UnwatchedStop]:
-    """Yield the stops that none of the cluster's `results` has noticed."""
-    status = max(reversed(statuses(data)), key=lambda each: not each.is_cib, default=None)
-    shown = (row for row in (status.snapshot.resources if status else ()) if row.runs and not row.failed)
-    rows = {(base_name(row.id), row.node): row for row in shown if row.node}
-    if not (has_unwatched_periods(data) or any(row.managed is False for row in rows.values())):
+    """Yield the stops that none of the cluster's `results` noticed when they happened, also those that earlier bundles saw."""
+    status_us, rows = _shown_as_running(data)
+    unmanaged_then = _bundles_with_unmanaged_resources(data)
+    if not (has_unwatched_periods(data) or unmanaged_then or any(row.managed is False for row in rows.values())):
         return
     by_instance = grouped(sorted(results, key=time_or_end), lambda result: (result.resource, result.node))
-    for resource, node in dict.fromkeys([*rows, *by_instance]):
-        instance = _Instance(data, resource, node, by_instance.get((resource, node), []), rows.get((resource, node)))
-        yield from instance.stops(status.time_us if status else None)
+    earlier = grouped(_stops_in_earlier_bundles(data, unmanaged_then), lambda stop: (stop.resource, stop.node))
+    for key in dict.fromkeys([*rows, *by_instance, *earlier]):
+        instance = _Instance(data, *key, by_instance.get(key, []), rows.get(key))
+        yield from instance.stops(status_us, earlier.get(key, []))
+
+
+def _shown_as_running(data: ClusterData) -> tuple[int | None, dict[tuple[str, str], ResourceState]]:
+    """Return the time of the last status, and its running instances by resource and node."""
+    status = max(reversed(statuses(data)), key=lambda each: not each.is_cib, default=None)
+    shown = (row for row in (status.snapshot.resources if status else ()) if row.runs and not row.failed)
+    return status.time_us if status else None, {(base_name(row.id), row.node): row for row in shown if row.node}
+
+
+def _bundles_with_unmanaged_resources(data: ClusterData) -> list[int]:
+    """Return their positions in the series."""
+    saved = (each for each in data.snapshots if each.file in data.series.outdated and not each.input_name)
+    unmanaged = (each for each in saved if any(row.managed is False for row in each.resources))
+    return sorted({data.series.positions[snapshot.file] for snapshot in unmanaged})
+
+
+def _stops_in_earlier_bundles(data: ClusterData, positions: Sequence[int]) -> Iterator[UnwatchedStop]:
+    """Yield the stops that lasted when these bundles were collected."""
+    for bundle in (data.series.earlier[position] for position in positions):
+        seen_us = _shown_as_running(bundle.data)[0] or bundle.time_us
+        stops = find_unwatched_stops(bundle.data, result_observations(bundle.data, coverage_of(bundle.data)))
+        yield from (data.series.citing_kept_files(stop)._replace(seen_us=seen_us) for stop in stops if stop.lasts)
 
 
 class _Instance:
@@ -112,12 +159,37 @@ class _Instance:
         self._unit = unit_name(self._agent)
         self._program = _PROGRAMS.get(agent_type(self._agent) or "")
 
-    def stops(self, status_us: int | None) -> Iterator[UnwatchedStop]:
-        """Yield the stops that a start has ended, and the one that lasts."""
-        for period in unwatched_periods(self._data, self._resource, self._node):
-            yield from (stop for stop in self._logged_stops(period) if stop.start)
+    def stops(self, status_us: int | None, earlier: Sequence[UnwatchedStop]) -> list[UnwatchedStop]:
+        """Return the stops that a start or a failed monitor has ended, the one that lasts, and what else was seen `earlier`."""
+        periods = unwatched_periods(self._data, self._resource, self._node)
+        stops = [stop for period in periods for stop in self._logged_stops(period) if not stop.lasts]
         if self._row and self._row.managed is False and (lasting := self._lasting_stop(status_us)):
-            yield lasting
+            stops.append(lasting)
+        for seen in reversed(earlier):
+            seen_us = seen.seen_us or START_OF_TIME
+            if not any(stop.span[0] <= seen_us <= stop.span[1] for stop in stops):
+                stops = self._with_earlier_stop(stops, seen, status_us)
+        return stops
+
+    def _with_earlier_stop(
+        self, stops: Sequence[UnwatchedStop], seen: UnwatchedStop, status_us: int | None
+    ) -> list[UnwatchedStop]:
+        """Add a stop whose end no log has.  It reaches to the next result, or to a later look that finds it stopped, too."""
+        seen_us, result = seen.seen_us or START_OF_TIME, self._result_after(seen.span[0])
+        until_us = time_or_end(result) if result else END_OF_TIME
+        later = min((stop for stop in stops if seen_us < stop.span[0] <= until_us), key=_begin_us, default=None)
+        if later and not later.stop.is_exact:
+            return [stop._replace(stop=seen.stop) if stop is later else stop for stop in stops]
+        if later:
+            until_us = later.span[0] - 2 * ROUNDING
+        elif result and _finds_stopped(result):
+            is_dated_by_systemd = self._unit and seen.stop.is_exact
+            return [*stops] if is_dated_by_systemd else [*stops, seen._replace(until_us=until_us, seen_us=None)]
+        return [*stops, seen._replace(until_us=min(until_us, status_us or self._data.window_us[1] or until_us))]
+
+    def _result_after(self, time_us: int) -> Observation | None:
+        index = bisect_left(self._results, time_us, key=time_or_end)
+        return self._results[index] if index < len(self._results) else None
 
     def _lasting_stop(self, status_us: int | None) -> UnwatchedStop | None:
         role = self._role_at(END_OF_TIME)
@@ -128,7 +200,7 @@ class _Instance:
         if look and look.runs:
             return None
         last = next(reversed([*self._logged_stops(Window(last_result_us, None))]), None)
-        if last and last.start is None:
+        if last and last.lasts:
             return last if look or self._unit else None  # a server that is started by hand may log elsewhere
         is_back = last and last.start and status_us and is_later(last.start.time_us, status_us)
         return UnwatchedStop(self._resource, self._node, role, look) if look and not is_back else None
@@ -138,10 +210,13 @@ class _Instance:
         changes = [next(alike) for _, alike in groupby(sightings, lambda sighting: sighting.runs)]
         for stop, start in zip(changes, [*changes[1:], None], strict=False):
             role = self._role_at(time_or_end(stop))
-            noticed = self._results[bisect_left(self._results, time_or_end(stop), key=time_or_end) :][:1]
-            is_unnoticed = not noticed or (start and time_or_end(start) < time_or_end(noticed[0]))
-            if role and is_unnoticed and not stop.runs:
+            if stop.runs or role is None:
+                continue
+            result = self._result_after(time_or_end(stop))
+            if result is None or (start and time_or_end(start) < time_or_end(result)):
                 yield UnwatchedStop(self._resource, self._node, role, stop, start)
+            elif _finds_stopped(result) and not self._unit:  # ended_units.py dates the exit of a unit
+                yield UnwatchedStop(self._resource, self._node, role, stop, until_us=result.time_us)
 
     def _role_at(self, time_us: int) -> str | None:
         """Return the role that the cluster assumed; None if it did not take the resource for running here."""
@@ -199,6 +274,14 @@ class _Instance:
         texts = running_programs(self._data, self._node) or [line.text for line in lines]
         runs = any(re.search(rf"(?<![\w-])(?:{self._program})(?!\w)", text) for text in texts)
         return Sighting(time_us, runs, Source(lines[0].file, lines[0].line), is_exact=False)
+
+
+def _finds_stopped(result: Observation) -> bool:
+    return result.operation == "monitor" and result.state is State.STOPPED and result.time_us is not None
+
+
+def _begin_us(stop: UnwatchedStop) -> int:
+    return stop.span[0]
 
 
 def proof_of_no_server(data: ClusterData, resource: str, node: str) -> Evidence | None:

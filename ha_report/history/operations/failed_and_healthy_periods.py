@@ -18,6 +18,7 @@ from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import (
     BASELINE_LOOK_BACK,
     DEFAULT_TIMEOUT,
+    QUICK_COMMAND,
     ROUNDING,
     TROUBLE_ONSET,
     USUAL_TIMEOUT,
@@ -30,6 +31,7 @@ from ha_report.history.nodes.ended_units import unmonitored_exit
 from ha_report.history.operations.agent_log import begin_of_run
 from ha_report.history.operations.folded_failures import failures, failures_of_resource, lines_of_agent, result_lines
 from ha_report.history.operations.model import Failure
+from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.collected_sections import collected_sections
@@ -55,6 +57,8 @@ def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
         begin_us -= min(failure.first.interval_ms * 1000, TROUBLE_ONSET)
     if unit_exit := unmonitored_exit(data, failure.resource, failure.node, end_us):
         begin_us = min(begin_us, unit_exit.time_us - ROUNDING)
+    if stopped_us := _unwatched_stop_us(data, failure, end_us):
+        begin_us = min(begin_us, stopped_us - QUICK_COMMAND)
     starts = _start_times(data, failure.resource, failure.node)
     if index := bisect_right(starts, end_us):
         begin_us = max(begin_us, _start_period(data, failure, failure.node, starts[index - 1]).begin_us)
@@ -62,6 +66,17 @@ def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
         if (result.operation, result.node, result.rc) == ("promote", failure.node, OcfRc.OK) and result.time_us:
             begin_us = max(begin_us, result.time_us - ROUNDING)
     return TimeRange(begin_us, end_us)
+
+
+def _unwatched_stop_us(data: ClusterData, failure: Failure, failed_us: int) -> int | None:
+    """Return when a server logged its stop, if no monitor ran between that and the failed one."""
+    own = (
+        stop
+        for stop in history_of(data).unwatched_stops
+        if (stop.resource, stop.node) == (failure.resource, failure.node)
+    )
+    found = (stop.stop for stop in own if stop.failed_us and abs(stop.failed_us - failed_us) <= ROUNDING)
+    return next((stop.time_us for stop in found if stop.is_exact), None)
 
 
 def timed_out_run(data: ClusterData, failure: Failure | None) -> TimeRange | None:

@@ -49,6 +49,8 @@ def service_not_serving(data: ClusterData) -> Iterator[Finding]:
     for (resource, node), fault in faults.items():
         if fault.ailment is Ailment.FLOW_CONTROL and fault.culprit != node and (resource, fault.culprit) in faults:
             continue  # the finding on that member covers all
+        if fault.ailment is Ailment.REFUSES_CLIENTS:
+            continue  # clients-refused tells it
         is_note = fault.ailment is Ailment.REPLAY_PAUSED  # backups do that on purpose
         lesser = "notice" if is_note else "warning"
         draft = Finding(

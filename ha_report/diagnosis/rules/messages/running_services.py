@@ -28,6 +28,7 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.evidence.unnoticed.all_faults import unnoticed_faults
 from ha_report.evidence.unnoticed.model import Ailment
+from ha_report.evidence.unnoticed.refused_clients import refusal_runs
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.message_form import clause_of
@@ -52,7 +53,8 @@ def service_repeats_error(data: ClusterData, findings: Sequence[Finding]) -> Ite
     for run in all_run_intervals(data):
         if run.end_us is not None or run.resource in explained or _has_known_fault(data, run):
             continue
-        if repeats := repeated_error(data, run, partial(_is_fault, data, run)):
+        repeats = repeated_error(data, run, partial(_is_fault, data, run))
+        if repeats and not _is_told_as_refusal(data, run, repeats[-1]):
             errors.append((run, repeats))
     for run, repeats in errors:
         of_peers = (each[-1] for peer, each in errors if peer.resource == run.resource)
@@ -90,6 +92,13 @@ def _has_known_fault(data: ClusterData, run: RunInterval) -> bool:
     if fault and fault.ailment is Ailment.CANNOT_SAVE:
         return failed_save(data, run.resource, run.node) is not None
     return fault is not None and fault.ailment in (Ailment.COMMITS_WAIT, Ailment.NO_SLOTS, Ailment.SETTING_TOO_LOW)
+
+
+def _is_told_as_refusal(data: ClusterData, run: RunInterval, error: LogMessage) -> bool:
+    lasting = (
+        each for each in refusal_runs(data) if (each.resource, each.node, each.end) == (run.resource, run.node, None)
+    )
+    return any(anchor in error.text for each in lasting for anchor in each.first.row.anchors)
 
 
 def _steps_to_end_jobs(data: ClusterData, run: RunInterval, pause: LogMessage) -> Iterator[Step]:
