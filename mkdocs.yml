@@ -69,6 +69,8 @@ nav:
           - reference/investigation.md
           - reference/causes.md
           - reference/addresses.md
+          - reference/firewalls.md
+          - reference/membership.md
           - reference/unnoticed.md
           - reference/plans.md
           - reference/replication.md

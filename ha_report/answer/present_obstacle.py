@@ -1,14 +1,20 @@
-"""Finds the trouble that keeps a service down now, where that is not the fault with which its incident began."""
+"""Finds the trouble that matters now, where that is not the fault with which its incident began."""
+
+from collections.abc import Sequence
+from operator import itemgetter
 
 from ha_report.answer.headline import finding_on_fault, headline_on
 from ha_report.answer.subject import Choice
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
+from ha_report.diagnosis.impact.untested_repairs import was_reconfigured
 from ha_report.facts.model import order_of
 from ha_report.history.operations.address_failures import monitor_found_stopped
 from ha_report.history.operations.repeats import is_repeat
 from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.run_intervals import run_intervals_of
+from ha_report.history.time_bounds import first_of, is_later, last_of
 from ha_report.incidents.account.fault import cause_key, explanatory_findings, root_of
 from ha_report.incidents.account.in_the_way import stands_in_the_way
 from ha_report.incidents.claim_subjects import explained_failures
@@ -25,6 +31,8 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     fault = finding_on_fault(data, choice.subject)
     if not incident.lasts:
         replica = next((each for each in own if _keeps_replica_out(data, each)), None)
+        if replica is None and choice.is_about_present:
+            return _trouble_after_repair(data, fault, own)
         return None if replica is fault else replica
     pending = next((each for each in own if each.claim.at_end.is_pending), None)
     is_failover = fault is not None and fault.resource is None
@@ -47,11 +55,42 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
         candidates = [each for each in standing if _is_other_trouble(data, each, fault)]
     else:
         candidates = standing or candidates
-    if not candidates:
+    if not candidates or _follows_from_setup(candidates[0], fault):
         return None
     root = root_of(candidates[0], own)
     obstacle = root if root.claim.outages or _is_standing_cause(root) else candidates[0]
     return None if obstacle is fault else obstacle
+
+
+def _trouble_after_repair(data: ClusterData, fault: Finding | None, findings: Sequence[Finding]) -> Finding | None:
+    """Return the latest other trouble that came after the repair of a fault, and whose failure is still on record."""
+    if fault is None or (repaired_us := _repaired_us(data, fault)) is None:
+        return None
+    later = [
+        (failure.time_us, root_of(finding, findings))
+        for finding in explanatory_findings(findings)
+        for failure in explained_failures(data, finding)
+        if is_later(failure.time_us, repaired_us) and not is_cleaned_up(data, failure)
+    ]
+    others = [(time_us, finding) for time_us, finding in later if cause_key(finding) != cause_key(fault)]
+    return max(others, key=itemgetter(0))[1] if others else None
+
+
+def _repaired_us(data: ClusterData, fault: Finding) -> int | None:
+    """Return when a fault was over, or else when its resource ran again, though it has not been tried on every node."""
+    failures = explained_failures(data, fault)
+    if fault.claim.over_us or not failures:
+        return fault.claim.over_us
+    if not all(is_cleaned_up(data, each) or was_reconfigured(data, each) for each in failures):
+        return None
+    failed_us = last_of(*(each.time_us for each in failures))
+    starts = (run.begin_us for run in run_intervals_of(data, failures[0].resource))
+    return first_of(*(begin_us for begin_us in starts if is_later(begin_us, failed_us)))
+
+
+def _follows_from_setup(obstacle: Finding, fault: Finding | None) -> bool:
+    """Say whether an obstacle is only the effect of a fault that still stands, as a lack of quorum is of a wrong address."""
+    return fault is not None and _is_standing_cause(fault) and obstacle.claim.links.caused_by == fault.number
 
 
 def _keeps_replica_out(data: ClusterData, finding: Finding) -> bool:
@@ -103,7 +142,8 @@ def led_by_obstacle(data: ClusterData, choice: Choice, answer: Answer) -> Answer
     if obstacle is None or incident is None:
         return answer
     fault = answer.headline.finding
-    label = Phrase("Earlier") if incident.lasts and _had_recovered(incident) else Phrase("How it began")
+    is_past = _had_recovered(incident) if incident.lasts else not _keeps_replica_out(data, obstacle)
+    label = Phrase("Earlier") if is_past else Phrase("How it began")
     beginning = [RelatedTrouble(label, fault)] if fault else []  # or else the events tell it
     return answer._replace(
         headline=headline_on(obstacle),

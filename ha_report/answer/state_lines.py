@@ -119,11 +119,14 @@ def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[State
     if separated := [name for name in on_a_side if not present.facts_of_nodes([name], FactKind.ABSENT)]:
         on_any_side = sorted({name for split in splits for side in split.sides for name in side})
         yield StateLine("bad", Phrase("Nodes in separate partitions"), list_text(on_any_side), ids_of(*splits))
+    if strays := list(data.stray_nodes):
+        absences = present.facts_of_nodes(strays, FactKind.ABSENT)
+        yield StateLine("bad", Phrase("In a cluster of its own"), list_text(strays), ids_of(*absences))
     for label, is_confirmed_down in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
         names = (
             node.name
             for node in nodes
-            if node.is_confirmed_down is is_confirmed_down and node.name not in (*unclean, *separated)
+            if node.is_confirmed_down is is_confirmed_down and node.name not in (*unclean, *separated, *strays)
         )
         if facts := {name: present.facts_of_nodes([name], FactKind.ABSENT) for name in names}:
             yield _line_with_start_times(data, "bad", label, facts)

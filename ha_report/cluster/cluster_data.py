@@ -235,6 +235,7 @@ class ClusterData:
     asked: Window = ALL_TIMES  # by --from and --to
     # If a window hides some events and failed operations: the same data with all of them.
     whole: ClusterData | None = None
+    stray_nodes: dict[str, Source] = field(default_factory=dict)  # that run a cluster of their own, with its status
 
     def __repr__(self) -> str:
         """Return only counts, as the rows would fill many pages of a notebook."""

@@ -71,13 +71,20 @@ def live_state(folder: Path, login: Login) -> Iterator[LiveState | None]:
 
 @contextmanager
 def state_of_quorate_peer(folder: Path, own: LiveState) -> Iterator[LiveState | None]:
-    """Yield the state of a node that has quorum and a DC; None if no other node answers so."""
+    """Yield the state of a node of the same cluster that has quorum and a DC; None if no other node answers so."""
     for login, cib in _cibs_of_peers(own):
         with _read(folder, login, cib) as live:
-            if not live.is_own_view:
+            if not live.is_own_view and _is_same_cluster(own, live):
                 yield live._replace(is_from_peer=True)
                 return
     yield None
+
+
+def _is_same_cluster(own: LiveState, peer: LiveState) -> bool:
+    """A node with another corosync.conf, such as Debian's sample, can have quorum in a cluster of its own."""
+    names = {live.data.cluster.name for live in (own, peer)} - {None}
+    own_nodes, peers_nodes = ({node.name for node in live.data.nodes} for live in (own, peer))
+    return len(names) <= 1 and own_nodes & {own.node, peer.login.from_node} <= peers_nodes
 
 
 def _cibs_of_peers(own: LiveState) -> list[tuple[Login, bytes]]:

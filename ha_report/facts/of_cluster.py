@@ -15,7 +15,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids, with_ids_by_key
 from ha_report.facts.of_nodes import all_absence_facts
-from ha_report.facts.specifics import BrokenLink, Ticket
+from ha_report.facts.specifics import BrokenLink, FoundApart, Ticket
 from ha_report.history.changes.tickets_and_dates import ticket_changes
 from ha_report.history.final_status import last_status, members_of
 from ha_report.history.mode_switches import (
@@ -27,6 +27,7 @@ from ha_report.history.mode_switches import (
 from ha_report.history.model import Membership
 from ha_report.history.nodes.absences import Onset, absence_at, absences_of
 from ha_report.history.nodes.links_after_leave import follows_clean_leave
+from ha_report.history.nodes.node_views import nodes_with_contact
 from ha_report.history.nodes.partitions import Partition, partitions, quorum_regained_us
 from ha_report.history.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.history.periods import history_of
@@ -161,8 +162,14 @@ def split_facts(data: ClusterData) -> dict[Partition | None, Fact]:
     if sides and not any(fact.lasts for fact in by_partition.values()):
         shown_us = status.time_us if status else None
         begin = within(shown_us and _last_start_or_join_us(data, sides), shown_us)
+        have_met = all(not nodes_with_contact(data).isdisjoint(side) for side in sides)
         by_partition[None] = Fact(
-            FactKind.SPLIT, begin, None, sides=sides, sources=distinct_sources(status and status.source)
+            FactKind.SPLIT,
+            begin,
+            None,
+            sides=sides,
+            specifics=None if have_met else FoundApart(),
+            sources=distinct_sources(status and status.source),
         )
     return with_ids_by_key(by_partition)
 

@@ -216,6 +216,10 @@ class ChangeSummary(NamedTuple):
     sentence: str  # who changed what
 
 
+class FoundApart(NamedTuple):
+    """Of a SPLIT between nodes that no file shows together."""
+
+
 class NamedJob(NamedTuple):
     """Of JOB."""
 
@@ -237,6 +241,7 @@ Specifics = (
     | DaemonDeath
     | PingLoss
     | BrokenLink
+    | FoundApart
     | FencingRequester
     | DeviceAnswer
     | FencingError
@@ -258,6 +263,7 @@ _COLUMNS_BY_TYPE: dict[type, Callable[[Any], _Columns]] = {
     DaemonDeath: lambda death: (death.ending and death.ending.value, death.daemon),
     PingLoss: lambda loss: ("fell" if loss.is_logged else "found", loss.attribute),
     BrokenLink: lambda link: (None, link.number),
+    FoundApart: lambda _: (None, None),
     FencingRequester: lambda requester: ("client" if requester.client else "cluster", requester.client),
     DeviceAnswer: lambda answer: ("succeeded" if answer.has_succeeded else "failed", answer.device),
     Ticket: lambda ticket: (None, ticket.name),

@@ -3,7 +3,6 @@
 Sources: crm_mon; libknet/threads_rx.c of kronosnet and exec/totemcrypto.c of corosync for refused packets.
 """
 
-from collections.abc import Iterator
 from itertools import permutations
 from typing import NamedTuple
 
@@ -11,7 +10,6 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Evidence, Source, has_name
-from ha_report.cluster.nodes.node_network import Ip, ip_of
 from ha_report.cluster.time_order import follows_within, untimed_first
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.history.changes.earlier_settings import was_quorum_ignored
@@ -32,14 +30,13 @@ class SeparatedNodes(NamedTuple):
     time_us: int | None = None
     by_members: tuple[Source, ...] = ()  # the member lists that prove it; empty if outputs of crm_mon do
     refused: tuple[Event, ...] = ()  # packets that a node could not decrypt, one for each node
-    loopbacks: tuple[Event, ...] = ()  # loopback addresses that corosync uses, one for each node
 
 
 @per_cluster
 def separated_nodes(data: ClusterData) -> SeparatedNodes | None:
     """Return two nodes that do not see each other in their last outputs; None if the outputs agree."""
     separated = _separated_by_status(data) or _separated_by_member_lists(data)
-    return separated and separated._replace(refused=_refused_packets(data), loopbacks=tuple(_loopback_events(data)))
+    return separated and separated._replace(refused=_refused_packets(data))
 
 
 def _separated_by_status(data: ClusterData) -> SeparatedNodes | None:
@@ -73,17 +70,6 @@ def _refused_packets(data: ClusterData) -> tuple[Event, ...]:
     return tuple(
         events[0] for events in grouped(events_of(data, "packets-refused"), lambda event: event.writer).values()
     )
-
-
-def _loopback_events(data: ClusterData) -> Iterator[Event]:
-    """Yield for each node its last line about corosync's address, if that is a loopback address."""
-    last = {event.writer: event for event in events_of(data, "link-state", "setup-transport") if address_in(event)}
-    return (event for event in last.values() if (address := address_in(event)) and address.is_loopback)
-
-
-def address_in(event: Event) -> Ip | None:
-    """Return the local address in a line of corosync: "local addr: ...", "The network interface [...] is now up"."""
-    return ip_of(event.value if event.kind == "setup-transport" else event.reason)
 
 
 def both_run_resources(data: ClusterData, separated: SeparatedNodes) -> bool:

@@ -29,6 +29,7 @@ from ha_report.history.trace_writers import writer_of
 from ha_report.reading.clock_correction import on_one_clock
 from ha_report.reading.line_order import refine_times
 from ha_report.reading.remote_node_actions import correct_remote_node_names
+from ha_report.reading.stray_nodes import set_aside_stray_nodes
 
 _SCHEDULERS = {"pengine", "pacemaker-schedulerd"}
 _CLUSTER_LAYERS = {"heartbeat": "Heartbeat", "ccm": "Heartbeat", "corosync": "corosync", "openais": "openais"}
@@ -42,6 +43,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     _leave_out_private_arguments(readings)
     refine_times(readings)
     readings = on_one_clock(readings)
+    stray_nodes = set_aside_stray_nodes(readings)
     snapshots = sorted(readings.snapshots, key=_snapshot_sort_key)
     snapshots.sort(key=readings.series.position_of)
     for snapshot in snapshots:
@@ -91,6 +93,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         manifests=readings.manifests,
         series=readings.series,
         asked=window,
+        stray_nodes=stray_nodes,
     )
     _add_last_state(data, agents)
     return data if window == ALL_TIMES else _cut_to(window, data)

@@ -12,6 +12,7 @@ from ha_report.facts.specifics import (
     DeviceAnswer,
     FencingRequester,
     FencingSurvival,
+    FoundApart,
     MachineShutdown,
     ModeCause,
     NamedJob,
@@ -111,6 +112,8 @@ def _format_sides(slots: Slots) -> str:
 
 def _describe_split(slots: Slots) -> Phrase:
     sides = slots.fact.sides
+    if isinstance(slots.fact.specifics, FoundApart):
+        return Phrase("The nodes were apart {when|} ({sides})", sides=_format_sides(slots), **slots.words)
     if all(len(side) == 1 for side in sides):
         return Phrase("{nodes} lost contact {when|}", nodes=listed(side[0] for side in sides), **slots.words)
     return Phrase("The cluster split {when|} ({sides})", sides=_format_sides(slots), **slots.words)

@@ -142,3 +142,29 @@ def test_a_lost_node_is_tried_once_and_briefly(error, tmp_path, monkeypatch):
     (call,) = (call for call in (tmp_path / "calls").read_text().splitlines() if "-- blue" in call)
     assert "ConnectTimeout=3 " in call
     assert "blue: it does not answer, and the cluster has lost or fenced it" in errors
+
+
+NO_QUORUM = cib(blue=LOST, head='have-quorum="0" dc-uuid="1"')
+OWN_CLUSTER = f"""<cib crm_feature_set="3.16.2" validate-with="pacemaker-3.9" epoch="4" have-quorum="1" dc-uuid="1">
+<configuration><crm_config/><nodes><node id="1" uname="node1"/></nodes><resources/><constraints/></configuration>
+<status><node_state id="1" uname="node1" {MEMBER}/></status></cib>""".encode()
+
+
+def named(document, name):
+    setting = f'<cluster_property_set id="p"><nvpair id="n" name="cluster-name" value="{name}"/></cluster_property_set>'
+    return document.replace(b"<crm_config/>", f"<crm_config>{setting}</crm_config>".encode())
+
+
+@pytest.mark.parametrize(
+    ("peer", "is_believed"),
+    [
+        (named(cib(red=LOST, head='have-quorum="1" dc-uuid="2"'), "shop"), True),
+        (named(cib(red=LOST, head='have-quorum="1" dc-uuid="2"'), "debian"), False),
+        (OWN_CLUSTER, False),
+        (OWN_CLUSTER.replace(b"node1", b"blue"), False),
+    ],
+    ids=["the same cluster", "another name", "other nodes", "only itself"],
+)
+def test_a_peer_with_quorum_is_believed_only_if_it_is_in_the_same_cluster(status, peer, is_believed):
+    first, _ = status(red=[named(NO_QUORUM, "shop")], blue=[peer])
+    assert ("From blue, which has quorum" in first) is is_believed

@@ -8,6 +8,7 @@ import pytest
 from collectors.node.shared_login import shared_logins
 from collectors.node.ssh import Access, ssh_argv
 from tests.lab.live import SSH_TIMEOUT_S
+from tests.lab.plans.cluster import until
 
 pytestmark = pytest.mark.cluster
 
@@ -38,6 +39,43 @@ def test_a_failed_start_is_explained_from_the_files_of_the_nodes_and_none_is_lef
     assert "--sudo" in without_root.stderr
     assert "r_ip" in all_without_root.stdout
     assert "Permission denied" not in without_root.stdout
+
+
+ADDRESS = "192.168.200.50"
+FOUND_BY_NETWORK = f"""<resources><primitive id="r_ip" class="ocf" provider="heartbeat" type="IPaddr2">
+<instance_attributes id="i"><nvpair id="ip" name="ip" value="{ADDRESS}"/></instance_attributes>
+<operations><op id="m" name="monitor" interval="2s" timeout="20s"/></operations></primitive></resources>"""
+
+
+@pytest.mark.sweeps
+def test_a_fault_that_was_repaired_does_not_lead(pair):
+    def change(*command):
+        pair("exec", "node01", *command)
+        pair("wait", 40)
+
+    def set_netmask(bits):
+        change("crm_resource", "--resource", "r_ip", "--set-parameter", "cidr_netmask", "--parameter-value", bits)
+
+    try:
+        change("cibadmin", "--replace", "--scope", "resources", "--xml-text", FOUND_BY_NETWORK)
+        set_netmask(16)
+        broken = pair.run_on("node01", "status", "--brief").stdout
+        set_netmask(24)
+        change("crm_resource", "--cleanup")
+        assert until(lambda: "Started" in pair("exec", "node01", "crm_mon", "-1"))
+        for node in ("node01", "node02"):  # as a restart of the network does
+            pair("exec", node, "ip", "address", "delete", f"{ADDRESS}/24", "dev", "eth1", check=False)
+        assert until(lambda: "not running" in pair("exec", "node01", "crm_mon", "-1"))
+        pair("wait", 40)
+        screen = " ".join(pair.run_on("node01", "status").stdout.split())
+    finally:
+        pair("reset")
+    assert "cidr_netmask=16" in broken
+    headline, _, earlier = screen.partition("Earlier:")
+    assert f"the address {ADDRESS} was gone" in headline
+    assert "cidr_netmask=16" not in headline
+    assert "cidr_netmask=16" in earlier
+    assert "the same repair" not in screen
 
 
 @pytest.mark.sweeps

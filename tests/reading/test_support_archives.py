@@ -66,10 +66,10 @@ def test_a_rotated_package_log_is_read(tmp_path):
 @pytest.mark.parametrize(
     ("files", "step"),
     [
-        (CLOSED, "firewall-cmd --permanent --add-service=high-availability"),
+        (CLOSED, "firewall-cmd --permanent --zone=public --add-service=high-availability"),
         (
             {"sos_commands/firewall_tables/iptables_-vnxL": "Chain INPUT (policy DROP 0 packets, 0 bytes)\n"},
-            "accept port 5405/udp",
+            "-p udp --dport 5405 -j ACCEPT",
         ),
         ({ZONES: CLOSED[ZONES].replace("ssh", "high-availability")}, None),
         (

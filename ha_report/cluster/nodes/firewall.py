@@ -35,6 +35,7 @@ class Packet(NamedTuple):
     receiver: str | None = None
     sender_port: int | None = None
     interfaces: tuple[str, ...] = ()  # it passes one of these
+    state: str = "new"  # of its connection; a reply has "established"
 
     @property
     def ip_version(self) -> int:
@@ -215,7 +216,7 @@ def _has_value(packet: Packet, condition: PacketCondition) -> bool | None:
         return _is_among_interfaces(packet.interfaces, values)
     if field == "tcp-flags":
         return True if values == ("syn",) and packet.port else None
-    names = {"family": {f"ipv{packet.ip_version}"}, "state": {"new"}, "icmp-type": _ECHO_REQUEST}
+    names = {"family": {f"ipv{packet.ip_version}"}, "state": {packet.state}, "icmp-type": _ECHO_REQUEST}
     if packet.direction == "in":
         names["receiver-type"] = {"local"}
     if packet.protocol:

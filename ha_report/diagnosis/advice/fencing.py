@@ -20,6 +20,7 @@ from ha_report.history.last_state import (
     current_away_periods,
 )
 from ha_report.history.model import Membership
+from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.knowledge.actions import Action, Place, Verb
 from ha_report.results.command import Command
 from ha_report.results.step import Step
@@ -167,7 +168,7 @@ def _arguments(program: str, parameters: Mapping[str, str], target: str | None) 
 
 
 def fence_again(data: ClusterData, node: str) -> Iterator[Step]:
-    """Yield the steps to fence a lost node now; nothing if it is back, or fenced."""
+    """Yield the steps to fence a lost node now; nothing if it is back, fenced, or up and idle."""
     if _may_need_fencing(data, node) and has_pacemaker(data, 1, 1, 6):
         yield Step.run(
             Phrase(
@@ -212,7 +213,7 @@ def reset_hung_node(data: ClusterData, node: str) -> Iterator[Step]:
 
 
 def confirm_off(data: ClusterData, node: str) -> Iterator[Step]:
-    """Yield the steps to confirm to the cluster that a lost node is off; nothing if it is back, or fenced."""
+    """Yield the steps to confirm to the cluster that a lost node is off; nothing if it is back, fenced, or up and idle."""
     if not _may_need_fencing(data, node):
         return
     action = Action(Verb.CONFIRM_OFF, node=node)
@@ -233,7 +234,7 @@ def confirm_off(data: ClusterData, node: str) -> Iterator[Step]:
 
 def _may_need_fencing(data: ClusterData, node: str) -> bool:
     is_fenced = any(period.state is Membership.FENCED for period in current_away_periods(data, node)[-1:])
-    return not (is_fenced or is_online(data, node))
+    return not (is_fenced or is_online(data, node) or is_idle_outsider(data, node))
 
 
 def is_online(data: ClusterData, name: str) -> bool:

@@ -9,6 +9,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, start_cluster
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.history.last_state import cluster_nodes
+from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.nodes.node_views import separate_memberships, unjoined_nodes
 from ha_report.history.nodes.partitions import partitions
 from ha_report.history.remaining_effects import outside_cluster
@@ -38,7 +39,7 @@ def _steps_to_bring_up(data: ClusterData, nodes: list[str]) -> Iterator[Step]:
         yield from _steps_for_starting_nodes(starting)
     if not (nodes := [node for node in nodes if node not in starting]):
         return
-    if silent := [node for node in nodes if not outside_cluster(data, node)]:
+    if silent := [node for node in nodes if not (outside_cluster(data, node) or is_idle_outsider(data, node))]:
         yield Step(Phrase("Power {nodes} on, or repair the cluster network.", nodes=listed(silent)))
     yield Step.run(Phrase("Start the cluster on {nodes}:", nodes=listed(nodes)), start_cluster(data).on(nodes))
 
@@ -49,11 +50,14 @@ def steps_to_start_other_nodes(data: ClusterData, missing: Sequence[str]) -> Ste
         return _steps_for_starting_nodes(missing)
     if missing and all(steps := [tuple(rejoin(data, node)) for node in missing]):
         return tuple(step for node_steps in steps for step in node_steps)
+    start = Step.run(
+        Phrase("Start the cluster on {nodes}:", nodes=listed(missing) or Phrase("the other nodes")),
+        start_cluster(data).on(missing or Place.UNKNOWN),
+    )
+    if missing and data.stray_nodes.keys() >= set(missing):
+        return (start,)
     return (
-        Step.run(
-            Phrase("Start the cluster on {nodes}:", nodes=listed(missing) or Phrase("the other nodes")),
-            start_cluster(data).on(missing or Place.UNKNOWN),
-        ),
+        start,
         Step.search(
             Phrase(
                 "If the cluster is already running there, the nodes cannot reach each other. On each node, check"

@@ -140,13 +140,18 @@ def _is_up_to_ufw(packet_filter: PacketFilter, drop: FirewallRule) -> bool:
     return is_running and (drop is packet_filter.policy or any(drop in rules for rules in later_chains))
 
 
-def _with_ufw(drop: FirewallRule, opening: Opening) -> _Repair:
+def _with_ufw(drop: FirewallRule, opening: Opening) -> _Repair | None:
     packet = opening.packet
     names = {"direction": packet.direction, "protocol": str(packet.protocol), "port": str(packet.port)}
+    other_end, own_end = ("sender", "receiver") if packet.direction == "in" else ("receiver", "sender")
+    own_address: str | None = "any"
     if drop.conditions:
         names["prepend"] = "prepend"
-    other_end, own_end = ("sender", "receiver") if packet.direction == "in" else ("receiver", "sender")
-    ends = [{other_end: host, own_end: "any"} for host in opening.hosts or ("any",)]
+        if not drop.condition(own_end):  # ufw skips a rule that differs from an existing one only in its verdict
+            own_address = packet.receiver if packet.direction == "in" else packet.sender
+    if own_address is None:
+        return None
+    ends = [{other_end: host, own_end: own_address} for host in opening.hosts or ("any",)]
     return _Repair([networking.OPEN_UFW.fill(**names, **each) for each in ends], lasts=True)
 
 

@@ -27,7 +27,7 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.same_cause import group_by_cause
 from ha_report.diagnosis.findings.title import open_question_of, title_of_failures, title_of_trouble
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts
-from ha_report.diagnosis.impact.untested_repairs import untested_repair_step
+from ha_report.diagnosis.impact.untested_repairs import untested_repair_steps
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.from_states import as_state
 from ha_report.facts.of_failures import failure_ids
@@ -333,7 +333,7 @@ def _steps_still_needed(data: ClusterData, failures: list[Failure], steps: Steps
     restarted = {failure.node for failure in starts if not from_failures.trouble_of_failure(data, failure).lasts}
     untried = {failure.node for failure in starts if failure.node} - restarted
     if restarted and untried and present_state(data).location(failures[0].resource).runs:
-        return (untested_repair_step(data, failures[0], set(filter(None, restarted)), untried),)
+        return untested_repair_steps(data, failures[0], set(filter(None, restarted)), untried)
     needless = cleanup(data, failures[0].resource, None).action
     return without_void(
         step.with_commands(lambda command: None if command.action == needless else command) for step in steps

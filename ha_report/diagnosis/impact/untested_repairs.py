@@ -3,23 +3,30 @@
 from collections.abc import Collection
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.model.changes import Change
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.evidence.activities import changes_on_node
 from ha_report.evidence.on_trouble import evidence_on_failure
 from ha_report.evidence.validity.changes import can_repair
+from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.operations.model import Failure
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.results.step import Step
+from ha_report.results.step import Step, Steps
 
 UNTESTED_REPAIR = "untested repair"  # the name of the step
 
 
-def untested_repair_step(
+def untested_repair_steps(
     data: ClusterData, failure: Failure, restarted: Collection[str], untried: Collection[str]
-) -> Step:
-    """Return the step for the `untried` nodes: to repeat the repair or, if the logs show it there, to test it."""
+) -> Steps:
+    """Return the step for the `untried` nodes: to repeat the repair or, if the logs show it there, to test it.
+
+    A corrected parameter holds on all nodes, and needs none.
+    """
+    if was_reconfigured(data, failure):
+        return ()
     words = {"resource": failure.resource, "nodes": listed(sorted(restarted)), "others": listed(sorted(untried))}
     repairs = _changes_before_restart(data, failure, restarted)
     if repairs and all(_were_repeated(data, failure, repairs, node) for node in untried):
@@ -33,7 +40,13 @@ def untested_repair_step(
             "{resource} has since started on {nodes}, but not on {others}. Check that the same repair was made there.",
             **words,
         )
-    return Step(sentence).named(UNTESTED_REPAIR, failure.resource, *sorted(untried))
+    return (Step(sentence).named(UNTESTED_REPAIR, failure.resource, *sorted(untried)),)
+
+
+def was_reconfigured(data: ClusterData, failure: Failure) -> bool:
+    """Say whether the parameters of a resource are known to have changed since it failed."""
+    then, now = parameters_at(data, failure.resource, failure.time_us), parameters_of(data, failure.resource)
+    return then is not None and now is not None and then != now
 
 
 def _changes_before_restart(data: ClusterData, failure: Failure, restarted: Collection[str]) -> list[Change]:

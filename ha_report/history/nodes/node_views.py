@@ -13,6 +13,7 @@ from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about, logged_by
 from ha_report.cluster.model.configuration import MembersSeen, StackFacts
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Snapshot
+from ha_report.cluster.nodes.membership_faults import is_kept_apart
 from ha_report.cluster.time_order import is_after, latest_rows
 from ha_report.cluster.time_tolerances import COLLECTION_BY_HAND, ROUNDING
 
@@ -110,7 +111,16 @@ def _is_joining(data: ClusterData, view: View) -> bool:
         return False
     since_us = time_us - loss_detection_us(data)
     is_refused = between(events_of(data, "packets-refused"), since_us, END_OF_TIME)
-    return not is_refused and bool(logged_by(data, view.node, since_us, time_us + ROUNDING, "stack-started"))
+    has_just_started = logged_by(data, view.node, since_us, time_us + ROUNDING, "stack-started")
+    return bool(has_just_started) and not (is_refused or is_kept_apart(data, view.node))
+
+
+@per_cluster
+def nodes_with_contact(data: ClusterData) -> set[str | None]:
+    """Return the nodes that a log or a status shows in one membership with another."""
+    groups = [{event.node, event.writer} for event in events_of(data, "node-state")]
+    groups += [{node.name for node in status.nodes if node.state == "online"} for status in data.snapshots]
+    return {node for group in groups if len(group) > 1 for node in group}
 
 
 def _reporting_node(snapshot: Snapshot) -> str | None:

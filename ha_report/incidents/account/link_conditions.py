@@ -14,6 +14,7 @@ from ha_report.facts.all_facts import fact_with_id, facts_of_node
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import FactKind, order_of
 from ha_report.history.last_state import is_node_up
+from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.incidents.claim_order import can_follow, seconds_between
 from ha_report.incidents.claim_subjects import (
     affected_nodes,
@@ -27,6 +28,13 @@ from ha_report.results.finding import Depth, Finding, Topic
 def _absent_nodes(data: ClusterData, finding: Finding) -> set[str]:
     sides = finding.claim.nodes if finding.claim.topic == Topic.NETWORK else ()  # a node that had left is on neither
     return {node for node in sides or affected_nodes(data, finding) if is_node_up(data, node) is not True}
+
+
+def _awaits_idle_node(data: ClusterData, _cause: Finding, effect: Finding) -> bool:
+    """Say whether resources are held back while the cluster misses a node that is up."""
+    is_missed = any(node.is_unclean and is_idle_outsider(data, node.name) for node in data.nodes)
+    has_no_remedy = effect.severity == "error" and not effect.steps
+    return is_missed and has_no_remedy
 
 
 def _is_error_on_absent_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
@@ -105,6 +113,7 @@ def _is_storage_after_split_brain(data: ClusterData, cause: Finding, effect: Fin
 CONDITIONS: dict[str, Callable[[ClusterData, Finding, Finding], bool]] = {
     "always": lambda _data, _cause, _effect: True,
     "a_node_is_absent": lambda data, _cause, effect: bool(_absent_nodes(data, effect)),
+    "awaits_idle_node": _awaits_idle_node,
     "cause_on_absent_node": lambda data, cause, effect: cause.node in _absent_nodes(data, effect),
     "error_on_absent_node": _is_error_on_absent_node,
     "about_unexplained_resource": _is_about_unexplained_resource,

@@ -49,10 +49,11 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
     if len(policies) > 1 or any(line.lstrip().startswith("rule ") for line in lines):
         # The packet may belong to another zone, or a rich rule may refuse it first.
         rules = [rule._replace(conditions=(*rule.conditions, *_UNKNOWN)) for rule in rules]
+    replies = policies[0]._replace(conditions=(PacketCondition("state", ("established",)),), verdict="accept")
     zones = PacketFilter(
         direction="in",
         first_chain="zones",
-        chains={"zones": rules},
+        chains={"zones": [replies, *rules]},
         policy=policies[0],
         ip_versions=(4, 6),
         is_firewalld=True,

@@ -13,7 +13,7 @@ def test_a_loopback_address_is_that_of_some_node(tmp_path):
     finding = next(finding for finding in diagnosed(tmp_path) if "separate clusters" in finding.title)
     assert "corosync on a node uses the loopback address 127.0.0.1" in finding.title
     assert "corosync on a node uses a loopback address" in finding.cause
-    assert finding.remedy[0].startswith("On red and blue, check which addresses")
+    assert finding.remedy[0].startswith("On blue and red, correct the node's own address")
 
 
 @pytest.mark.parametrize(("dc", "titles"), [("red ", ["The clock on blue is 20 s ahead of the one on red"]), ("", [])])

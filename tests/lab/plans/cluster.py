@@ -28,6 +28,7 @@ def until(condition: Callable[[], object], limit_s: float = PATIENCE_S) -> bool:
 class Cluster:
     script: str
     folder: Path
+    settle_s: float = SETTLE_S
 
     def attempt(self, *arguments: str, stdin: str = "", timeout_s: float = PATIENCE_S) -> Result:
         """Run a command of the lab's script."""
@@ -96,4 +97,4 @@ class Cluster:
             time.sleep(1)
             return was_idle and self.is_idle()
 
-        until(stays_idle, SETTLE_S)
+        until(stays_idle, self.settle_s)

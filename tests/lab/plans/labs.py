@@ -24,7 +24,7 @@ class Labs:
                 scenario.stage(cluster)
                 return cluster
         self.close()
-        cluster = Cluster(scenario.site.script, Path(f"/run/halab-plans-{os.getpid()}"))
+        cluster = Cluster(scenario.site.script, Path(f"/run/halab-plans-{os.getpid()}"), scenario.site.settle_s)
         self.latest = scenario, cluster
         scenario.site.up(cluster)
         scenario.stage(cluster)

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from tests.lab.plans.cluster import Cluster
+from tests.lab.plans.cluster import SETTLE_S, Cluster
 from tests.lab.truth.plan import ADDRESS
 
 Deed = Callable[[Cluster], object]
@@ -15,6 +15,7 @@ class Site:
     script: str
     up: Deed
     reset: Deed | None = None  # makes a repaired lab ready for another scenario; without it, each gets a new one
+    settle_s: float = SETTLE_S  # how long to wait for the cluster after each step
 
 
 def nothing(_cluster: Cluster) -> None:

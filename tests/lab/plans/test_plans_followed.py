@@ -6,7 +6,7 @@ from contextlib import closing
 
 import pytest
 
-from tests.lab.plans import driver, of_halab, of_histories, of_kinds, of_recipes, of_unitlab
+from tests.lab.plans import driver, of_first_day, of_halab, of_histories, of_kinds, of_recipes, of_unitlab
 from tests.lab.plans.cluster import Cluster
 from tests.lab.plans.driver import Driver
 from tests.lab.plans.labs import Labs
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.cluster
 
 SCENARIOS = {
     each.name: each
-    for source in (of_halab, of_unitlab, of_histories, of_kinds, of_recipes)
+    for source in (of_halab, of_unitlab, of_histories, of_kinds, of_recipes, of_first_day)
     for each in source.SCENARIOS
 }
 IN_CI = ("halab-nic-missing",)

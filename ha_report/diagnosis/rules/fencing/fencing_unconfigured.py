@@ -6,15 +6,11 @@ result "No such device" (1.1 to 2.1) or "No fence device" (2.1.3 and later); `re
 """
 
 from collections.abc import Iterator
-from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
     configurations,
-    is_disabled,
-    known_nodes,
     property_source,
-    resource_of,
 )
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, base_name
@@ -22,10 +18,8 @@ from ha_report.cluster.nodes.fence_devices import (
     fence_devices,
     fences_by_watchdog,
     fencing_is_off,
-    listed_hosts,
     resources_awaiting_fencing,
 )
-from ha_report.common.phrases import listed
 from ha_report.common.reasons import with_reason
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
@@ -33,12 +27,10 @@ from ha_report.diagnosis.advice import (
     CHECK_CONFIGURATION,
     add_fence_devices,
     confirm_off,
-    enable_fence_device,
     fence_again,
     fence_devices_now,
     fencing_history,
     set_parameter,
-    show_resource,
     turn_on_fencing,
 )
 from ha_report.diagnosis.cause import Cause
@@ -50,45 +42,35 @@ from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.lock_manager import lock_manager_findings
-from ha_report.evidence.adjacent import setting_of_resource
+from ha_report.diagnosis.rules.fencing.unusable_devices import UnusableDevice, unusable_devices
 from ha_report.evidence.troubles.from_lost_nodes import trouble_of_episode
 from ha_report.evidence.troubles.from_states import as_state, trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import episodes, fact_of_fencing, fencing_wait_end_us, lasting_absence
 from ha_report.facts.model import ids_of
 from ha_report.history.changes.earlier_settings import was_fencing_off
-from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.last_state import is_disabled_or_unmanaged
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import Fencing, fencings
+from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.operations.folded_failures import failures
-from ha_report.history.periods import history_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import (
     pcs_no_device_warning,
     status_line_of,
-    status_lines_with_marks,
     unclean_nodes,
 )
 from ha_report.results.command import Blank
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Claim, Finding, Part
-from ha_report.results.step import Step, Steps, commands_in
+from ha_report.results.step import Step, commands_in
 from ha_report.wording.statements import describe_start
 
 _MAX_DEVICES = 3  # devices named in one finding
 _NEEDS_DEVICE = Phrase(
     "With stonith-enabled=true, which is the default, the cluster starts nothing until a fence device is defined."
 )
-
-
-class UnusableDevice(NamedTuple):
-    """A fence device that the cluster does not use for a node."""
-
-    why: str
-    evidence: tuple[Evidence, ...]
-    remedy: Steps  # empty if the device is correctly configured for another node
 
 
 @rule("fencing-unconfigured")
@@ -109,6 +91,10 @@ def fencing_unconfigured(data: ClusterData) -> Iterator[Finding]:
     yield from (_past_failure_finding(data, fencing, proof) for node, fencing in latest.items() if node not in refused)
     unclean = [node.name for node in unclean_nodes(data)]
     waiting = [*refused, *(name for name in unclean if proof is not None and name not in refused)]
+    if proof is not None and _has_yet_to_form(data, waiting):
+        offer = state_cause(Phrase("Fencing is on, but no fence device is configured"), LIKELY, _NEEDS_DEVICE)
+        yield decided_finding(data, trouble_of_state(TroubleKind.FENCING), _no_device_draft(data, proof), offer)
+        return
     for node in waiting:
         yield _cannot_fence_finding(data, node, refused.get(node), proof)
     if not waiting and proof is not None and not _has_started_any(data):
@@ -121,6 +107,11 @@ def fencing_unconfigured(data: ClusterData) -> Iterator[Finding]:
             offer = state_cause(Phrase("Fencing is on, but no fence device is configured"), LIKELY, _NEEDS_DEVICE)
             draft = _no_device_draft(data, warning)._replace(severity="warning")
             yield decided_finding(data, trouble_of_state(TroubleKind.FENCING), draft, offer)
+
+
+def _has_yet_to_form(data: ClusterData, unclean: list[str]) -> bool:
+    """Say whether the nodes that a cluster waits for are up, and nothing has run yet that fencing could recover."""
+    return bool(unclean) and all(is_idle_outsider(data, node) for node in unclean) and not _has_started_any(data)
 
 
 def _no_device_evidence(data: ClusterData) -> tuple[Evidence, ...] | None:
@@ -145,7 +136,7 @@ def _past_failure_finding(data: ClusterData, fencing: Fencing, proof: tuple[Evid
 
     It is a warning only if the next would fail too.
     """
-    failed, unusable = fact_of_fencing(data, fencing), _unusable_devices(data, fencing.node)[:_MAX_DEVICES]
+    failed, unusable = fact_of_fencing(data, fencing), unusable_devices(data, fencing.node)[:_MAX_DEVICES]
     would_fail = proof is not None or bool(unusable)
     corrections = tuple(step for device in unusable for step in device.remedy)
     if would_fail and not corrections:
@@ -179,7 +170,7 @@ def _cannot_fence_finding(
     # A manual fencing of a node that was not lost is a test.
     tested_with = refused.client if refused and departure is None and not is_unclean else None
     shown_us = data.snapshots[-1].time_us if is_unclean and data.snapshots else None
-    unusable = _unusable_devices(data, node)[:_MAX_DEVICES]
+    unusable = unusable_devices(data, node)[:_MAX_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
     time_us: int | None
     if refused:
@@ -323,70 +314,4 @@ def _no_device_draft(data: ClusterData, proof: tuple[Evidence, ...]) -> Finding:
         evidence=merge_evidence(proof, quotes(data, [source])),
         steps=(*add_fence_devices(data),),
         checks=(Step.run(Phrase("This must report no errors:"), CHECK_CONFIGURATION),),
-    )
-
-
-def _unusable_devices(data: ClusterData, node: str) -> list[UnusableDevice]:
-    """Return why each device cannot fence `node`, misconfigured devices first.
-
-    The list is empty if any device may be able to fence it.
-    """
-    devices = [
-        _unusable_if_node_unlisted(data, name, node) or _unusable_if_disabled(data, name, node)
-        for name in fence_devices(data)
-    ]
-    if not all(devices):
-        return []
-    return sorted(filter(None, devices), key=lambda device: not device.remedy)
-
-
-def _unusable_if_disabled(data: ClusterData, name: str, node: str) -> UnusableDevice | None:
-    if not is_disabled(data, name) and history_of(data).disabled_or_removed(name) != DISABLED:
-        return None
-    device = resource_of(data, name)
-    configured = setting_of_resource(data, device.source, "target-role") if device else ()
-    return UnusableDevice(
-        Phrase("{resource} is disabled (target-role=Stopped)", resource=name),
-        configured or status_lines_with_marks(data, name, "disabled")[:1],
-        (
-            Step.run(
-                Phrase("Enable {device}, so that the cluster can fence {node}:", device=name, node=node),
-                enable_fence_device(data, name),
-            ),
-        ),
-    )
-
-
-def _unusable_if_node_unlisted(data: ClusterData, name: str, node: str) -> UnusableDevice | None:
-    device = resource_of(data, name)
-    if device is None or device.parameters.get("pcmk_host_check", "static-list") != "static-list":
-        return None
-    lists = [parameter for parameter in ("pcmk_host_list", "pcmk_host_map") if parameter in device.parameters]
-    hosts = listed_hosts(device.parameters)
-    if not hosts or node.lower() in map(str.lower, hosts):
-        return None
-    correction: Steps = (
-        Step.run(
-            Phrase(
-                "Correct {parameter} of {device}: it needs the names that the cluster uses. The cluster can then fence"
-                " {node} at once. Check its current value:",
-                parameter=lists[0],
-                device=name,
-                node=node,
-            ),
-            show_resource(data, name),
-        ),
-    )
-    by_short_name = {known.partition(".")[0].lower(): known for known in known_nodes(data)}
-    intended = [by_short_name.get(host.partition(".")[0].lower(), host) for host in hosts]
-    if lists == ["pcmk_host_list"] and node in intended:
-        step = Phrase(
-            "Give {device} the names that the cluster uses. It can then fence {node} at once:", device=name, node=node
-        )
-        correction = (Step.run(step, *set_parameter(data, name, lists[0], " ".join(intended))),)
-    remedy = () if set(hosts) <= set(known_nodes(data)) else correction
-    return UnusableDevice(
-        Phrase("{parameter} of {device} lists only {hosts}", parameter=listed(lists), device=name, hosts=listed(hosts)),
-        quotes(data, [device.parameter_sources.get(parameter) for parameter in lists]),
-        remedy,
     )

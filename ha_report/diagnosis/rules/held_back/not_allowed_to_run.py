@@ -23,6 +23,7 @@ from ha_report.diagnosis.advice import (
     show_configuration,
     show_scores,
 )
+from ha_report.diagnosis.advice.missing_votes import steps_to_start_other_nodes
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.stalled_operations import stalled_notification
@@ -65,7 +66,8 @@ from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.model import FactKind
 from ha_report.facts.unwatched_stops import lasting_unwatched_stops
 from ha_report.history.conflicting_memberships import lacks_quorum_by_split
-from ha_report.history.last_state import is_node_up
+from ha_report.history.last_state import has_stopped_cluster, is_node_up
+from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
@@ -308,7 +310,14 @@ def _status_hints(data: ClusterData, resource: str) -> Iterator[tuple[Phrase, tu
 
 
 def _waiting_for_fencing_finding(data: ClusterData, stopped: list[str], unclean: list[str]) -> Finding:
-    """Return the finding that resources cannot start until the unclean nodes are fenced."""
+    """Return the finding that resources cannot start until the unclean nodes are fenced, or have joined."""
+    if all(is_idle_outsider(data, node) for node in unclean):
+        why = Phrase("the cluster is waiting until it has seen {nodes}", nodes=listed(unclean))
+        cause = Phrase("It starts nothing while it does not know what a node runs.")
+        stopped_nodes = [node for node in unclean if has_stopped_cluster(data, node)]
+        steps = steps_to_start_other_nodes(data, stopped_nodes) if stopped_nodes else ()
+        proof = status_line_of(data, unclean[0], "UNCLEAN")
+        return not_started_finding(data, stopped, why, cause, proof, steps, confidence=LIKELY)
     return not_started_finding(
         data,
         stopped,

@@ -18,6 +18,7 @@ from ha_report.cluster.event_lookups import distinct_events, quotes
 from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.model.core import Event, Source, base_name
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
+from ha_report.cluster.nodes.membership_faults import loopbacks, wrong_names
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.reasons import with_reason
@@ -36,6 +37,7 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice
+from ha_report.diagnosis.advice.membership import correct_names
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline
@@ -45,6 +47,7 @@ from ha_report.diagnosis.findings.state_clauses import split_clause
 from ha_report.diagnosis.findings.trouble_context import fault_of_network
 from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.diagnosis.rules.network.cluster_network_setup import setup_findings
 from ha_report.diagnosis.rules.network.links_check import links_check
 from ha_report.evidence.troubles.from_lost_nodes import trouble_of_split
 from ha_report.evidence.troubles.from_states import trouble_of_state
@@ -57,7 +60,6 @@ from ha_report.facts.of_stalls import stalls_of_split
 from ha_report.history.changes.earlier_settings import was_fencing_off, was_quorum_ignored
 from ha_report.history.conflicting_memberships import (
     SeparatedNodes,
-    address_in,
     both_run_resources,
     is_split_brain,
     lacks_quorum_by_split,
@@ -242,7 +244,7 @@ def separate_clusters_finding(data: ClusterData, separated: SeparatedNodes) -> F
         *facts_of(data, FactKind.NO_QUORUM),
         *(fact for name in down for fact in facts_of_resource(data, name, FactKind.DOWN)),
     ]
-    has_cause = separated.refused or separated.loopbacks
+    has_cause = separated.refused or loopbacks(data) or setup_findings(data)
     time_us = separated.refused[0].time_us if separated.refused else separated.time_us
     trouble = trouble_of_state(
         TroubleKind.SPLIT,
@@ -275,10 +277,10 @@ def _separation_causes(data: ClusterData, separated: SeparatedNodes) -> Iterator
     """Offer a loopback address, refused packets, and the bare fact that the nodes are apart."""
     state, details = split_clause(data, separated.nodes), Phrase.joined(_separation_sentences(data, separated))
     confidence = CERTAIN if separated.mutual else LIKELY
-    for line in separated.loopbacks[:1]:
-        node = line.writer or Phrase("a node")
-        why = Phrase("corosync on {node} uses the loopback address {address}", node=node, address=str(address_in(line)))
-        yield state_cause(with_reason(state, why), confidence, details)
+    for node, address, _ in loopbacks(data)[:1]:
+        why = Phrase("corosync on {node|a node} uses the loopback address {address}", node=node, address=str(address))
+        proof = [*(each.entry.source for each in wrong_names(data)), *(each.source for each in loopbacks(data))]
+        yield state_cause(with_reason(state, why), confidence, details)._replace(evidence=quotes(data, proof))
     if separated.refused:
         yield state_cause(with_reason(state, Phrase("each refuses the other's packets")), confidence, details)
     if separated.mutual:
@@ -300,12 +302,13 @@ def _keys_differ(data: ClusterData, separated: SeparatedNodes) -> bool:
 
 def _separation_sentences(data: ClusterData, separated: SeparatedNodes) -> Iterator[str]:
     nodes = {"one": separated.nodes[0], "other": separated.nodes[1]}
-    if separated.loopbacks:
+    if bound := loopbacks(data):
         yield Phrase(
-            "corosync on {nodes} uses a loopback address, which other machines cannot reach. Most likely /etc/hosts"
-            " maps the node's name to that address.",
-            nodes=listed(event.writer or Phrase("a node") for event in separated.loopbacks),
+            "corosync on {nodes} uses a loopback address, which other machines cannot reach.",
+            nodes=listed(each.node or Phrase("a node") for each in bound),
         )
+        if mapping := dict.fromkeys(each.node for each in wrong_names(data) if each.is_loopback):
+            yield Phrase("/etc/hosts on {nodes} maps the node's name to such an address.", nodes=listed(mapping))
     elif separated.refused and _keys_differ(data, separated):
         yield Phrase("/etc/corosync/authkey differs between {one} and {other}.", **nodes)
     elif separated.refused:
@@ -340,15 +343,8 @@ def _duplicate_resources_sentence(data: ClusterData, separated: SeparatedNodes) 
 
 
 def _steps_to_end_separation(data: ClusterData, separated: SeparatedNodes) -> Iterator[Step]:
-    if separated.loopbacks:
-        names = [event.writer for event in separated.loopbacks if event.writer]
-        yield Step.run(
-            Phrase(
-                "On {nodes}, check which addresses the nodes' names resolve to, and correct /etc/hosts:",
-                nodes=listed(names or separated.nodes),
-            ),
-            *filter(None, (networking.ADDRESSES_OF_NAME.fill_or_none({"name": node}) for node in separated.nodes)),
-        ).by_default_on(names or separated.nodes)
+    if loopbacks(data):
+        yield from correct_names(data, separated.nodes)
     elif separated.refused:
         if not (only_key := _keys_differ(data, separated)):
             yield Step.run(
@@ -364,7 +360,7 @@ def _steps_to_end_separation(data: ClusterData, separated: SeparatedNodes) -> It
         }
         kept, other = sorted(separated.nodes, key=lambda node: (node not in serving, node not in quorate))
         yield from copy_corosync_files(data, kept, other, only_key=only_key)
-    else:
+    elif not setup_findings(data):
         yield Step.run(
             Phrase(
                 "On each node, check which links are down, and which address corosync uses. If that is a loopback address"

@@ -33,6 +33,8 @@ from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import COROSYNC, daemon_deaths
 from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.fencing import fencings
+from ha_report.history.nodes.idle_nodes import is_idle_outsider
+from ha_report.history.nodes.node_views import unjoined_nodes
 from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.history.time_bounds import Bounds
@@ -59,6 +61,7 @@ def offline_node_findings(data: ClusterData) -> Iterator[Finding]:
     explained |= {problem.node for problem in daemon_problems(data) if problem.restarted is None}
     explained |= {node.name for node in data.nodes if other_names(data, node.name)}
     explained |= {node.name for node in data.nodes if outside_cluster(data, node.name)}
+    explained |= {*data.stray_nodes, *(name for name in unjoined_nodes(data) if is_idle_outsider(data, name))}
     if _has_no_member(data):
         if not daemon_problems(data):
             yield _no_cluster_finding(data)
