@@ -18,7 +18,7 @@ from tests.support.paths import OLD_BASH, SHARED, programs_missing
 OCF_AGENT = Path("/usr/lib/ocf/resource.d/heartbeat/IPaddr2")
 CLUSTER_PROGRAMS = "pacemakerd crm_mon cibadmin corosync crm sshd rsyslogd ip ifconfig unshare nsenter".split()
 CLUSTER_PROGRAMS += ["systemctl", "dbus-daemon", "socat", "cron", "modprobe"]  # for the nodes with systemd
-CLUSTER_PROGRAMS += ["nft", "arping"]  # for the faults of addresses
+CLUSTER_PROGRAMS += ["nft", "arping", "ethtool"]  # for the faults of addresses
 
 
 def cluster_missing():

@@ -116,7 +116,7 @@ class Driver:
                 self.cluster.settle()
             for service in watch.interrupted():
                 self.note(f"{service.name} was interrupted")
-                if not announces(step, service):
+                if not (announces(step, service) or service.name in self.scenario.unreachable):
                     yield f"it interrupted {service.name} without saying so"
         if by_hand and not self.is_repaired:
             self.note("by hand: the scenario's repair")

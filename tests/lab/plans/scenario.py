@@ -33,6 +33,7 @@ class Scenario:
     needed_command: str | None = (
         None  # a part of the command that the scenario is meant to try, or of what a script shows of it
     )
+    unreachable: tuple[str, ...] = ()  # resources that run but serve no client, so that a restart interrupts nothing
 
 
 def on(node: str, code: str) -> Deed:
