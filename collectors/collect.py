@@ -63,7 +63,7 @@ class CollectionRun:
     here: str | None = None  # the node that is this machine, which needs no ssh
     limits: stream.StreamLimits = stream.LIMITS
     check: FinalCheck = field(default_factory=FinalCheck)
-    database_answers: Mapping[str, bytes] = field(default_factory=dict)  # by node, if they have been asked already
+    earlier_files: Mapping[str, Mapping[str, bytes]] = field(default_factory=dict)  # that nodes have sent already
     stopped: bool = False
     status_received_at: datetime | None = None  # when the last status arrived; an open window ends then
     sessions: dict[str, ssh.Session] = field(default_factory=dict)
@@ -86,8 +86,8 @@ class CollectionRun:
             )
             self.run_in_parallel(self.follow_up, list(_follow_ups(receivers)))
             for node, only in wanted.items():
-                if answers := self.database_answers.get(node):
-                    receivers[node].adopt(bundle_format.DATABASES_FILE, answers, time.time())
+                for name, content in self.earlier_files.get(node, {}).items():
+                    receivers[node].adopt(name, content, time.time())
                 receivers[node].write_files(only)
             if self.redactor:
                 self.check_files(folder, self.redactor)

@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from collectors.node.ssh import Access
 
 CIB_QUERY = ("cibadmin", "--query")
+CONTROLLER_QUERY = ("crmadmin", "-S")  # followed by a node
 FENCING_QUERY = ("crm_mon", "-1", "--output-as=xml", "--inactive", "--fence-history=2")
 _LIMIT_S = 10
 

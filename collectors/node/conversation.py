@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from collectors.node import login_errors, ssh, stream
-from collectors.node.receive import escape_controls
+from collectors.node.stream import escape_controls
 
 LOGIN = "the login"
 # What ssh says when the node has accepted the connection, and sshd was too slow for ConnectTimeout.

@@ -12,7 +12,7 @@ from collectors.node.collected_items import Folder
 from collectors.node.item import Item
 from collectors.node.machine_items import UNIT_SETTINGS
 from ha_report.files import sudo_arguments
-from ha_report.files.bundle_format import WAIT_FILE
+from ha_report.files.bundle_format import ADDRESS_TRIES_FILE, WAIT_FILE
 from ha_report.files.service_log_paths import SERVICE_LOG_PATHS
 from ha_report.files.vendor_traces import TRACE_PLACES
 
@@ -193,6 +193,8 @@ def assemble_program(
     parts += map(_script_text, SCRIPTS)
     if "trial" in phases:
         parts.append(_script_text("fence_trial.sh"))
+    if ADDRESS_TRIES_FILE in files:
+        parts.append(_script_text("address_tries.sh"))
     number = 0
     for name, rows in phases.items():
         if name == "journal":

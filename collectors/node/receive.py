@@ -9,6 +9,7 @@ from pathlib import Path
 
 from collectors.node import collected_items, gaps, stream
 from collectors.node.journal_text import plain_entries
+from collectors.node.stream import escape_controls
 from collectors.redaction import compressed_files
 from collectors.redaction.block_reader import reader
 from collectors.redaction.hold_until_masked import BlockStore, HeldFile
@@ -264,14 +265,6 @@ class NodeReceiver:
         record.bytes = sum(path.stat().st_size for path in paths)
         record.sha256 = bundle_format.sha256_of(paths) if record.bytes else None
         record.redacted = dict(sum((self.files[name].redacted for name in names), Counter[str]()))
-
-
-def escape_controls(text: str) -> str:
-    """Return a node's text with control characters escaped, so that it can be shown on a terminal."""
-    return "".join(
-        character if character.isprintable() or character in "\n\t" else character.encode("unicode_escape").decode()
-        for character in text
-    )
 
 
 def _status_word(status: str, size: int) -> str:

@@ -20,18 +20,20 @@ _USABLE_FOLDER = re.compile(r"/[\w./-]{1,78}", re.ASCII)
 def shared_logins(access: Access, nodes: Collection[str]) -> Iterator[Access]:
     """Yield settings with which each of `nodes` sees one login, and log out afterwards.
 
-    A wrapper of ssh is left alone, and so is a node whose connections the user's configuration shares already.
+    A wrapper of ssh is left alone, and so is a node whose connections `access` or the user's configuration shares already.
     """
     with tempfile.TemporaryDirectory(prefix="ha-report-") as folder:
         can_share = access.command == "ssh" and _USABLE_FOLDER.fullmatch(folder)
-        unshared = [node for node in nodes if can_share and _is_unshared(access, node)]
+        unshared = [
+            node for node in nodes if can_share and node not in access.sharing_options and _is_unshared(access, node)
+        ]
         sockets = {node: Path(folder, str(number)) for number, node in enumerate(unshared)}
         options = {
             node: ("-o", "ControlMaster=auto", "-o", f"ControlPersist={_IDLE_S}", "-S", str(socket))
             for node, socket in sockets.items()
         }
         try:
-            yield replace(access, sharing_options=options)
+            yield replace(access, sharing_options={**access.sharing_options, **options})
         finally:
             for node, socket in sockets.items():
                 if socket.exists():

@@ -261,3 +261,11 @@ def is_safe_path(name: str) -> bool:
     """Return whether `name` is a safe relative path, without special characters or ".."."""
     parts = name.split("/")
     return len(parts) <= 6 and all(PLAIN_NAME.fullmatch(part) and part not in (".", "..") for part in parts)  # noqa: PLR2004 - as deep as trace_ra goes, and more
+
+
+def escape_controls(text: str) -> str:
+    """Return a node's text with control characters escaped, so that it can be shown on a terminal."""
+    return "".join(
+        character if character.isprintable() or character in "\n\t" else character.encode("unicode_escape").decode()
+        for character in text
+    )

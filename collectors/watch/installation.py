@@ -10,7 +10,7 @@ from pathlib import Path
 
 from collectors.collect import this_node
 from collectors.node import login_errors, ssh
-from collectors.node.receive import escape_controls
+from collectors.node.stream import escape_controls
 from collectors.watch.recorder_service import UNIT_TEXT
 from ha_report.errors import UserError
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from operator import attrgetter
 
+from ha_report.answer.address_checks import address_lines
 from ha_report.answer.outage_names import named_outages
 from ha_report.answer.past_outages import recovered_lines
 from ha_report.answer.service_checks import ailing_lines, all_clear_basis, unasked_lines
@@ -265,6 +266,7 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
             _running_fact_ids(data),
             basis=all_clear_basis(data),
         )
+        yield from address_lines(data)
         yield from unasked_lines(data)
 
 

@@ -53,6 +53,7 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
 @click.option("--check", is_flag=True, help="Exit with status 4 if a failover will fail.")
 @click.option("--try-fencing", is_flag=True,
               help="Without SOURCE: ask each fence device for the power state of its nodes. No node is fenced.")  # fmt: skip
+@options.try_addresses
 @options.timezone(options.FROM_FILES)
 @options.cluster
 @options.language
@@ -70,6 +71,7 @@ def audit(
     accept: Path | None,
     check: bool,
     try_fencing: bool,
+    try_addresses: bool,
     login: Login,
     zone: tzinfo | None,
     cluster: str | None,
@@ -94,13 +96,14 @@ def audit(
     if sources:
         login.refuse_with_files()
     options.refuse_check_with_nagios(form, check=check)
-    if sources and try_fencing:
-        raise click.UsageError("--try-fencing needs the running cluster: run it on a node, and give no SOURCE.")
+    if sources and (try_fencing or try_addresses):
+        option = "--try-fencing" if try_fencing else "--try-addresses"
+        raise click.UsageError(f"{option} needs the running cluster: run it on a node, and give no SOURCE.")
     page = _writable_page_path(dest, force=force) if dest else None
     deviations = read_deviations(accept, names_of_checks()) if accept else []
     with (
         login.with_password() as ready,
-        _sources_or_fresh_bundle(sources, ready) as (paths, missing),
+        _sources_or_fresh_bundle(sources, ready, try_addresses=try_addresses) as (paths, missing),
         read_cluster_data(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (data, unread),
     ):
         trials = _query_fence_devices(data, ready) if try_fencing else []
@@ -129,16 +132,19 @@ def audit(
 
 
 @contextmanager
-def _sources_or_fresh_bundle(sources: Sequence[str], login: Login) -> Iterator[tuple[Sequence[str], list[str]]]:
+def _sources_or_fresh_bundle(
+    sources: Sequence[str], login: Login, *, try_addresses: bool
+) -> Iterator[tuple[Sequence[str], list[str]]]:
     """Yield `sources`, or else a temporary bundle of this cluster, together with what could not be collected."""
     if sources:
         yield sources, []
         return
     from ha_report.commands.collect import collect_quickly  # noqa: PLC0415 - only an audit on a node needs the collector
 
+    arguments = [*_COLLECT_ARGUMENTS, "--try-addresses"] if try_addresses else [*_COLLECT_ARGUMENTS]
     with temporary_folder() as folder:
         try:
-            manifest = collect_quickly(folder / "cluster", login, [*_COLLECT_ARGUMENTS])
+            manifest = collect_quickly(folder / "cluster", login, arguments)
         except NotANode as error:
             raise NotANode(
                 f"{login.from_node or 'This machine'} is not a node of a cluster.\n"

@@ -1,7 +1,7 @@
 """The command `collect`: collects a bundle from the nodes of a cluster, and reports on it."""
 
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -15,7 +15,6 @@ from collectors.archives.reservation import reserved
 from collectors.collect import CollectionRun
 from collectors.description import description
 from collectors.node.program import program
-from collectors.node.ssh import Access
 from collectors.node.stream import StreamLimits
 from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.mask_file import Redactor
@@ -68,17 +67,19 @@ def collect_quickly(dest: Path, login: Login, arguments: list[str]) -> Manifest:
     """Collect the state and the last hour of all nodes into a directory, without a report; `arguments` are further options."""
     quick_arguments = ["--from", "1H", "--quick", "--no-compress", "--no-report", "--quiet", *arguments, str(dest)]
     options = parse_options([*login.arguments(), *quick_arguments])
-    return _collect_from_nodes(options, fresh_job(options, login.access), login.access)
+    return _collect_from_nodes(options, fresh_job(options, login.access), login)
 
 
 def _collect(options: CollectOptions) -> None:
     """Run a collection: choose the nodes, collect and report, then list what is missing."""
+    if options.retry and options.try_addresses:
+        raise click.UsageError("--try-addresses is for a new bundle: leave it out, or leave out --retry.")
     with options.login.with_password() as login:
         job = retry_job(options) if options.retry else fresh_job(options, login.access)
         if options.dry_run:
             _print_plan(job)
             return
-        manifest = _collect_from_nodes(options, job, login.access)
+        manifest = _collect_from_nodes(options, job, login)
     for line in (*manifest.missing(), *manifest.gap_messages(essential=False), *manifest.skipped_item_messages()):
         click.echo(f"ha-report: {line}", err=True)
     if not options.quiet:
@@ -103,7 +104,7 @@ def _print_plan(job: CollectJob) -> None:
         click.echo(program(job.scope), nl=False)
 
 
-def _collect_from_nodes(options: CollectOptions, job: CollectJob, access: Access) -> Manifest:
+def _collect_from_nodes(options: CollectOptions, job: CollectJob, login: Login) -> Manifest:
     """Collect into a private staging folder, write the report there, and move the bundle to its destination."""
     redactor = None
     if job.manifest.asked["sanitize"]:
@@ -114,7 +115,7 @@ def _collect_from_nodes(options: CollectOptions, job: CollectJob, access: Access
         list(job.items_by_node), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose
     )
     limits = StreamLimits(plain_bytes=options.node_limit << 20)
-    access = replace(access, addresses=job.manifest.asked.get("addresses", {}))
+    access = replace(login.access, addresses=job.manifest.asked.get("addresses", {}))
     collection = CollectionRun(
         window=job.scope,
         access=access,
@@ -122,6 +123,7 @@ def _collect_from_nodes(options: CollectOptions, job: CollectJob, access: Access
         report_progress=display.update,
         here=job.local_node,
         limits=limits,
+        earlier_files=_address_tries(job, login) if options.try_addresses else {},
     )
     with reserved(job.dest), destination.staging(job.dest) as scratch, on_interrupt(collection.stop):
         if not options.retry:  # another run may have finished while the nodes were looked up
@@ -138,6 +140,12 @@ def _collect_from_nodes(options: CollectOptions, job: CollectJob, access: Access
             folder = _write_anonymized_copy(redactor, scratch, folder, job)
         _load_finish()(options, folder, job.dest, job.manifest)
     return job.manifest
+
+
+def _address_tries(job: CollectJob, login: Login) -> Mapping[str, Mapping[str, bytes]]:
+    from ha_report.commands.try_addresses import tries_on_cluster  # noqa: PLC0415 - it loads the readers
+
+    return tries_on_cluster(login, list(job.items_by_node), job.local_node)
 
 
 def _load_finish() -> Callable[[CollectOptions, Path, Path, Manifest], None]:

@@ -21,6 +21,7 @@ from ha_report.commands.options import (
     note_months,
     quiet,
     timezone,
+    try_addresses,
 )
 
 WAIT_S = 60
@@ -53,6 +54,7 @@ class CollectOptions(NamedTuple):
     service_config: str
     vendor_traces: bool
     ask_databases: bool
+    try_addresses: bool
     quick: bool
     wait: int | None
     secrets: tuple[str, ...]
@@ -130,6 +132,7 @@ _contents = in_group(
                  help="Collect the traces of SAP, HANA, Oracle and Db2 for resources that failed (the default). They can hold business data."),
     click.option("--ask-databases/--no-ask-databases", default=True,
                  help="Ask PostgreSQL, Redis and Galera for their status with a read-only query (the default)."),
+    try_addresses,
     click.option("-Q", "--quick", is_flag=True, help="Skip slow items: package verification, backtraces, blackbox."),
     click.option("--list-items", is_flag=True, is_eager=True, expose_value=False, callback=list_items,
                  help="Print what is collected from a node, and exit."),

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import shlex
 import warnings
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import ExitStack, contextmanager
 from functools import wraps
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -38,6 +38,7 @@ class Login(NamedTuple):
     ask_sudo_password: bool = False
     environment: tuple[tuple[str, str], ...] = ()  # from which ssh gets the password
     sudo_password: SudoPassword | None = None
+    sharing_options: tuple[tuple[str, tuple[str, ...]], ...] = ()  # of the nodes whose sessions share a login
 
     @property
     def access(self) -> Access:
@@ -53,7 +54,19 @@ class Login(NamedTuple):
             sudo=self.sudo,
             sudo_password=self.sudo_password,
             environment=dict(self.environment),
+            sharing_options=dict(self.sharing_options),
         )
+
+    @contextmanager
+    def shared_with(self, nodes: Collection[str]) -> Iterator[Login]:
+        """Yield a login with which all sessions with one of `nodes` use one connection."""
+        if not nodes:
+            yield self
+            return
+        from collectors.node.shared_login import shared_logins  # noqa: PLC0415 - as above
+
+        with shared_logins(self.access, nodes) as access:
+            yield self._replace(sharing_options=tuple(access.sharing_options.items()))
 
     @contextmanager
     def with_password(self) -> Iterator[Login]:
@@ -125,7 +138,7 @@ def _check_quotes(_context: click.Context, _parameter: click.Parameter, value: s
 
 
 LOGIN_FIELDS = tuple(
-    name for name in Login._fields if name not in ("environment", "sudo_password")
+    name for name in Login._fields if name not in ("environment", "sudo_password", "sharing_options")
 )  # each is an option
 login_options = in_group(
     "Reaching the nodes",

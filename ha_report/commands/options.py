@@ -171,6 +171,11 @@ length = combined(
     click.option("-a", "--all", "everything", is_flag=True,
                  help="Print the whole report: all steps, the proof, the timeline, all findings and the files that were read."),
 )  # fmt: skip
+try_addresses = click.option(
+    "--try-addresses",
+    is_flag=True,
+    help="Send an ARP probe for each running address, and connect to each of its TCP ports from another node.",
+)
 check = click.option("--check", is_flag=True, help="Exit with status 4 if there is a finding of severity error.")
 scripts = click.option(
     "--scripts",

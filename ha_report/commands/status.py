@@ -10,20 +10,24 @@ from ha_report.commands import options
 from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.live_cluster import collected_logs, logs_scope, problems_without_logs
+from ha_report.commands.live_cluster import BUNDLE_FOLDER, collected_logs, logs_scope, problems_without_logs
 from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.show import Printout, ViewOptions, answer_on, print_and_exit
 from ha_report.commands.status_concerns import unconcerned_resources
-from ha_report.commands.status_databases import has_suspect_answer, kept_answers, with_database_answers
 from ha_report.commands.status_first_line import has_changed, state_line, state_parts
+from ha_report.commands.status_look import Look, has_suspect_address, looked_at
 from ha_report.commands.status_queries import LiveState, live_state, state_of_quorate_peer
+from ha_report.commands.status_samples import has_running_address, has_suspect_answer, only_files
 from ha_report.commands.status_scope import Scope, may_overwrite_copy, needs_look_at_nodes, shows_failure
+from ha_report.commands.status_second_sample import confirmed_bundle, is_changing
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
+from ha_report.files.bundle_format import ADDRESS_TRIES_FILE, DATABASES_FILE
 from ha_report.files.destination import temporary_folder
 from ha_report.incidents.choice import chosen_incident
+from ha_report.incidents.service_state import undated_service_state
 from ha_report.masking.mask import Mask
 from ha_report.views.build_summary import build_summary
 from reports.terminal.brief_view import state_and_headline
@@ -36,6 +40,9 @@ from reports.terminal.brief_view import state_and_headline
               help="Keep what was read as a bundle with masked secrets, in a new file such as outage.tar.gz.")  # fmt: skip
 @click.option("--ask-databases/--no-ask-databases", default=True,
               help="Ask PostgreSQL, Redis and Galera for their status with a read-only query (the default). Only the text format does.")  # fmt: skip
+@click.option("--check-addresses/--no-check-addresses", default=True,
+              help="Check on the nodes that each IP address leads to its server (the default). Only the text format does; no packet goes to a service.")  # fmt: skip
+@options.try_addresses
 @options.length
 @options.incident
 @options.report_form
@@ -49,6 +56,8 @@ def status(
     begin: str | None,
     archive: Path | None,
     ask_databases: bool,
+    check_addresses: bool,
+    try_addresses: bool,
     brief: bool,
     everything: bool,
     choice: str | None,
@@ -61,12 +70,13 @@ def status(
 ) -> None:
     """Say what is wrong with this cluster now, why, and what to do.
 
-    Run it on a node. It reads the CIB and, if that shows a problem, the logs of that time from the nodes
-    concerned. It changes nothing, and leaves no files unless you add --save or --scripts.
+    Run it on a node. It reads the CIB, and looks at the addresses and databases on the nodes. If that shows a
+    problem, it reads the logs of that time. It changes nothing, and leaves no files unless you add --save or --scripts.
 
     \b
     ha-report status
     ha-report status --from 2pm
+    ha-report status --try-addresses
     ha-report status --save outage.tar.gz
     ha-report status --from-node node01 -u root
     """  # noqa: D301 - click needs a literal backspace
@@ -74,14 +84,31 @@ def status(
         form, language, brief=brief, everything=everything, check=check, pager=pager, is_live=True, scripts=scripts
     )
     view.validate(has_choice=choice is not None)
+    if try_addresses and not check_addresses:
+        raise click.UsageError("Give --try-addresses or --no-check-addresses, not both.")
     options.window_of(begin, None, None)
     if archive:
         from ha_report.commands import status_saving  # noqa: PLC0415 - a healthy node needs none of the collector
 
         status_saving.check_destination(archive)
-    with login.with_password() as ready, temporary_folder() as folder, live_state(folder, ready) as live:
-        asked = Scope(begin, ask_databases=ask_databases and form == "text")
-        answer, problems = _examine(folder, ready, live, asked, view, choice)
+    asked = Scope(begin, ask_databases=ask_databases and form == "text")
+    look = Look(try_addresses or (check_addresses and form == "text"), try_addresses, asked.ask_databases)
+    with ExitStack() as stack:
+        login = stack.enter_context(login.with_password())
+        login = stack.enter_context(login.shared_with([login.from_node] if login.from_node else []))
+        folder = stack.enter_context(temporary_folder())
+        if live := stack.enter_context(live_state(folder, login)):
+            if begin is None and choice is None:
+                view = view._replace(asked_us=live.time_us)
+            look = _fitting_look(look, live, view)
+            live = stack.enter_context(looked_at(folder, live, look))
+            asked = asked._replace(
+                ask_databases=asked.ask_databases and not look.databases,
+                earlier_files=only_files(live.files, DATABASES_FILE, ADDRESS_TRIES_FILE),
+            )
+            answer, problems = _examine(folder, live, asked, view, choice)
+        else:
+            answer, problems = _from_logs(folder, login, asked, None, view, choice)
         if archive:
             failures = status_saving.save(folder, live, archive)
             problems = [*problems, *failures]
@@ -90,22 +117,24 @@ def status(
     print_and_exit(answer, view, problems)
 
 
+def _fitting_look(wanted: Look, live: LiveState, view: ViewOptions) -> Look:
+    """Return what to look at before the first line.  If the CIB has worse news, that need not wait for the nodes."""
+    is_quiet = not (live.is_own_view or is_changing(live.data) or undated_service_state(live.data).outages)
+    addresses = wanted.addresses and has_running_address(live.data) and (is_quiet or wanted.tries)
+    databases = wanted.databases and view.asked_us is not None and (addresses or not _needs_logs(live, view))
+    return wanted._replace(addresses=addresses, databases=databases)
+
+
 def _examine(
-    folder: Path, login: Login, live: LiveState | None, asked: Scope, view: ViewOptions, choice: str | None
+    folder: Path, live: LiveState, asked: Scope, view: ViewOptions, choice: str | None
 ) -> tuple[Printout, list[str]]:
     """Return the answer and what it lacks.  The text format gets the state at once, as the logs can take a minute."""
+    if view.asked_us and (healthy := _healthy_answer(live, view)):
+        note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
+        return _with_note(healthy, note, view), live.problems
+    _print_state(live, view)
+    login = live.login
     with ExitStack() as open_files:
-        if live is None:
-            return _from_logs(folder, login, asked, None, view, choice)
-        if asked.begin is None and choice is None:
-            view = view._replace(asked_us=live.time_us)
-        if view.asked_us and asked.ask_databases and not _needs_logs(live, view):
-            live = open_files.enter_context(with_database_answers(folder, live))
-            asked = asked._replace(ask_databases=False, database_answers=kept_answers(folder))
-        if view.asked_us and (healthy := _healthy_answer(live, view)):
-            note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
-            return _with_note(healthy, note, view), live.problems
-        _print_state(live, view)
         if live.is_own_view and (quorate := open_files.enter_context(state_of_quorate_peer(folder, live))):
             live = quorate
             _print_state(live, view)
@@ -115,7 +144,7 @@ def _examine(
             print_problems(f"not looked at in full: {each}" for each in problems if each not in live.problems)
             problems = live.problems
         if view.form == "text":
-            answer = _with_later_state(folder, live, answer._replace(text=f"\n{answer.text}"), view)
+            answer = _with_later_state(folder, live.without_look, answer._replace(text=f"\n{answer.text}"), view)
         return answer, problems
 
 
@@ -130,11 +159,11 @@ def _explanation(
 ) -> tuple[Printout, list[str]]:
     """Return the answer from the logs.  If none can be had, it rests on the CIB."""
     scope = logs_scope(folder, login, live, None if asked.begin is None else asked)
-    scope = scope._replace(ask_databases=asked.ask_databases, database_answers=asked.database_answers)
+    scope = scope._replace(ask_databases=asked.ask_databases, earlier_files=asked.earlier_files)
     if view.asked_us and not view.everything and not live.is_own_view:
         scope = scope._replace(unconcerned=unconcerned_resources(live.data))
     try:
-        return _from_logs(folder, login, scope, live.cib, view, choice)
+        return _from_logs(folder, login, scope, live, view, choice)
     except UserError as error:
         if choice is not None:
             raise
@@ -157,9 +186,9 @@ def _needs_logs(live: LiveState, view: ViewOptions) -> bool:
 
 def _is_extra_look(live: LiveState) -> bool:
     """Say whether the nodes are asked only for what Pacemaker cannot see.  Lack of access then changes no exit status."""
-    if live.is_own_view or shows_failure(live.data):
+    if live.is_own_view or shows_failure(live.without_look.data):
         return False
-    return needs_look_at_nodes(live.data) or has_suspect_answer(live.data)
+    return needs_look_at_nodes(live.data) or has_suspect_answer(live.data) or has_suspect_address(live.data)
 
 
 def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:
@@ -182,9 +211,12 @@ def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:
 
 
 def _from_logs(
-    folder: Path, login: Login, scope: Scope, cib: bytes | None, view: ViewOptions, choice: str | None
+    folder: Path, login: Login, scope: Scope, live: LiveState | None, view: ViewOptions, choice: str | None
 ) -> tuple[Printout, list[str]]:
-    with collected_logs(folder, login, scope, cib) as (data, problems, manifest):
+    with (
+        collected_logs(folder, login, scope, live.cib if live else None) as (collected, problems, manifest),
+        confirmed_bundle(folder / BUNDLE_FOLDER, collected, login, live) as data,
+    ):
         answer = answer_on(data, view, None if choice is None else chosen_incident(data, choice))
     if scope.end:
         answer = _with_note(answer, Phrase("Only the logs around the failure were read; --from reads up to now."), view)

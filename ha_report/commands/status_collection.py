@@ -44,7 +44,7 @@ def collect(dest: Path, scope: Scope, cib: bytes | None, login: Login) -> Manife
     redactor = Redactor()
     with shared_logins(access, job.items_by_node.keys() - {job.local_node, *scope.lost}) as shared:
         run = CollectionRun(
-            wanted, shared, redactor, lambda _: None, here=job.local_node, database_answers=scope.database_answers or {}
+            wanted, shared, redactor, lambda _: None, here=job.local_node, earlier_files=scope.earlier_files or {}
         )
         manifest.nodes = run.run(job.items_by_node, dest, meanwhile=load_diagnosis)
     if all(node.state == UNREACHABLE for node in manifest.nodes):

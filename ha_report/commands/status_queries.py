@@ -1,10 +1,11 @@
 """Asks a node for the state of its cluster, and its peers if that node is cut off or has not joined."""
 
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
+from types import MappingProxyType
 from typing import NamedTuple
 
 from collectors import live_status
@@ -13,6 +14,8 @@ from ha_report.commands.login_options import Login
 from ha_report.common.times import SECOND
 from ha_report.errors import NothingToRead, UserError
 from ha_report.reading.read_sources import read_cluster_data
+
+NodeFiles = Mapping[str, Mapping[str, bytes]]  # by node and name
 
 
 def output_of(login: Login, command: tuple[str, ...], *, is_doubtful: bool = False) -> bytes | None:
@@ -47,11 +50,23 @@ class LiveState(NamedTuple):
     problems: list[str]
     time_us: int
     is_from_peer: bool = False  # not from the node that the user chose
+    files: NodeFiles = MappingProxyType({})  # what a look at the nodes has added to `data`; not masked
+    cib_data: ClusterData | None = None  # `data` before that look
 
     @property
     def node(self) -> str:
         """The node that sent it."""
         return self.login.node_among(node.name for node in self.data.nodes)
+
+    @property
+    def without_look(self) -> "LiveState":
+        """The state as Pacemaker alone reports it."""
+        return self._replace(data=self.cib_data or self.data, files={})
+
+    @property
+    def local_node(self) -> str | None:
+        """The node that needs no ssh."""
+        return None if self.login.from_node else self.node
 
     @property
     def is_own_view(self) -> bool:
@@ -107,10 +122,16 @@ def _cibs_of_peers(own: LiveState) -> list[tuple[Login, bytes]]:
         return [(login, cib) for login, cib in zip(logins, pool.map(cib_of, logins), strict=True) if cib]
 
 
+def new_folder(parent: Path) -> Path:
+    """Make a directory for one more answer; those of earlier answers are still being read."""
+    folder = parent / f"query-{len(list(parent.iterdir()))}"
+    folder.mkdir()
+    return folder
+
+
 @contextmanager
 def _read(folder: Path, login: Login, cib: bytes) -> Iterator[LiveState]:
-    path = folder / f"query-{len(list(folder.iterdir()))}" / "cib.xml"  # earlier answers are still open
-    path.parent.mkdir()
+    path = new_folder(folder) / "cib.xml"
     path.write_bytes(cib)
     time_us = round(time.time() * SECOND)
     with read_cluster_data([str(path.parent)], None, lambda _: None) as (data, problems):  # cited as cib.xml

@@ -17,12 +17,11 @@ from ha_report.commands.collect_job import repeated_options
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.live_cluster import BUNDLE_FOLDER
 from ha_report.commands.status_collection import ALL_ITEMS, MASKING_WARNINGS
-from ha_report.commands.status_databases import kept_answers
 from ha_report.commands.status_queries import LiveState
 from ha_report.common.times import SECOND, instant
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files import bundle_format
-from ha_report.files.bundle_format import DATABASES_FILE, Manifest, NodeRecord, NotExamined
+from ha_report.files.bundle_format import Manifest, NodeRecord, NotExamined
 from ha_report.files.destination import refuse_links, write_private
 
 _CIB = "cib.xml"
@@ -38,12 +37,12 @@ def check_destination(archive: Path) -> None:
 
 
 def save(folder: Path, live: LiveState | None, archive: Path) -> list[str]:
-    """Archive the bundle that was collected into `folder`, or else the CIB and the databases' answers; return what went wrong."""
+    """Archive the bundle that was collected into `folder`, or else the CIB and the look at the nodes; return what went wrong."""
     bundle = folder / BUNDLE_FOLDER
     try:
         if live and not bundle_format.is_bundle(bundle):
             bundle = folder / "cib-only"
-            _write_bundle_of_cib(live, kept_answers(folder), bundle)
+            _write_bundle_of_cib(live, bundle)
         else:
             print_problems((folder / MASKING_WARNINGS).read_text("utf-8").splitlines())
         write_private(bundle / bundle_format.DESCRIPTION, description(bundle_format.load(bundle)))
@@ -53,10 +52,10 @@ def save(folder: Path, live: LiveState | None, archive: Path) -> list[str]:
     return []
 
 
-def _write_bundle_of_cib(live: LiveState, answers: dict[str, bytes], bundle: Path) -> None:
+def _write_bundle_of_cib(live: LiveState, bundle: Path) -> None:
     files = {live.node: {_CIB: live.cib}}
-    for node, content in answers.items():
-        files.setdefault(node, {})[DATABASES_FILE] = content
+    for node, contents in live.files.items():
+        files.setdefault(node, {}).update(contents)
     time = instant(live.time_us).astimezone()
     Manifest(
         version=__version__,
@@ -76,8 +75,7 @@ def _write_bundle_of_cib(live: LiveState, answers: dict[str, bytes], bundle: Pat
 def _write_masked(live: LiveState, files: dict[str, dict[str, bytes]], bundle: Path) -> list[NodeRecord]:
     """Pass the files of each node through the collector, so that they are masked and checked like any other."""
     redactor = Redactor()
-    here = None if live.login.from_node else live.node
-    run = CollectionRun(CollectionScope(0, 0, 0), live.login.access, redactor, lambda _: None, here=here)
+    run = CollectionRun(CollectionScope(0, 0, 0), live.login.access, redactor, lambda _: None, here=live.local_node)
     with closing(BlockStore(bundle)) as store:
         receivers = {node: run.new_receiver(ssh.check_name(node), bundle / node, store) for node in files}
         for node, receiver in receivers.items():

@@ -29,7 +29,7 @@ class Scope(NamedTuple):
     lost: frozenset[str] = frozenset()  # nodes that get only a short time to answer
     unconcerned: frozenset[str] = frozenset()  # resources whose agents, units and files are not examined
     ask_databases: bool = False
-    database_answers: Mapping[str, bytes] | None = None  # by node, if they have been asked already
+    earlier_files: Mapping[str, Mapping[str, bytes]] | None = None  # by node and name; they are not asked for again
 
 
 def has_absent_node(data: ClusterData) -> bool:

@@ -9,9 +9,9 @@ import pytest
 
 from collectors.collect import CollectionRun
 from collectors.node.program import CollectionScope
-from collectors.node.receive import NO_RESULT, escape_controls
+from collectors.node.receive import NO_RESULT
 from collectors.node.ssh import Access
-from collectors.node.stream import StreamMember
+from collectors.node.stream import StreamMember, escape_controls
 from collectors.redaction.hold_until_masked import BlockStore
 from collectors.redaction.mask_file import Redactor
 from tests.collectors.collecting import files_below

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from collectors import database_look
+from collectors import look
 from collectors.collect import CollectionRun
 from ha_report.files.bundle_format import COMPLETE
 from tests.commands import fake_node as fake_node_module
@@ -22,7 +22,7 @@ def status(tmp_path, monkeypatch):
 
 def answer_with(monkeypatch, lines):
     text = "# ha-report: databases\n" + f"==> web redis\n{lines}\n" * 2
-    monkeypatch.setattr(database_look, "database_samples", lambda *_: {"red": text.encode()})
+    monkeypatch.setattr(look, "outputs_by_node", lambda *_: {"red": {"databases.txt": text.encode()}})
 
 
 def test_missing_ssh_changes_no_exit_status(status):

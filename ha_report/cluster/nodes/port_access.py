@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.model.core import EMPTY_FILE
 from ha_report.cluster.model.firewall import FirewallRule, PacketFilter
 from ha_report.cluster.model.probe_state import ProbeState
 from ha_report.cluster.nodes.firewall import (
@@ -139,6 +140,9 @@ def _ask(data: ClusterData, node: str, packet: Packet) -> FirewallAnswer:
 
 def _has_no_rules(data: ClusterData, node: str) -> bool:
     """Say whether the latest collection listed the node's rules, and there were none."""
+    if not data.manifests:  # the look of `status` has none, and keeps only the outputs of commands that succeeded
+        skipped = {entry.path: entry.skipped for entry in data.inputs}
+        return skipped.get(f"{node}/firewall.txt") == EMPTY_FILE and f"{node}/listeners.txt" in skipped
     latest = max(data.manifests.values(), key=lambda manifest: manifest.created, default=None)
     items = (item for record in (latest.nodes if latest else ()) if record.name == node for item in record.items)
     return any(item.name == "firewall.txt" and item.status == EMPTY for item in items)

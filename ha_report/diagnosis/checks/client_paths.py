@@ -12,6 +12,7 @@ from ha_report.diagnosis.checks.cluster import services
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdicts, Violation, Words, check, failing_if
 from ha_report.diagnosis.findings.held_twice import held_twice_findings
 from ha_report.diagnosis.findings.path_faults import path_findings
+from ha_report.diagnosis.findings.tried_addresses import taken_findings, unanswered_findings
 from ha_report.diagnosis.probes.spares.client_path import spare_path_faults
 from ha_report.history.client_path.model import Path, Question, Verdict
 from ha_report.history.client_path.paths import path_on_spare, present_paths
@@ -25,6 +26,8 @@ def _check_client_path(data: ClusterData) -> Verdicts:
     for finding in (
         *path_findings(data, *(each for each in Question if each is not Question.ALONE)),
         *held_twice_findings(data),
+        *taken_findings(data),
+        *unanswered_findings(data),
     ):
         yield Violation(
             "cut" if finding.claim.outages else "doubtful",

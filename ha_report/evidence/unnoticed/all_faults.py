@@ -17,6 +17,7 @@ from ha_report.evidence.unnoticed.model import PAUSES, Ailment, UnnoticedFault
 from ha_report.evidence.unnoticed.refused_clients import refusal_runs
 from ha_report.history.client_path.model import Question
 from ha_report.history.client_path.paths import faults_of
+from ha_report.history.client_path.tried import taken_addresses
 from ha_report.history.nodes.database_samples import database_looks
 from ha_report.history.service_state_model import AilingInstance
 
@@ -68,5 +69,5 @@ def ailing_instances(data: ClusterData) -> tuple[AilingInstance, ...]:
         for (resource, node), fault in unnoticed_faults(data).items()
         if fault.ailment not in PAUSES
     )
-    held_twice = (path for path, _ in faults_of(data, Question.ALONE) if not path.is_cut)
+    held_twice = (path for path, _ in (*faults_of(data, Question.ALONE), *taken_addresses(data)) if not path.is_cut)
     return *ailing, *(AilingInstance(path.resource, path.node, stops_clients=False) for path in held_twice)

@@ -23,6 +23,7 @@ from ha_report.history.client_path.sockets import check_listener, listening_for
 from ha_report.history.client_path.ties import Tie, tie_of
 from ha_report.history.client_path.together import check_kept_together, check_together
 from ha_report.history.last_state import cluster_nodes
+from ha_report.history.nodes.address_look import unconfirmed_addresses
 from ha_report.history.pending_operations import OPERATIONS_BY_ROLE
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import is_later
@@ -57,7 +58,7 @@ def _is_plain_address(resource: ConfiguredResource) -> bool:
 
 def _present_path(data: ClusterData, resource: ConfiguredResource, address: str, node: str) -> Path:
     network, tie = network_now(data, node), tie_of(data, resource.id)
-    if network is None or _is_changing(data, tie, resource.id, network):
+    if network is None or resource.id in unconfirmed_addresses(data) or _is_changing(data, tie, resource.id, network):
         last = network_at(data, node, None)
         interface = interface_for(last, resource, address) if last else None
         return Path(resource.id, address, node, interface, (), (), ())

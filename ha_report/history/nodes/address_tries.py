@@ -61,6 +61,11 @@ def connections_to(data: ClusterData, address: str) -> list[Connection]:
     ]
 
 
+def has_bad_try(data: ClusterData) -> bool:
+    """Say whether another machine answered a probe, or a connection failed."""
+    return any(each.result in ("answered", "failed") for own in _tries_by_address(data).values() for each in own)
+
+
 def tries_of(data: ClusterData, address: str) -> list[Try]:
     """Return all lines on an address, including those on what could not be tried."""
     return _tries_by_address(data).get(str(ip_of(address)), [])

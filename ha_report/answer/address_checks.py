@@ -1,0 +1,61 @@
+"""Builds the lines of an all-clear that say what was checked of the addresses, and what could not be."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.translation import Phrase
+from ha_report.history.client_path.model import Path, Question, Verdict
+from ha_report.history.client_path.paths import present_paths
+from ha_report.history.nodes.address_look import unconfirmed_addresses, unreached_nodes
+from ha_report.history.nodes.address_tries import connections_to, other_holders
+from reports.summary.answer_data import StateLine
+from reports.text.formatting import list_text
+
+_LISTENERS_FILE = "/listeners.txt"
+_PASSED = {
+    Question.HELD: Phrase("on the right node"),
+    Question.ALONE: Phrase("on no other node"),
+    Question.CARRIER: Phrase("link up"),
+    Question.ROUTE: Phrase("default route"),
+    Question.LISTENER: Phrase("server listening"),
+    Question.FIREWALL: Phrase("not blocked by the node's firewall"),
+}
+
+
+def address_lines(data: ClusterData) -> Iterator[StateLine]:
+    """Yield the checks that the addresses have passed, if the nodes' sockets were read for that; then the gaps."""
+    has_sockets = any(entry.path.endswith(_LISTENERS_FILE) for entry in data.inputs)
+    if has_sockets and (passed := list(_passed_checks(data, present_paths(data)))):
+        count = len(present_paths(data))
+        label = Phrase.counted("Checked for {count} address", "Checked for {count} addresses", count)
+        yield StateLine("plain", label, Phrase.joined(passed, ", "))
+    if nodes := unreached_nodes(data):
+        text = Phrase("the addresses on {nodes} (that needs ssh)", nodes=list_text(nodes))
+        yield StateLine("plain", Phrase("Not looked at"), text)
+    if names := sorted(unconfirmed_addresses(data)):
+        text = Phrase("{names} (ask again when the cluster has settled)", names=list_text(names))
+        yield StateLine("plain", Phrase("Not checked"), text)
+
+
+def _passed_checks(data: ClusterData, paths: Sequence[Path]) -> Iterator[str]:
+    """Yield each check that an address has passed, with a count unless all have."""
+    counts = {words: sum(_has_passed(data, path, question) for path in paths) for question, words in _PASSED.items()}
+    if probed := sum(other_holders(data, path.address) == [] for path in paths):
+        counts[Phrase("no other machine answers ARP")] = probed
+    if connected := sum(_accepts_peer(data, path) for path in paths):
+        counts[Phrase("another node can connect")] = connected
+    for words, count in counts.items():
+        if count == len(paths):
+            yield words
+        elif count:
+            yield Phrase("{check} (checked for {count})", check=words, count=count)
+
+
+def _has_passed(data: ClusterData, path: Path, question: Question) -> bool:
+    is_partly_seen = question is Question.ALONE and bool(unreached_nodes(data))
+    return path.check(question).verdict is Verdict.HOLDS and not is_partly_seen
+
+
+def _accepts_peer(data: ClusterData, path: Path) -> bool:
+    connections = connections_to(data, path.address)
+    return bool(connections) and all(each.error is None for each in connections)

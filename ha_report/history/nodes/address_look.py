@@ -1,0 +1,38 @@
+"""Reads the notes that `status` leaves on its look at the addresses.
+
+The file of a node has the line "unreached", or a line "unconfirmed RESOURCE" for each address whose fault a second
+sample in a settled cluster did not show again.
+"""
+
+from collections.abc import Iterable
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.files.bundle_format import ADDRESS_LOOK_FILE
+from ha_report.history.nodes.last_look import latest_lines
+
+_TITLE = "# ha-report: address-look\n"
+UNREACHED_NOTE = f"{_TITLE}unreached\n".encode()
+
+
+def unconfirmed_note(resources: Iterable[str]) -> bytes:
+    """Return the file that withdraws the faults of these addresses."""
+    return "".join([_TITLE, *(f"unconfirmed {resource}\n" for resource in sorted(resources))]).encode()
+
+
+@per_cluster
+def unconfirmed_addresses(data: ClusterData) -> frozenset[str]:
+    """Return the address resources whose facts prove nothing."""
+    return frozenset(words[1] for _, words in _notes(data) if len(words) > 1 and words[0] == "unconfirmed")
+
+
+def unreached_nodes(data: ClusterData) -> list[str]:
+    """Return the nodes that were to be looked at, and sent nothing."""
+    return [node for node, words in _notes(data) if words == ["unreached"]]
+
+
+@per_cluster
+def _notes(data: ClusterData) -> list[tuple[str, list[str]]]:
+    if not any(entry.path.endswith(ADDRESS_LOOK_FILE) for entry in data.inputs):
+        return []
+    names = (node.name for node in data.nodes)
+    return [(node, line.text.split()) for node in names for line in latest_lines(data, node, ADDRESS_LOOK_FILE)]
