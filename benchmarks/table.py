@@ -24,9 +24,8 @@ from checkouts import GB, HERE, MB, PACKAGES, PACKED, PROGRAM, Table, print_row,
 from measure import ROOT
 
 DEMO = ROOT / "ha_report/demo/nic"
-SHARED = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared").resolve()
-NIGHT = SHARED / "field/night/15-whole-period/in"
-BUSY = SHARED / "field/busy/05-four-at-once-and-whole-period/in"
+NIGHT = ROOT / "tests/data/field/night/15-whole-period/in"
+BUSY = ROOT / "tests/data/field/busy/05-four-at-once-and-whole-period/in"
 FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal", "lzma_mt", "stringzilla")
 ANCHORS = "from parsers.logs.message_matching import pattern_table; print(b'\\n'.join(pattern_table()[0]).decode())"
 NO_SLOWER = "1.05"  # the goal, as a ratio to the earlier commit
@@ -61,19 +60,13 @@ def small(table: Table) -> None:
 
 
 def night(table: Table) -> None:
-    """A lab's bundle with twelve incidents, which is not in the repository."""
-    if NIGHT.exists():
-        table.row("a night with twelve incidents, `show`", NO_SLOWER, table.measure(table.shown(NIGHT), 5))
-    else:
-        print(f"The row `night` is skipped: {NIGHT} is missing (see HA_REPORT_TEST_DATA).", file=sys.stderr)
+    """A lab's bundle with twelve incidents."""
+    table.row("a night with twelve incidents, `show`", NO_SLOWER, table.measure(table.shown(NIGHT), 5))
 
 
 def busy(table: Table) -> None:
-    """A busy cluster's bundle with 23 failures, which is not in the repository."""
-    if BUSY.exists():
-        table.row("a busy cluster with 23 failures, `show`", NO_SLOWER, table.measure(table.shown(BUSY), 3))
-    else:
-        print(f"The row `busy` is skipped: {BUSY} is missing (see HA_REPORT_TEST_DATA).", file=sys.stderr)
+    """A busy cluster's bundle with 23 failures."""
+    table.row("a busy cluster with 23 failures, `show`", NO_SLOWER, table.measure(table.shown(BUSY), 3))
 
 
 def cluster(table: Table) -> None:

@@ -15,6 +15,10 @@ from benchmarks.field.cases import OUTSIDE, Program, all_cases
 from benchmarks.field.verdict import RIGHT, Verdict
 
 RESULTS = ("right", "missed", "wrong")
+WITHOUT_OUTSIDE_DATA = f"""\
+Only the project's own cases are scored, as {OUTSIDE} is missing (see HA_REPORT_TEST_DATA).
+That leaves out all incidents of other people's clusters, the saved forms of files, and most bundles of the labs' series.
+The totals cannot be compared with those of the manual."""
 
 
 def _scorers(program: Program) -> Iterator[tuple[str, Callable[[], Verdict]]]:
@@ -43,7 +47,7 @@ def main(parts: tuple[str, ...], command: str) -> None:
     Prints the cases that are not right, and the totals of each folder.
     """
     if not OUTSIDE.is_dir():
-        print(f"Only the project's own cases are scored (not found: {OUTSIDE}).", file=sys.stderr)
+        print(WITHOUT_OUTSIDE_DATA, file=sys.stderr)
     totals: dict[str, Counter[str]] = defaultdict(Counter)
     for name, score in _scorers(Program(shlex.split(command))):
         if parts and not any(part in name for part in parts):

@@ -16,7 +16,6 @@ SERIES = [
     name for name in FIELD if name.split("/")[1] in ("busy", "night", "second-night", "recorded", "live", "whole")
 ]
 WHOLE_PERIODS = [name for name in FIELD if "whole-period" in name]
-OWN_NIGHT = BUSY_NIGHT[-1]  # so that the tests of whole periods also run without the outside data
 
 
 def screen(data, findings, question):
@@ -37,12 +36,12 @@ def test_the_screen_is_the_same(case):
     assert_same_screen(case.data, Question(), case.findings)
 
 
-@sampled_cases([*WHOLE_PERIODS, OWN_NIGHT])
+@sampled_cases(WHOLE_PERIODS)
 def test_so_is_that_of_status(case):
     assert_same_screen(case.data, Question(asked_us=case.data.window_us[1]), case.findings)
 
 
-@each_case([*WHOLE_PERIODS, OWN_NIGHT], in_sweeps=lambda name: not name.startswith("field/night/"))
+@each_case(WHOLE_PERIODS, in_sweeps=lambda name: not name.startswith("field/night/"))
 def test_so_is_that_of_a_chosen_incident(case):
     for incident in incidents_of(case.data)[1::4]:
         assert_same_screen(case.data, Question(incident), findings_of(case.data, incident))

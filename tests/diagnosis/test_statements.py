@@ -3,6 +3,7 @@
 import pytest
 from click.testing import CliRunner
 
+from benchmarks.field.cases import INCLUDED
 from ha_report.cluster.config.durations import parse_duration_ms
 from ha_report.commands.main import main
 from tests.support.excerpts import (
@@ -240,8 +241,8 @@ def test_an_expected_output_stands_before_its_own_command(show):
     assert "print a path: on red, reads only: $ command -v fuser" in show({"messages": log}, "--all")
 
 
-def test_words_of_the_cib_are_not_quoted_from_the_status(field):
-    case = field / "faults" / "quotation-not-in-cited-line" / "in"
+def test_words_of_the_cib_are_not_quoted_from_the_status():
+    case = INCLUDED / "faults/quotation-not-in-cited-line/in"
     text = " ".join(CliRunner().invoke(main, ["show", str(case)]).output.split())
     assert "AUTOMATED_REGISTER" in text
     assert 'operation="start"' not in text

@@ -1,4 +1,7 @@
-"""Runs every script in field/faults of the outside data.  Each exits with 1 while its fault exists, and 2 if it cannot tell."""
+"""Runs the listed scripts of the outside data, which read strangers' files.
+
+Each exits with 1 while its fault exists, and 2 if it cannot tell.
+"""
 
 import os
 import subprocess
@@ -7,22 +10,16 @@ from pathlib import Path
 
 import pytest
 
-from tests.plan.layouts.servers import environment_with
 from tests.support.exceptions import excepted_cases, hold_to_list
-from tests.support.outside import in_current_words
-from tests.support.paths import SHARED
+from tests.support.outside import in_current_words, outside_files
 
-SCRIPTS = {script.parent.name: script for script in sorted(SHARED.glob("field/faults/*/run.sh"))}
-SERVERS = {"mariadb-copy-uses-old-logs": "mariadb"}  # that a script needs, and this machine need not have
+SCRIPTS = {script.parent.name: script for script in outside_files("field/faults", "run.sh")}
 pytestmark = [pytest.mark.field, pytest.mark.sweeps]
 
 
-@pytest.mark.commands
 @pytest.mark.parametrize("name", SCRIPTS)
 def test_the_fault_is_gone(name, tmp_path):
     environment = os.environ | {"HA": str(Path(sys.executable).with_name("ha-report"))}
-    if name in SERVERS:
-        environment |= environment_with(SERVERS[name])
     done = subprocess.run(
         ["sh", "-c", in_current_words(SCRIPTS[name].read_text(errors="surrogateescape")), SCRIPTS[name]],
         cwd=tmp_path,

@@ -8,9 +8,9 @@ import sys
 
 import pytest
 
-from tests.support.all_cases import FIELD, LAB, OWN, turns_of_cases
+from tests.support.all_cases import FIELD, LAB, OWN, size_of, turns_of_cases
 from tests.support.paths import ROOT
-from tests.support.sample import ONE_IN, Turn, kind_of, turns_of
+from tests.support.sample import LARGE, ONE_IN, Turn, kind_of, turns_of
 
 NAMES = [*OWN, *FIELD, *LAB]
 TESTS = """
@@ -29,7 +29,12 @@ def samples_of(turns, first=0):
 def test_each_sample_is_small_and_has_every_kind():
     for sample in samples_of(turns_of_cases(NAMES)):
         assert len(NAMES) / 20 < len(sample) < len(NAMES) / 5
-        assert set(map(kind_of, sample)) == set(map(kind_of, NAMES))
+        assert set(map(kind_of, sample)) >= {kind_of(name) for name in NAMES if size_of(name) <= LARGE}
+
+
+def test_a_large_case_that_is_alone_of_its_kind_is_left_to_every_other_sample():
+    samples = samples_of(turns_of({"field/night/whole": LARGE + 1}))
+    assert [len(sample) for sample in samples] == [0, 1] * 5
 
 
 @pytest.mark.parametrize("first", [0, 4711])

@@ -31,17 +31,18 @@ FIELD |= {path.parent.relative_to(SHARED).as_posix(): path for path in outside_f
 LAB = {case.relative_to(SHARED).as_posix(): case for case in outside_cases("lab")}
 # Bundles from the labs that have a truth, but no label to score.
 STAGED = {"/".join(folder.parts[-3:-1]): folder for folder in sorted(DATA.parent.glob("*/*/in"))}
+QUICK_FOLDERS = ("audit", "live", "small")
 HEALTHY = "rules/quiet/healthy"
 OWN = [*small_cases.NAMES, HEALTHY]
 FOLDERS = FIELD | LAB | {HEALTHY: DATA / "quiet/healthy"}
 
 
 def case_parameter(name, *values, marks=()):
-    """Return the name of a case as a test's parameter.  Only a complete run has the outside cases and the services."""
+    """Return the name of a case as a test's parameter.  Of the field, `make test` has only the quick folders."""
     marks = [pytest.mark.cases, *marks]
     if name in LISTED:
         marks += [pytest.mark.long, getattr(pytest.mark, name.partition("/")[0])]
-    elif name.startswith("field/services/"):
+    elif name.startswith("field/") and name.split("/")[1] not in QUICK_FOLDERS:
         marks += [pytest.mark.long]
     return pytest.param(name, *values, id=name, marks=marks)
 

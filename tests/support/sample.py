@@ -7,6 +7,7 @@ from typing import NamedTuple
 import pytest
 
 ONE_IN = 10
+LARGE = 400_000  # bytes
 
 
 class Turn(NamedTuple):
@@ -44,7 +45,7 @@ def turns_of(sizes):
     """Return the turn of each case, given its size.
 
     The cases of a kind are dealt out from the smallest up, so the first sample is the quickest.  Each sample has a tenth
-    of each kind, and at least one case.
+    of each kind, and at least one case.  Only a large case that is the one of its kind takes every other sample.
     """
     kinds = defaultdict(list)
     for name in sorted(sizes, key=lambda name: (sizes[name], name)):
@@ -53,6 +54,8 @@ def turns_of(sizes):
     for names in kinds.values():
         period = min(len(names), ONE_IN)
         turns |= {name: Turn(place % period, period) for place, name in enumerate(names)}
+        if len(names) == 1 and sizes[names[0]] > LARGE:
+            turns[names[0]] = Turn(1, 2)
     return turns
 
 

@@ -1,0 +1,103 @@
+"""Sentences that a report once got wrong, or left out."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from tests.commands.sharing import written
+from tests.faults.inputs import output_of, result_of
+
+pytestmark = pytest.mark.bulk
+
+
+def whole_bundle(*row):
+    return pytest.param(*row, marks=pytest.mark.sweeps, id=row[0])
+
+
+def small(*row):
+    return pytest.param(*row, id=row[0])
+
+
+@pytest.mark.parametrize(
+    ("name", "command", "true", "false"),
+    [
+        small("audit-cut-cib-all-clear", "audit cut.xml", "cut", "(?m)^Nothing was found that stands"),
+        small("audit-files-of-one-node", "audit in", "(?i)failover", "(?m)^Will fail: If"),
+        small("cut-crm-mon-nothing-is-down", "show -b crm_mon.txt", "state not known", "(?m)^Nothing is down"),
+        small("firewall-allow-list-blamed", "show in", "node02", "A firewall rule on|Remove that rule"),
+        small("from-in-other-zone-than-shown", "list in --from 2026-12-30T08:55", r"\+09|UTC", "no incident in these"),
+        small("manual-confirmation", "show messages", "(?i)confirm|by hand", " a fenced it"),
+        small("pacemaker-env-quoted-as-log", "show -b in", "(?m)^Down now: shop", "(log says|said): .?#"),
+        small("path-cut-at-space", "show -a nginx", "nginx", "[ \"']/nginx.conf"),
+        small("path-cut-at-space", "show -a unit", "read-only", "ReadWritePaths=/var/lib[^/]|/var/lib (is )?read-only"),
+        small("timeout-raised-since", "show cib.xml", "timed out", "after 600 s|timeout=1200s"),
+        whole_bundle(
+            "busy/01-vip-no-subnet",
+            "show in",
+            "vip_portal_ext",
+            "ln_portal_conf ngx_portal vip_portal_ext|vip_portal_ext[^.]{0,40}(after ngx_portal|(at|to) the end of)",
+        ),
+        whole_bundle("desk/hana-sfail-no-takeover", "list in", "out of sync", r"12:20:56 +\d\d s .*was out of sync"),
+        whole_bundle("standbys/06-pg-setting-raised-on-primary-only", "show in", "max_locks", "(?m)^ +09:5[67]:"),
+    ],
+)
+def test_the_screen_says_what_is_true_and_not_what_is_false(given, name, command, true, false):
+    given(name)
+    screen = result_of(*command.split()).output
+    assert re.search(true, screen), screen
+    assert not re.search(false, screen), screen
+
+
+def test_files_with_the_line_ends_of_windows_give_the_same_cause(given):
+    given("crlf-paths-ignored")
+    screen = output_of("show", "--brief", "in")
+    for path in Path("in").glob("*/*"):
+        path.write_bytes(path.read_bytes().replace(b"\n", b"\r\n"))
+    assert "instead of shop:root" in screen
+    assert "instead of shop:root" in output_of("show", "--brief", "in")
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "pacemaker-controld[1510]: error: Local feature set (3.19.5) is incompatible with DC's (3.20.1)",
+        "pacemaker-fenced[1506]: error: Ignoring watchdog fence device without fencing-watchdog-timeout set",
+        "pacemaker-fenced[1506]: error: pcmk_host_map: Malformed mapping 'node01'",
+        "pacemaker-schedulerd[1509]: error: Ignoring <primitive> resource 'web' because configuration is invalid",
+        "sbd[800]: /dev/sdb:    error: servant_md: Node entry on /dev/sdb changed since start-up!",
+    ],
+)
+def test_an_error_of_a_daemon_that_names_its_cause_is_explained_and_not_only_quoted(line):
+    screen = output_of("show", written("one.log", f"Nov 23 02:01:30 node01 {line}\n"))
+    assert "unconfirmed" not in screen
+    assert re.search(r"(?m)^ *1\. ", screen)
+
+
+def test_a_site_s_symptom_may_use_the_commands_of_an_early_release(given):
+    given("knowledge-commands-removed")
+    assert "does not start without a valid licence" in output_of(
+        "show", "--brief", "--knowledge", "knowledge", "messages"
+    )
+
+
+def test_a_site_s_file_with_another_ending_is_not_skipped_silently(given):
+    given("knowledge-file-silently-skipped")
+    result = result_of("show", "--brief", "--knowledge", "knowledge", "messages")
+    assert "orders.TOML" in result.stderr or "valid licence" in result.stdout
+
+
+@pytest.mark.sweeps
+def test_the_headline_of_a_past_incident_has_its_known_cause(given):
+    given("night/15-whole-period")
+    _state, headline, *_ = output_of("show", "--incident", "22:38", "in").split("\n\n")
+    assert re.match("nginx.*(certificate|key)", headline)
+
+
+@pytest.mark.sweeps
+def test_the_bounds_of_a_beginning_include_the_time_at_which_clients_first_failed(given):
+    given("replicated/galera-no-bootstrap")
+    result_of("analyze", "in", "-o", "report")
+    draft = Path("report/postmortem.md").read_text()
+    assert "galera failed" in draft
+    assert not re.search(r"began at some time between 08:25:(0[4-9]|[1-5]\d)", draft)
