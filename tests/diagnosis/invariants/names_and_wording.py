@@ -1,12 +1,17 @@
 """Other names of nodes and resources, and another wording of our own sentences, change no conclusion and no plan."""
 
 import bz2
-import codecs
 import gzip
+import random
 import re
+import sys
 from dataclasses import replace
+from functools import cache
+from pathlib import Path
+from string import ascii_letters, ascii_lowercase
 from unittest import mock
 
+from ha_report.audit.audit import audit_of
 from ha_report.common import translation
 from ha_report.history.periods import history_of
 from ha_report.views.build_summary import build_summary
@@ -25,6 +30,7 @@ NODES = "again always because both every here most never same since still than".
 ROLES = "primary source standby target their under until where while whole without".split()
 # Other names, such as apache or db, are also those of programs and paths.
 MADE_UP = re.compile(r"[a-z]+_\w+|node0\d")
+HELPERS = str(Path(translation.__file__).parent)
 BUNDLE_FOLDER = re.compile(r"\bbundle(?:\.tar\.xz|/bundle)/")  # a copy is unpacked before its names are replaced
 
 
@@ -66,22 +72,60 @@ def rename_in(folder, names):
         path.rename(path.with_name(renamed(path.name, names)))
 
 
+@cache
+def cipher_of(place):
+    letters = "".join(random.Random(place).sample(ascii_lowercase, len(ascii_lowercase)))  # noqa: S311 - no secret
+    return str.maketrans(ascii_letters, letters + letters.upper())
+
+
+def place_of_caller():
+    """Return the line of the product that asks for a sentence."""
+    frame = sys._getframe(2)  # noqa: SLF001 - inspect.stack() would read the sources
+    while frame.f_code.co_filename.startswith(HELPERS):
+        frame = frame.f_back
+    return f"{frame.f_globals['__name__']}:{frame.f_lineno}"
+
+
 def reworded(filled):
-    """Return `filled` for a language that has none of our words."""
+    """Return `filled` for a product in which each sentence was reworded on its own.
+
+    Equal sentences from two modules are no longer equal.  A sentence that is filled in again keeps its wording.
+    """
+    wordings = {}
 
     def reword(template, *more):
-        parts = re.split(r"(\{\w+[|}])", template)
-        parts[::2] = [codecs.encode(part, "rot13") for part in parts[::2]]
-        return filled("".join(parts), *more)
+        if id(template) not in wordings:
+            parts, cipher = re.split(r"(\{\w+[|}])", template), cipher_of(place_of_caller())
+            parts[::2] = [part.translate(cipher) for part in parts[::2]]
+            wordings[id(template)] = "".join(parts), template  # which keeps its id from being used again
+        return filled(wordings[id(template)][0], *more)
 
     return reword
 
 
+def without_texts(entry):
+    if isinstance(entry, dict):
+        return {key: without_texts(value) for key, value in entry.items() if key not in ("text", "subject")}
+    return [*map(without_texts, entry)] if isinstance(entry, list) else entry
+
+
+def decisions(diagnosed):
+    """Return the conclusions, the steps of the plan and the problems of the audit, all without their sentences."""
+    plan = build_summary(diagnosed.data, diagnosed.findings, version="0").answer.plan
+    problems = audit_of(diagnosed.data).problems if diagnosed.data.cibs else ()
+    return [
+        *conclusions(diagnosed),
+        *without_texts(plan_entries(plan)),
+        [step.restores for step in plan],
+        *((each.rule, each.level, each.resources, each.nodes, len(each.fix)) for each in problems),
+    ]
+
+
 def changed_by_wording(case):
-    before = conclusions(case)
+    before = decisions(case)
     with mock.patch.object(translation, "filled", reworded(translation.filled)):
         uncached = replace(case.data)
-        return differences(before, conclusions(Diagnosed(case.folder, uncached)))
+        return differences(before, decisions(Diagnosed(case.folder, uncached)))
 
 
 def changed_by_names(case):

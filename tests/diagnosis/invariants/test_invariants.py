@@ -7,8 +7,12 @@ from typing import NamedTuple
 
 import pytest
 
+from ha_report.common import translation
+from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.history.periods import history_of
+from reports.exports.plan_json import plan_entries
+from tests.diagnosis.invariants import names_and_wording
 from tests.diagnosis.invariants.cut_files import reversed_by_cuts
 from tests.diagnosis.invariants.healing import recovery_of
 from tests.diagnosis.invariants.names_and_wording import (
@@ -18,6 +22,7 @@ from tests.diagnosis.invariants.names_and_wording import (
     changed_by_wording,
     new_names,
     plan_rows,
+    reworded,
 )
 from tests.diagnosis.invariants.padding import PADDINGS
 from tests.diagnosis.invariants.present_tense import disagreeing_outputs, lasting_after_recovery
@@ -124,3 +129,22 @@ def test_an_invented_quotation_in_a_title_is_noticed(case):
     forged = SimpleNamespace(data=case.data, findings=[case.findings[0]._replace(title=title)])
     [violation] = misquotations(forged)
     assert "the moon has set" in violation
+
+
+def test_rewording_parts_equal_sentences_of_two_modules_but_not_those_of_one_place(monkeypatch):
+    def sentence():
+        return Phrase("{first} and {second}", first="red", second="blue")
+
+    assert sentence() == listed(["red", "blue"])
+    monkeypatch.setattr(translation, "filled", reworded(translation.filled))
+    assert sentence() != listed(["red", "blue"])
+    assert sentence() == sentence() != "red and blue"
+
+
+@each_case(["rules/ipaddr2-no-route/positive"])
+def test_a_plan_that_picks_a_step_by_its_words_is_noticed(case, monkeypatch):
+    def without_clean_up(plan):
+        return plan_entries([step for step in plan if "Clear the failures" not in step.sentence])
+
+    monkeypatch.setattr(names_and_wording, "plan_entries", without_clean_up)
+    assert any("--cleanup" in line for line in changed_by_wording(case))
