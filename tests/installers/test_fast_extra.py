@@ -21,7 +21,9 @@ USUAL = {
     "python_version": "3.12",
     "sys_platform": "linux",
     "platform_machine": "x86_64",
+    "platform_version": "#1 SMP PREEMPT_DYNAMIC",
 }
+ALPINE = {"platform_version": "#1-Alpine SMP PREEMPT_DYNAMIC"}
 PYTHONS = [f"3.{minor}" for minor in range(10, 16)]
 PLATFORMS = {  # how the name of a wheel for each ends
     **{("linux", name): f"manylinux*_{name}" for name in ("x86_64", "aarch64", "ppc64le", "s390x", "i686", "armv7l")},
@@ -55,6 +57,10 @@ def test_a_python_or_platform_without_wheels_gets_none(environment):
     assert asked_for(**environment) == []
 
 
+def test_alpine_gets_all_but_the_package_without_wheels_for_musl():
+    assert set(asked_for()) - set(asked_for(**ALPINE)) == {"ahocorasick_rs"}
+
+
 @pytest.mark.installers
 @pytest.mark.long
 def test_the_newest_version_of_each_package_has_all_its_wheels(tmp_path):
@@ -71,5 +77,10 @@ def test_the_newest_version_of_each_package_has_all_its_wheels(tmp_path):
         f"*/{name.replace('-', '_')}-*-cp{python.replace('.', '')}-*{ending}*.whl"
         for python, ((system, machine), ending) in product(PYTHONS, PLATFORMS.items())
         for name in asked_for(python_version=python, sys_platform=system, platform_machine=machine)
+    ]
+    needed += [
+        f"*/{name.replace('-', '_')}-*-cp{python.replace('.', '')}-*musllinux*_{machine}*.whl"
+        for python, machine in product(PYTHONS, ("x86_64", "aarch64"))
+        for name in asked_for(python_version=python, platform_machine=machine, **ALPINE)
     ]
     assert [pattern for pattern in needed if not fnmatch.filter(wheels, pattern)] == []
