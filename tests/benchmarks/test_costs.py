@@ -50,11 +50,3 @@ def test_the_table_has_a_row_for_the_chosen_part() -> None:
     command = [sys.executable, ROOT / "benchmarks/table.py", "--quick", "--only=syslog", "--scale=0.001", "--seconds=0"]
     done = subprocess.run(command, capture_output=True, text=True, check=True)
     assert done.stdout.splitlines()[-1].startswith("| 1 MB of syslog |")
-
-
-def test_a_row_whose_outside_data_is_missing_is_skipped_with_a_note(tmp_path: Path) -> None:
-    command = [sys.executable, ROOT / "benchmarks/table.py", "--only=night"]
-    environment = os.environ | {"HA_REPORT_TEST_DATA": str(tmp_path)}
-    done = subprocess.run(command, capture_output=True, text=True, check=True, env=environment)
-    assert done.stdout.splitlines()[-1].startswith("|---|")
-    assert "The row `night` is skipped" in done.stderr

@@ -62,6 +62,12 @@ def test_silence_is_never_right():
     assert texts.judge("run show\nnever down", lambda _words: Output("", "", 0)).result == "missed"
 
 
+def test_without_the_outside_data_the_command_says_what_it_leaves_out(monkeypatch, tmp_path):
+    monkeypatch.setattr("benchmarks.field.__main__.OUTSIDE", tmp_path / "absent")
+    result = CliRunner().invoke(main, ["small/cib-alone"], catch_exceptions=False)
+    assert "That leaves out all incidents of other people's clusters" in result.stderr
+
+
 def test_the_command_prints_the_totals_of_each_folder():
     printed = CliRunner().invoke(main, ["small/cib-alone", "audit/cloned-btrfs"], catch_exceptions=False).stdout
     rows = [" ".join(line.split()) for line in printed.splitlines()]

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support import exceptions
-from tests.support.all_cases import FOLDERS, OWN, STAGED
+from tests.support.all_cases import FOLDERS, LOOSE, OWN, STAGED
 from tests.support.exceptions import CHECKS, entries_in, excepted_cases, hold_to_list, hold_verdict_to_list
 from tests.support.outside import LISTED
 
@@ -90,4 +90,4 @@ def test_an_incomplete_entry_is_refused(old, new, message):
 
 def test_each_exception_names_a_case():
     checks = {*CHECKS} - {"hindsight", "together", "scheduler", "fault"}
-    assert excepted_cases(*checks) <= {*OWN, *FOLDERS, *STAGED, *LISTED}
+    assert excepted_cases(*checks) <= {*OWN, *FOLDERS, *STAGED, *LOOSE, *LISTED}

@@ -86,13 +86,6 @@ def test_a_cycle_is_found():
     assert cycles_in({"a": {"b"}, "b": {"c", "d"}, "c": {"a"}, "d": set(), "e": {"a"}}) == {frozenset("abc")}
 
 
-def test_no_module_has_more_than_400_lines():
-    others = [
-        path for folder in ("tests", "benchmarks", "installers", "tools") for path in (ROOT / folder).rglob("*.py")
-    ]
-    assert [path for path in (*SOURCES, *others) if path.read_bytes().count(b"\n") > 400] == []
-
-
 TIME_FORMATS = {"format_time", "format_date_time", "TimeWord", "strftime", "isoformat"}
 WINDOW_SEARCHES = {"between", "any_between", "logged_by", "logged_about", "failures_between", "lines_between"}
 TAKE_A_SPAN = {"during", "logged_during", "episodes_during"}

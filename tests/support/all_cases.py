@@ -31,6 +31,9 @@ FIELD |= {path.parent.relative_to(SHARED).as_posix(): path for path in outside_f
 LAB = {case.relative_to(SHARED).as_posix(): case for case in outside_cases("lab")}
 # Bundles from the labs that have a truth, but no label to score.
 STAGED = {"/".join(folder.parts[-3:-1]): folder for folder in sorted(DATA.parent.glob("*/*/in"))}
+# The other archives of the tests.  The first folder is their kind, as in machines/oom-kill+bundle.tar.xz.
+_ARCHIVES = {path.relative_to(DATA.parent).parts: path for path in sorted(DATA.parent.rglob("*.tar.xz"))}
+LOOSE = {f"{kind}/{'+'.join(rest)}": path for (kind, *rest), path in _ARCHIVES.items() if "in" not in rest}
 QUICK_FOLDERS = ("audit", "live", "small")
 HEALTHY = "rules/quiet/healthy"
 OWN = [*small_cases.NAMES, HEALTHY]
@@ -63,7 +66,7 @@ def size_of(name):
     """Return the bytes that a case takes as it is stored."""
     if name in small_cases.PASTES:
         return sum(map(len, small_cases.PASTES[name].files.values()))
-    folder = FOLDERS.get(name) or STAGED.get(name) or small_cases.FOLDERS[name]
+    folder = FOLDERS.get(name) or STAGED.get(name) or LOOSE.get(name) or small_cases.FOLDERS[name]
     return sum(path.stat().st_size for path in (folder, *folder.rglob("*")) if path.is_file())
 
 
@@ -129,7 +132,7 @@ class Case(Diagnosed):
 
     def copy(self):
         """Give the files in a new folder."""
-        stored = FOLDERS.get(self.name) or STAGED.get(self.name)
+        stored = FOLDERS.get(self.name) or STAGED.get(self.name) or LOOSE.get(self.name)
         return copied(stored) if stored else small_cases.folder_of(self.name)
 
     @contextmanager
