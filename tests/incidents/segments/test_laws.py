@@ -19,6 +19,7 @@ from tests.lab.truth.recording import Recording
 from tests.lab.truth.world import World
 from tests.support.all_cases import FOLDERS, OWN, STAGED, Diagnosed, sampled_cases, zone_of
 from tests.support.cluster_data import data_of, unpack_archives
+from tests.support.exceptions import hold_to_list
 
 STORED = {f"field/{name}": FOLDERS[f"field/{name}"] for name in cases_in(INCLUDED)} | STAGED
 BUNDLES = [name for name, folder in STORED.items() if any(folder.glob("*.tar.*"))]
@@ -63,7 +64,7 @@ def test_all_views_agree_on_the_whole_period_and_on_its_second_half(case):
     if period := case.data and covered_period(case.data, case.data.asked):
         second_half = build(case.data.sources, case.readings, Window(sum(period) // 2, None))
         flaws += (f"--from: {flaw}" for flaw in flaws_in(Diagnosed(case.folder, second_half)))
-    assert flaws == []
+    hold_to_list("views", case.name, flaws)
 
 
 @pytest.mark.long
