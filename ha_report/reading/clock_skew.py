@@ -75,6 +75,8 @@ def _message_of(event: Event) -> object:
 
 def _skews_from(reference: str, times: dict[str, _Times], events: Sequence[Event]) -> Iterator[ClockSkew]:
     for node in sorted(times.keys() - {reference}):
+        if _have_never_met(times[node], times[reference]):
+            continue
         samples = sorted(_samples(times[node], times[reference]))
         lasting = [later.behind_us for earlier, later in pairwise(samples) if _confirms_skew(earlier, later)]
         if not lasting:
@@ -87,6 +89,15 @@ def _skews_from(reference: str, times: dict[str, _Times], events: Sequence[Event
             and not _may_have_changed(events, reference, (first_us + behind_us, last_us + behind_us), -behind_us)
         )
         yield ClockSkew(node, reference, round(behind_us / SECOND) * SECOND, is_correctable)
+
+
+def _have_never_met(own: _Times, reference: _Times) -> bool:
+    """Nodes that start apart from the same CIB log the same changes to it, each in its own time."""
+    memberships = [
+        {message for message in times if isinstance(message, tuple) and message[0] == "membership"}
+        for times in (own, reference)
+    ]
+    return all(memberships) and memberships[0].isdisjoint(memberships[1])
 
 
 def _samples(own: _Times, reference: _Times) -> Iterator[_Sample]:

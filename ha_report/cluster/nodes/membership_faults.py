@@ -114,7 +114,7 @@ def wrong_names(data: ClusterData) -> tuple[WrongName, ...]:
             local = [entry for entry in entries if _is_loopback(entry.address)]
             is_stale = all(has_address(data, owner, entry.address) is False for entry in entries)
             wrong += [WrongName(str(node), name, owner, entry) for entry in local or (entries[:1] if is_stale else ())]
-    return tuple(wrong)
+    return tuple(sorted(wrong, key=lambda each: each.node))
 
 
 def _resolved(data: ClusterData, node: str | None, address: str | None) -> str | None:

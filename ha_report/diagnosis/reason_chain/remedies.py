@@ -7,6 +7,7 @@ from ha_report.cluster.config.constraint_graph import DRBD_CONSTRAINT_PREFIX, MO
 from ha_report.cluster.config.lookups import resource_and_parents, resource_of
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.nodes.fence_devices import listed_hosts
+from ha_report.cluster.nodes.membership_faults import is_kept_apart
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
@@ -125,8 +126,9 @@ def _constraint_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
 
 def _quorum_steps(data: ClusterData, _reason: Reason) -> Iterable[Step]:
     facts = [file.facts for file in data.facts if isinstance(file.facts, StackFacts)]
-    if any(stack.wait_for_all and stack.quorate is False for stack in facts):
-        missing = [node.name for node in data.nodes if "online" not in node.lowercase_state]
+    missing = [node.name for node in data.nodes if "online" not in node.lowercase_state]
+    can_join = not any(node in data.stray_nodes or is_kept_apart(data, node) for node in missing)
+    if can_join and any(stack.wait_for_all and stack.quorate is False for stack in facts):
         sentence = Phrase(
             "At startup, corosync waits until it has seen all nodes once (wait_for_all). Start the cluster on {nodes}:",
             nodes=listed(missing) if missing else Phrase("the other nodes"),

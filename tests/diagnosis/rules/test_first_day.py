@@ -122,6 +122,10 @@ FAULTS = {
         ["The firewalls of elm and oak do not open corosync's port 5405/udp", "on elm, makes changes: $ nft insert rule inet f i 'ip saddr 192.0.2.1 udp",
          "on oak, makes changes: $ nft insert rule inet f i 'ip saddr 192.0.2.2 udp"],
     ),
+    "loopback and a firewall": (
+        {"oak": on_loopback("oak"), "elm": {"firewall.txt": CLOSED}},
+        ["corosync on oak uses the loopback address", "Open 5405/udp in the firewall of elm", "In /etc/hosts on oak", "Start it again on oak"],
+    ),
     "a rule": (
         {"elm": {"firewall.txt": "*filter\n:OUTPUT ACCEPT [0:0]\n-A OUTPUT -p udp -j DROP\nCOMMIT\n"}},
         ["A firewall rule on elm blocks corosync traffic", "iptables -t filter -I OUTPUT -d 192.0.2.1 -p udp --dport 5405 -j ACCEPT"],
@@ -139,6 +143,27 @@ def test_the_cause_leads_and_its_repair_is_whole(tmp_path, name):
     assert "no fence device" in text
     for idle in ("stonith_admin --confirm", "stonith_admin --reboot", "lost contact", "check which links", "Power "):
         assert idle not in text
+
+
+def test_the_finding_that_explains_the_outage_repairs_every_node(tmp_path):
+    rule = {"firewall.txt": CLOSED.replace("RULE", "udp dport 5405 drop")}
+    findings = diagnosed(write(tmp_path, oak=rule, elm=rule))
+    [cause] = {each.claim.links.caused_by for each in findings if each.rule == "network-link-lost"}
+    steps = next(each.steps for each in findings if each.number == cause)
+    assert {command.nodes for command in commands_in(steps)} == {("oak",), ("elm",)}
+
+
+def test_nodes_that_start_one_after_the_other_do_not_have_different_clocks(tmp_path):
+    def own_log(node, number):
+        """Each elects itself, and makes the same changes to the same CIB."""
+        messages = [
+            f"corosync[5]:   [TOTEM ] A new membership ({number}.5) was formed. Members joined: {number}",
+            *(f"pacemaker-based[6]:  info: +  /cib:  @epoch={epoch}" for epoch in (3, 4)),
+        ]
+        times = (f"2026-05-04T09:5{minute}:{number}0.000000+00:00" for minute in range(3))
+        return {"journal.log": "".join(f"{time} {node} {text}\n" for time, text in zip(times, messages, strict=True))}
+
+    assert "clocks" not in screen(write(tmp_path, oak=own_log("oak", 1), elm=own_log("elm", 2)))
 
 
 def test_nodes_that_have_just_started_are_not_fenced_nor_said_to_be_split(tmp_path):

@@ -44,9 +44,10 @@ add rule inet filter input iif lo accept
 add rule inet filter input meta l4proto { tcp, icmp } accept'"""
 
 
-def forget_node03(cluster: Cluster) -> None:
-    for node in ("node01", "node02"):
-        cluster.on(node, r"sed -zi 's/node {[^}]*node03[^}]*}//' /etc/corosync/corosync.conf")
+def forget_node01(cluster: Cluster) -> None:
+    """Make it the newcomer, as it is the one that is asked: the others know of nothing wrong."""
+    for node in ("node02", "node03"):
+        cluster.on(node, r"sed -zi 's/node {[^}]*node01[^}]*}//' /etc/corosync/corosync.conf")
 
 
 def is_whole(cluster: Cluster) -> bool:
@@ -73,7 +74,7 @@ SCENARIOS = (
         everywhere(f'{USE_NAMES}; sed -i "/$(hostname)/d; 1s/localhost/$(hostname) localhost/" /etc/hosts'),
     ),
     first_start("conf-stock", on("node02", OWN_CLUSTER)),
-    first_start("new-node", forget_node03, THREE_UNSTARTED),
+    first_start("new-node", forget_node01, THREE_UNSTARTED),
     first_start("firewall", on("node02", CLOSE_UDP)),
     first_start("firewalls", everywhere("iptables -A INPUT -p udp --dport 5405 -j DROP")),
 )

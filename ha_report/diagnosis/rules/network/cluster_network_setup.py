@@ -59,7 +59,7 @@ def cluster_network_setup(data: ClusterData) -> Iterator[Finding]:
 
 @per_window
 def setup_findings(data: ClusterData) -> list[Finding]:
-    """Return the findings of the rule."""
+    """Return the findings of the rule.  The first has the steps of all, as an outage is linked to only one cause."""
     own_views = (view.snapshot.nodes for view in last_views(data))
     lacks_node = any(node.is_offline for nodes in (data.nodes, *own_views) for node in nodes)
     if not (lacks_node or has_unjoined_view(data) or separated_nodes(data)):
@@ -69,7 +69,10 @@ def setup_findings(data: ClusterData) -> list[Finding]:
     for network in last_networks(data):
         if (conf := confs.get(network.node) or confs.get(None)) is not None:
             findings += _unusable_address_findings(data, network, conf)
-    return [*findings, *_firewall_findings(data)]
+    findings += _firewall_findings(data)
+    if findings:
+        findings[0] = findings[0]._replace(steps=tuple(step for each in findings for step in each.steps))
+    return findings
 
 
 def _finding(

@@ -344,6 +344,7 @@ def _duplicate_resources_sentence(data: ClusterData, separated: SeparatedNodes) 
 
 def _steps_to_end_separation(data: ClusterData, separated: SeparatedNodes) -> Iterator[Step]:
     if loopbacks(data):
+        yield from (step for finding in setup_findings(data)[:1] for step in finding.steps)
         yield from correct_names(data, separated.nodes)
     elif separated.refused:
         if not (only_key := _keys_differ(data, separated)):

@@ -5,6 +5,7 @@ import pytest
 from ha_report.cluster.nodes.firewall import Packet, blocked_only_on, packets_for_address, probe_firewall
 from ha_report.diagnosis.engine import findings_of
 from ha_report.reading.read_sources import read_cluster_data
+from tests.history.nodes.firewalls.listings import iptables, nft
 
 PACKET = Packet("in", "udp", 5405, sender="192.0.2.2", receiver="192.0.2.1")
 DROP = "udp dport 5405 drop"
@@ -15,15 +16,6 @@ COROSYNC = (
     )
     + "}\n"
 )
-
-
-def nft(*rules, policy="accept", hook="input", family="inet", other=""):
-    head = [f"table {family} t {{", "chain c {", f"type filter hook {hook} priority 0; policy {policy};"]
-    return "\n".join([*head, *rules, "}", "chain other {", other, "}", "}", ""])
-
-
-def iptables(*rules, policy="ACCEPT"):
-    return "\n".join(["*filter", f":INPUT {policy} [0:0]", *(f"-A INPUT {rule}" for rule in rules), "COMMIT", ""])
 
 
 def cluster(folder, **firewalls):

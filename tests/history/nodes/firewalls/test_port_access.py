@@ -7,7 +7,7 @@ import pytest
 from ha_report.cluster.nodes.port_access import Access, peer_openings, port_access
 from ha_report.diagnosis.advice.open_port import steps_to_open_port
 from ha_report.files.bundle_format import COMPLETE, EMPTY, FAILED, ItemRecord, Manifest, NodeRecord
-from tests.history.nodes.firewalls.test_firewall_probe import iptables, nft
+from tests.history.nodes.firewalls.listings import iptables, nft
 from tests.support.cluster_data import data_of
 
 WEB = ("tcp", 80, "192.0.2.50")
