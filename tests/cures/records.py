@@ -188,7 +188,7 @@ class Resource:
 
 def _pairs(values):
     return "".join(
-        f'\n<nvpair id="r1-{name.replace("#", ".")}" name="{name}" value={quoteattr(value)}/>'
+        f'\n<nvpair id="pair-{name.replace("#", ".")}" name="{name}" value={quoteattr(value)}/>'
         for name, value in values.items()
         if value != ""
     )
