@@ -25,6 +25,8 @@ from ha_report.incidents.present_state import present_state
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
+NO_REPLICA = Phrase("No replica to take over")
+
 
 def remaining_risk_lines(
     data: ClusterData, state: ServiceState, headline_incident: Incident | None
@@ -99,7 +101,7 @@ def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
         if gap.resource not in names:
             yield StateLine("doubtful", label, gap_clause(data, gap))
     if names:
-        yield StateLine("doubtful", Phrase("No replica to take over"), list_text(names))
+        yield StateLine("doubtful", NO_REPLICA, list_text(names))
 
 
 def _drbd_risk_lines(state: ServiceState) -> Iterator[StateLine]:

@@ -194,8 +194,9 @@ class Timeline(NamedTuple):
 class PostmortemBlock(NamedTuple):
     """A paragraph, a list or a table of the postmortem, or a gap for people to fill in."""
 
-    kind: str  # "paragraph", "list", "table", "gap"
+    kind: str  # "summary", "paragraph", "list", "table", "gap"
     # Each row has one text, except in a table, whose first row is its head, and in a gap: a label and a question.
+    # A row of the summary has a sentence, and then the label and the question of its gap; either may be empty.
     rows: tuple[tuple[str, ...], ...]
     facts: tuple[tuple[str, ...], ...] = ()  # for each row, the ids of the facts that it states
 

@@ -43,8 +43,9 @@ def test_what_keeps_a_service_down_leads_and_the_records_keep_the_first_fault(tm
     assert "How it began: disk could not start" in screen(case)
     assert report.findings[0].resource == "shop"
     assert report.findings[report.main_incident.finding].resource == verdict["cause"]["resource"] == "disk"
-    for text in (verdict["headline"], report.main_incident.title, section(postmortem(case), "Summary").strip()):
+    for text in (verdict["headline"], report.main_incident.title):
         assert text.startswith("disk could not start")
+    assert "** disk could not start" in section(postmortem(case), "Summary")
     assert "then shop could not start" in report.main_incident.title
 
 

@@ -31,7 +31,7 @@ def screen_with(case, folder, edits):
 
 @night("01-backend-killed")
 def test_a_kill_is_tied_to_the_process_that_the_server_s_own_log_names(case):
-    assert 'mkeller signalled its process with "kill -9 2513"' in case.report.headline.sentence
+    assert 'mkeller ran "kill -9 2513" against a process of' in case.report.headline.sentence
     assert "is not known" not in screen(case)
     assert "cannot stat" not in screen(case)
 

@@ -61,7 +61,7 @@ def test_failed_starts_do_not_split_the_bar_of_an_outage_which_reaches_the_recov
 @staged("second-link-taken-down")
 def test_an_outage_that_began_long_after_the_fault_is_dated_by_its_end(case):
     assert "until 13:07:36" in only_line(screen_lines(case), "Was down")
-    assert "until 13:07:36" in section(postmortem(case), "Summary")
+    assert "returned at about 13:07:36" in section(postmortem(case), "Summary")
 
 
 @staged("healthy-restart-in-maintenance")

@@ -61,11 +61,13 @@ def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
             continue
         if source := _line_with_own_pid(inquiry, filter(str.isdecimal, change.command.split()), trouble.period.end_us):
             words = {"user": change.user, "command": change.command, "resource": inquiry.resource}
-            title = Phrase('{user} signalled its process with "{command}"', **words)
+            title = Phrase('{user} ran "{command}" against a process of {resource}', **words)
             sentence = Phrase("{change} at {time}.", change=change.sentence, time=format_time(change.time_us))
             step = Step(
                 Phrase(
-                    "Stop and start {resource} only through the cluster, or put it into maintenance first.", **words
+                    "Do not kill the processes of {resource} by hand. "
+                    "Stop it through the cluster, or put it into maintenance first.",
+                    **words,
                 ),
                 purpose=Purpose.PREVENT,
             )

@@ -32,6 +32,11 @@ def is_cluster_command(data: ClusterData, change: Fact) -> bool:
     return _CLUSTER_TOOL.match(command_of(data, change)) is not None
 
 
+def is_clean_up_command(data: ClusterData, change: Fact) -> bool:
+    """Say whether a change is the run of a command that clears failures."""
+    return _CLEAN_UP.search(command_of(data, change)) is not None
+
+
 def constraint_of(data: ClusterData, fact: Fact) -> str:
     """Return the id of the constraint that a ban or a change is about; empty for any other fact."""
     if fact.change_kind == CONSTRAINT:

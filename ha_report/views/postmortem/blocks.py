@@ -7,6 +7,7 @@ from ha_report.common.translation import Phrase
 from reports.content.report_data import PostmortemBlock
 
 MAX_ITEMS = 12
+_TO_BE_COMPLETED = Phrase("To be completed")
 
 Blocks = tuple[PostmortemBlock, ...]  # empty if there is nothing to say
 
@@ -23,6 +24,19 @@ class ListItem(NamedTuple):
 
     text: str
     facts: tuple[str, ...] = ()
+
+
+class SummarySentence(NamedTuple):
+    """One of the three sentences of the summary."""
+
+    text: str = ""  # empty if the files tell nothing
+    question: str = ""  # for the author, on what they leave open
+
+
+def summary(*sentences: SummarySentence) -> Blocks:
+    """Return the paragraph that opens the postmortem, with its gaps in their places."""
+    rows = tuple((text and as_sentence(text), question and _TO_BE_COMPLETED, question) for text, question in sentences)
+    return (PostmortemBlock("summary", rows, ((),) * len(rows)),)
 
 
 def paragraph(*sentences: str) -> Blocks:
@@ -53,7 +67,7 @@ def table(head: tuple[str, ...], rows: Sequence[Row]) -> Blocks:
 
 def gap(question: str) -> Blocks:
     """Return a marked place for what only people know."""
-    return (PostmortemBlock("gap", ((Phrase("To be completed"), question),), ((),)),)
+    return (PostmortemBlock("gap", ((_TO_BE_COMPLETED, question),), ((),)),)
 
 
 def labelled(label: str, text: str) -> str:
@@ -66,3 +80,13 @@ def as_sentence(text: str) -> str:
     if text.endswith((".", "!", "?")):
         return text
     return Phrase("{sentence}.", sentence=text)
+
+
+def retold(text: str) -> str:
+    """Mark a text of the answer, which speaks to the engineer on call, for `reports/postmortem/plain_english.py`."""
+    return Phrase("{retold}", retold=text)
+
+
+def retold_clause(text: str) -> str:
+    """Like `retold`, for a text that does not begin its sentence."""
+    return Phrase("{retold_clause}", retold_clause=text)

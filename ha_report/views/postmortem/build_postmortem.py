@@ -1,37 +1,32 @@
-"""Lays the answer out as the draft of a postmortem: without its steps and people's names, and with gaps to fill in.
+"""Puts the draft of a postmortem together: without commands to run and people's names, and with gaps to fill in."""
 
-Only the headings, the gaps and the remarks on the document itself are worded here.
-"""
-
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.common.times import TimeWord, microseconds
+from ha_report.common.phrases import abbreviated_list
+from ha_report.common.times import TimeWord
 from ha_report.common.translation import Phrase
-from ha_report.views.postmortem.blocks import Blocks, ListItem, bullets, gap, labelled, paragraph
-from ha_report.views.postmortem.cause_sentences import (
-    cause_sentences,
-    circumstances,
-    related_trouble_items,
-    with_certainty,
-)
+from ha_report.views.postmortem.blocks import Blocks, ListItem, bullets, labelled, paragraph, summary
+from ha_report.views.postmortem.cause import cause_section, cause_sentence
+from ha_report.views.postmortem.ending import ending_sentence, open_items, state_items
+from ha_report.views.postmortem.follow_ups import follow_up_section
+from ha_report.views.postmortem.impact import impact_section, impact_sentence
 from ha_report.views.postmortem.internal_details import without_user_names
-from ha_report.views.postmortem.tables import downtime_table, planned_work_table, timeline_links, timeline_table
+from ha_report.views.postmortem.review import Review, review_of
+from ha_report.views.postmortem.terms import explanations_for
+from ha_report.views.postmortem.timeline import planned_work_table, timeline_table
 from reports.content.report_data import Postmortem, PostmortemBlock, Report
-from reports.incident_list.entry_texts import WHY_IT_LASTED
-from reports.summary.answer_data import Answer, Headline, StateLine
-
-_EFFECT_ON_USERS = Phrase("What did users notice, how many were affected, and for how long?")
-_FOLLOW_UP = Phrase("What will be done to prevent a repeat, by whom, and by when?")
+from reports.postmortem.plain_english import plain
 
 
 def postmortem_of(data: ClusterData, report: Report) -> Postmortem:
     """Return the postmortem on what the answer of a report is about."""
     report = replace(report, answer=report.answer.from_first_fault)
-    sections = _quiet_sections(data, report) if _is_quiet(report) else _trouble_sections(data, report)
+    review = review_of(data, report)
+    sections = _quiet_sections(data, report) if _is_quiet(report) else _trouble_sections(review)
     return Postmortem(
-        _title(report),
+        _title(review),
         tuple(
             (heading, tuple(_for_outsiders(data, block) for block in blocks))
             for heading, blocks in sections.items()
@@ -48,120 +43,70 @@ def _for_outsiders(data: ClusterData, block: PostmortemBlock) -> PostmortemBlock
     return block._replace(rows=tuple(tuple(without_user_names(data, cell) for cell in row) for row in block.rows))
 
 
-def _title(report: Report) -> str:
-    name = report.cluster.name
-    title = Phrase("Incident report for the cluster {name}", name=name) if name else Phrase("Incident report")
-    if onset_us := _onset_us(report):
-        return Phrase("{title}, {time}", title=title, time=TimeWord(onset_us, dated=True))
+def _title(review: Review) -> str:
+    title: str = Phrase("Incident report")
+    if review.entry and review.entry.downtimes:
+        title = labelled(title, abbreviated_list([service for service, _ in review.entry.downtimes]))
+    elif name := review.report.cluster.name:
+        title = Phrase("Incident report for the cluster {name}", name=name)
+    if review.onset_us:
+        return Phrase("{title}, {time}", title=title, time=TimeWord(review.onset_us, dated=True))
     return title
-
-
-def _onset_us(report: Report) -> int | None:
-    """Return when the trouble began, as the list has it."""
-    if entry := report.main_incident:
-        return entry.begin.time_us
-    finding = report.headline.finding
-    return microseconds(finding.time) if finding and finding.time else None
 
 
 def _quiet_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
     answer, headline = report.answer, report.headline
     details = headline.cause if headline.is_healthy else None
-    lines = [line for line in _state_lines(answer) if line.full_text.casefold() != headline.sentence.casefold()]
+    lines = (*answer.state_lines, *answer.risk_lines)
+    items = state_items([line for line in lines if line.full_text.casefold() != headline.sentence.casefold()])
+    notes = map(ListItem, _doubts_about_files(report))
     return {
         Phrase("Summary"): (
             *paragraph(headline.sentence, details or ""),
-            *bullets([*_state_items(lines), *map(ListItem, answer.data_warnings), *_gap_items(answer)]),
+            *bullets([*items, *map(ListItem, answer.data_warnings), *notes]),
         ),
         Phrase("Planned work"): planned_work_table(data, report),
     }
 
 
-def _trouble_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
-    answer = report.answer
-    own = [line for line in _state_lines(answer) if _is_about_subject(line, report)]
-    others = [line for line in _state_lines(answer) if line not in own]
-    losses = [answer.data_loss.warning] if answer.data_loss else []
-    return {
-        Phrase("Summary"): (
-            *paragraph(*losses),
-            *paragraph(_headline_text(answer.headline), *cause_sentences(answer.headline)),
-            *bullets(
-                [
-                    *circumstances(answer.headline, timeline_links(report)),
-                    *related_trouble_items(answer),
-                    *_state_items(own),
-                    *_delay_items(report),
-                ]
-            ),
-            *paragraph(*_scope_sentences(report)),
-        ),
-        Phrase("Impact"): (
-            *downtime_table(data, report),
-            *bullets(ListItem(warning) for warning in answer.data_warnings if warning not in losses),
-            *gap(_EFFECT_ON_USERS),
-        ),
-        Phrase("Timeline"): (
-            *timeline_table(data, report),
-            *bullets(ListItem(labelled(label, text)) for label, text in answer.notes if label != WHY_IT_LASTED),
-        ),
-        Phrase("Planned work"): planned_work_table(data, report),
-        Phrase("Last known state"): bullets([*_lasting_items(answer), *_state_items(others), *_gap_items(answer)]),
-        Phrase("Follow-up actions"): gap(_FOLLOW_UP),
+def _trouble_sections(review: Review) -> dict[str, Blocks]:
+    still_open = Phrase(
+        "Still open at {time|the end of the records}", time=review.end_us and review.clock(review.end_us)
+    )
+    sections: dict[str, Blocks] = {
+        Phrase("Summary"): summary(impact_sentence(review), cause_sentence(review), ending_sentence(review)),
+        Phrase("Impact"): impact_section(review),
+        Phrase("Cause"): cause_section(review),
+        Phrase("Timeline"): timeline_table(review),
+        Phrase("Planned work"): () if review.entry else planned_work_table(review.data, review.report),
+        still_open: bullets(open_items(review)),
+        Phrase("Follow-up actions"): follow_up_section(review),
     }
+    sections[Phrase("About this report")] = (
+        *paragraph(*_scope_sentences(review), *_doubts_about_files(review.report)),
+        *paragraph(*explanations_for(_whole_text(sections))),
+    )
+    return sections
 
 
-def _headline_text(headline: Headline) -> str:
-    if headline.finding is None:
-        return headline.sentence
-    return with_certainty(headline.sentence, headline.finding, headline.finding.outcome)
+def _whole_text(sections: Mapping[str, Blocks]) -> str:
+    return " ".join(
+        plain(cell) for blocks in sections.values() for block in blocks for row in block.rows for cell in row
+    )
 
 
-def _state_lines(answer: Answer) -> tuple[StateLine, ...]:
-    return *answer.state_lines, *answer.risk_lines
+def _doubts_about_files(report: Report) -> list[str]:
+    caveats = (line.full_text for line in report.answer.state_lines if line.kind == "caveat")
+    return [labelled(Phrase("Note"), text) for text in (*caveats, *report.answer.gaps)]
 
 
-def _is_about_subject(line: StateLine, report: Report) -> bool:
-    """Say whether a state line tells what the trouble did.  What is down now may be the work of another incident."""
-    if line.label is None or line.kind == "good":
-        return False
-    if entry := report.main_incident:
-        return not set(line.facts).isdisjoint(entry.facts)
-    return line.kind in ("bad", "doubtful")
-
-
-def _state_items(lines: Sequence[StateLine]) -> Iterator[ListItem]:
-    """Yield an item for each line, one for the counts with their time, and the doubts about the files."""
-    yield from (ListItem(line.full_text, line.facts) for line in lines if line.label)
-    if counts := [line for line in lines if not line.label and line.kind != "caveat"]:
-        text = Phrase.joined((line.full_text for line in counts), ", ")
-        yield ListItem(text, tuple(fact for line in counts for fact in line.facts))
-    yield from (ListItem(labelled(Phrase("Note"), line.full_text)) for line in lines if line.kind == "caveat")
-
-
-def _delay_items(report: Report) -> Iterator[ListItem]:
-    if delays := report.main_incident.course.delays if report.main_incident else ():
-        text = Phrase.joined(delay.sentence for delay in delays)
-        yield ListItem(labelled(WHY_IT_LASTED, text), tuple(fact for delay in delays for fact in delay.facts))
-
-
-def _lasting_items(answer: Answer) -> Iterator[ListItem]:
-    """Yield what the incident has left wrong, and what else keeps a service down."""
-    for link in answer.events:
-        if link.holds and link.time.time_us is None:
-            yield ListItem(link.statement.text, link.statement.facts)
-    for finding in answer.other_troubles:
-        if finding.claim.outages:
-            yield ListItem(labelled(Phrase("Also found"), with_certainty(finding.title, finding)))
-
-
-def _gap_items(answer: Answer) -> Iterator[ListItem]:
-    return (ListItem(labelled(Phrase("Note"), text)) for text in answer.gaps)
-
-
-def _scope_sentences(report: Report) -> Iterator[str]:
-    if report.main_incident and report.incident_count > 1:
-        numbers = {"number": str(report.main_incident.number), "all": f"{report.incident_count:,}"}
+def _scope_sentences(review: Review) -> Iterator[str]:
+    report = review.report
+    if review.end_us:
+        words = {"name": report.cluster.name, "time": TimeWord(review.end_us, dated=True)}
+        yield Phrase("This report rests on the records of the cluster {name|} up to {time}.", **words)
+    if review.entry and report.incident_count > 1:
+        numbers = {"number": str(review.entry.number), "all": f"{report.incident_count:,}"}
         yield Phrase("The records show {all} incidents; only number {number} is described here.", **numbers)
-    if _onset_us(report):
+    if review.onset_us:
         yield Phrase("All times are in {zone}.", zone=report.zone.tzname(None))

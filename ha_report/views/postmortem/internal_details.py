@@ -46,7 +46,7 @@ def _without_sudo_line(text: str) -> str:
 
 def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool) -> str:
     """Replace the user names `accounts` in a text; `is_first` is true if the text begins a sentence."""
-    if not isinstance(text, Phrase) or not any(account in text for account in accounts):
+    if not isinstance(text, Phrase) or not any(account in text for account in (*accounts, "root")):
         return text
     if text.template is None:
         starts = [is_first, *(part.rstrip().endswith(".") for part in text.parts[:-1])]
@@ -56,10 +56,13 @@ def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool)
         return Phrase.joined(parts, text.gap)
     words: dict[str, str] = {}
     for name, word in text.words.items():
-        leads = is_first and text.template.startswith("{" + name)
+        follows_label = (text.template, name) == ("{label}: {text}", "text")
+        leads = follows_label or (is_first and text.template.startswith("{" + name))
         person = Phrase("An administrator") if leads else Phrase("an administrator")
         if name == "user" and word in accounts:
             words[name] = person
+        elif name == "user" and word == "root" and text.template.startswith("{user"):
+            words[name] = Phrase("The root account") if leads else Phrase("the root account")
         else:
             words[name] = _replace_user_names(word, accounts, is_first=leads)
     if text.plural is None or text.number is None:

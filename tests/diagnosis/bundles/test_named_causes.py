@@ -34,7 +34,7 @@ def test_the_screen_names_the_cause(case):
 
 @staged("unit-user-missing-after-kill")
 def test_a_kill_is_matched_with_the_process_of_the_last_start(case):
-    assert "tariq signalled its process" in ticket(case)
+    assert 'tariq ran "kill' in ticket(case)
     assert "who sent the signal is not known" not in ticket(case)
 
 

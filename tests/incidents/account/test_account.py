@@ -9,6 +9,7 @@ from ha_report.commands.main import main
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import report_of
 from tests.support.all_cases import STAGED, each_case
+from tests.support.outputs import section
 from tests.support.paths import ROOT
 
 MORNING = demo.path("morning")
@@ -36,7 +37,7 @@ def test_a_crash_a_forgotten_ban_and_a_move_have_their_roles():
 
 
 def test_the_timeline_of_the_postmortem_shows_each_link_once():
-    text = render(report_of(MORNING))
+    text = section(render(report_of(MORNING)), "Timeline")
     for words in ("banned g_shop", "allowed g_shop", "moved from node01", "cleaned up"):
         assert text.count(words) == 1, words
 
@@ -87,7 +88,7 @@ def test_planned_work_that_went_wrong_points_to_its_incident():
 
 
 def test_a_blocked_service_is_said_to_be_blocked():
-    assert "is blocked" in render(report_of(LIVE / "fs-held-by-loop-mount/in"))
+    assert "had blocked fs" in render(report_of(LIVE / "fs-held-by-loop-mount/in"))
 
 
 def test_time_that_the_files_do_not_cover_is_told_beside_the_totals():
@@ -96,7 +97,7 @@ def test_time_that_the_files_do_not_cover_is_told_beside_the_totals():
 
 
 def test_the_downtime_of_a_service_that_is_still_down_is_that_so_far():
-    assert " so far |" in render(report_of(LIVE / "starts-then-dies/in"))
+    assert ", counted up to 21:24:06 |" in render(report_of(LIVE / "starts-then-dies/in"))
 
 
 def test_the_loss_of_a_second_node_is_a_link_of_its_own():

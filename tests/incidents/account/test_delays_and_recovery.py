@@ -60,7 +60,7 @@ def test_a_forgotten_ban_is_on_the_screen_and_once_in_the_postmortem():
         case = Diagnosed(None, data)
         for text in (screen(case), section(postmortem(case), "Summary")):
             assert "no node could take g_shop: a constraint banned it from node02" in text
-        assert postmortem(case).count("Why it lasted") == 1
+        assert postmortem(case).count("no node could take") == 1
 
 
 @pytest.mark.parametrize(
@@ -71,9 +71,9 @@ def test_a_forgotten_ban_is_on_the_screen_and_once_in_the_postmortem():
     ],
     indirect=["case"],
 )
-def test_a_recorded_obstacle_is_on_the_screen_and_in_the_summary(case, words):
+def test_a_recorded_obstacle_is_on_the_screen_and_once_in_the_postmortem(case, words):
     assert words in screen(case)
-    assert words in section(postmortem(case), "Summary")
+    assert postmortem(case).count(words) == 1
 
 
 def test_a_lost_node_is_named_beside_the_standby_of_its_spare(tmp_path):

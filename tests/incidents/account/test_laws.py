@@ -98,7 +98,10 @@ def figure(case):
                 yield f"{line!r}, but the list has {length!r}"
     if entry and entry.downtimes:
         row = dict(report.postmortem.sections)["Impact"][0].rows[1]
-        if row != (entry.downtimes[0].service, downtime_text(entry)):
+        if (row[0], row[1].partition(", counted")[0]) != (
+            entry.downtimes[0].service,
+            downtime_text(entry).removesuffix(" so far"),
+        ):
             yield f"the postmortem has {row}, but the list has {downtime_text(entry)!r}"
 
 

@@ -15,6 +15,7 @@ from ha_report.wording.statements import describe_end
 from reports.findings.labelled_parts import short_title
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
+from tests.support.outputs import section
 
 ROLE = "resources/primitive[@id='web']/meta_attributes[@id='web-meta_attributes']/nvpair[@id='web-meta_attributes-target-role']"
 PE_INPUT = """<cib epoch="{epoch}" num_updates="0" admin_epoch="0" execution-date="{time}"><configuration><crm_config>
@@ -73,8 +74,8 @@ def test_reports_count_from_the_planned_stop_and_the_list_keeps_it_apart(source)
     shown, postmortem = " ".join(run("show", path).stdout.split()), render(report_of(path))
     assert "Was down: web, for 60 s (including a planned stop) around 02:10:00" in shown
     assert "40 s" not in shown
-    assert "Was down: web, for 60 s (including a planned stop)" in postmortem
-    assert "| Service | Downtime without the planned stop |\n| --- | --- |\n| web | 40 s |" in postmortem
+    assert "web was down for 40 s" in postmortem
+    assert "web had been stopped on purpose at 02:10:00; that planned stop is not counted as downtime" in postmortem
     [total] = json.loads(run("list", path, "--format", "json").stdout)["services"]
     assert (total["planned_seconds"]["most"], total["seconds"]["most"]) == (20, 40)
 
@@ -84,7 +85,7 @@ def test_what_is_still_down_has_been_so_since_the_planned_stop(source):
 
 
 def test_one_failure_on_each_node_is_listed_in_order_and_not_as_a_repeat(source):
-    assert "failed to start on node02 and node01, last at" in render(report_of(source(*REPAIRED)))
+    assert "failed to start on node02 and node01, the last time at" in render(report_of(source(*REPAIRED)))
 
 
 def test_the_downtime_in_maintenance_mode_is_not_known(source):
@@ -121,7 +122,7 @@ def test_a_clean_up_and_its_command_are_one_repair(source):
         line("12:02", "node01", "Removing resource web from executor for tengine"),
         result("12:04", "start", "node01"),
     )
-    assert render(report_of(path)).count("clean") == 1
+    assert section(render(report_of(path)), "Timeline").count("clean") == 1
 
 
 @pytest.mark.parametrize("error", ["98: Address already in use", "99: Cannot assign requested address"])

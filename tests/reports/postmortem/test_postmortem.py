@@ -7,18 +7,27 @@ from dataclasses import replace
 import pytest
 
 from ha_report import demo
-from ha_report.history.time_bounds import Bounds
-from ha_report.results.finding import Aspect, Basis, Claim, Part, Reasoning
+from ha_report.answer.headline import headline_on
+from ha_report.common.times import SECOND, instant, microseconds
+from ha_report.diagnosis.engine import findings_of
+from ha_report.facts.lapse import Lapse
+from ha_report.history.service_state_model import AilingInstance, Outage
+from ha_report.history.time_bounds import Bounds, at
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Reasoning
 from ha_report.views.build_report import build_report
+from ha_report.views.postmortem import review
 from ha_report.views.postmortem.blocks import MAX_ITEMS, ListItem, bullets
 from ha_report.views.postmortem.build_postmortem import postmortem_of
 from ha_report.views.postmortem.internal_details import _without_sudo_line
 from ha_report.wording.times import for_how_long
 from reports.incident_list.account_rows import MAX_LINKS
 from reports.incident_list.entry_texts import downtime_text
-from reports.postmortem.as_markdown import render
+from reports.postmortem.as_markdown import render, text_of
+from reports.text.language import ENGLISH
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
-from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, quiet
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none, quiet
+from tests.support.cluster_data import data_of
+from tests.support.outputs import section
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
@@ -79,10 +88,15 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
         "10:02", "node02", "Peer node01 was terminated (reboot) by node02 on behalf of pacemaker-controld.9: OK"
     )
     found = sections((*FAILOVER[:2], fenced, *FAILOVER[2:]))
-    assert "lost contact with node01 at or before 02:10:00 (cause not known" in found["Summary"]
-    assert "Was down: web" in found["Summary"]
+    assert found["Summary"].strip() == (
+        "**The service web was down for 2 s to 10.1 min on 23 November 2026.** "
+        "node02 lost contact with node01 at or before 02:10:00. "
+        r"**\[To be completed\]** *What exactly happened to node01?* "
+        "Service returned at 02:10:04, after the cluster fenced node01 and moved web to node02."
+    )
     assert "| web | 2 s to 10.1 min |" in found["Impact"]
-    assert re.findall(r"\| (?:by )?(\d\S+) \|", found["Timeline"]) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00"]
+    times = re.findall(r"\| (?:by )?(\d\S+) \|", found["Timeline"])
+    assert list(dict.fromkeys(times)) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00"]
     assert "web moved from node01 to node02" in found["Timeline"]
 
 
@@ -91,7 +105,7 @@ def test_what_only_people_know_is_left_as_marked_gaps(sections):
     assert [heading for heading, texts in gaps.items() if texts] == ["Impact", "Follow-up actions"]
     [effect], [follow_up] = gaps["Impact"], gaps["Follow-up actions"]
     assert effect.startswith(r"**\[To be completed\]** What did users notice")
-    assert follow_up.startswith(r"**\[To be completed\]** What will be done")
+    assert follow_up.startswith(r"**\[To be completed\]** Who will do what")
 
 
 def test_events_have_no_roles():
@@ -114,18 +128,19 @@ def test_what_a_later_incident_keeps_down_is_not_in_the_summary_of_an_earlier_on
     report = report_of(tmp_path)
     [tab] = report.tabs
     earlier, later = dict(tab.postmortem.sections), dict(report.postmortem.sections)
-    assert "May be down: web" in str(later["Summary"])
-    assert "May be down" not in str(earlier["Summary"])
-    assert "May be down: web" in str(earlier["Last known state"])
-    assert "only number 1 is described here" in str(earlier["Summary"])
+    assert "web may have gone down" in str(later["Summary"])
+    assert "Service returned at 02:01:02" in str(earlier["Summary"])
+    assert "02:30:0" not in str([blocks for heading, blocks in earlier.items() if heading != "About this report"])
+    assert "only number 1 is described here" in str(earlier["About this report"])
 
 
 NO_PROGRAM = [re.sub("depth=0.*", "Setup problem: couldn't find command: fuser", text) for text in EXPIRED]
 
 
-def test_one_section_states_the_cause_and_no_section_an_earlier_incident(sections):
+def test_the_summary_states_the_cause_and_no_section_an_earlier_incident(sections):
     found = sections(NO_PROGRAM)
-    assert [heading for heading, text in found.items() if "fuser" in text] == ["Summary"]
+    assert "fuser" in found["Summary"]
+    assert "fuser" not in found["Timeline"]
     assert not [text for text in found.values() if "02:01:0" in text]
 
 
@@ -137,14 +152,16 @@ def test_the_loss_of_an_idle_node_has_no_downtime(sections, tmp_path):
     )
     found = sections([result("00:00", "start", "node02"), FAILOVER[1]])
     assert "web" not in found["Impact"]
-    assert re.search("Node (down|lost): node01", found["Summary"])
-    assert "Still running: web" in found["Last known state"]
+    assert (
+        "recorded no outage in this incident on 23 November 2026, but it had to do without node01" in found["Summary"]
+    )
+    assert re.search("Node (down|lost): node01", found["Still open at 02:12:00"])
 
 
-def test_a_customer_gets_no_step_of_the_remedy(nic):
-    text = render(nic)
-    assert nic.headline.finding.remedy
-    assert [step for step in nic.headline.finding.remedy if step.removeprefix("$ ")[:25] in text] == []
+def test_a_customer_gets_no_command_to_run(nic):
+    commands = [step.removeprefix("$ ") for step in nic.headline.finding.remedy if step.startswith("$ ")]
+    assert commands
+    assert [command for command in commands if command in render(nic)] == []
 
 
 def test_repeated_failures_are_one_row_of_the_timeline(sections):
@@ -155,7 +172,7 @@ def test_repeated_failures_are_one_row_of_the_timeline(sections):
         lines.append(result(f"{minute}:02", "start", there))
     timeline = sections(lines)["Timeline"]
     times = re.findall(r"\| (\d\S+) \|", timeline)
-    assert (len(times), times[0], times[-1]) == (3, "02:10:00", "02:39:02")
+    assert (len(times), times[0], times[-1]) == (4, "02:10:00", "02:39:02")
     assert "30 times" in timeline
 
 
@@ -175,26 +192,28 @@ def test_the_summary_has_the_error_from_which_the_headline_followed():
     assert "spool could not stop on node01" in text.partition("## Impact")[0]
 
 
-@pytest.mark.parametrize(("confidence", "is_explained"), [("certain", True), ("likely", True), ("possible", False)])
-def test_a_cause_says_how_sure_it_is_and_a_guess_is_not_explained(confidence, is_explained):
-    proven = Part(Aspect.DIFFERS, "Only node01 has eth1.", NO_ROUTE.evidence[:1])
-    finding = NO_ROUTE._replace(confidence=confidence, parts=(Part(Aspect.CAUSE, "The route is gone."), proven))
+@pytest.mark.parametrize(
+    ("confidence", "doubt", "is_explained"),
+    [("certain", "", True), ("likely", " (the likely cause)", True), ("possible", " (a possible cause)", False)],
+)
+def test_a_cause_says_how_sure_it_is_and_a_guess_is_not_explained(confidence, doubt, is_explained):
+    finding = NO_ROUTE._replace(confidence=confidence, parts=(Part(Aspect.CAUSE, "The route is gone."),))
     text = render(build_report(quiet(), [finding], version=VERSION))
-    assert f"{finding.title} ({confidence})." in text
-    assert ("The route is gone." in text, f"What differs: {proven.sentence}" in text) == (is_explained, is_explained)
+    assert f"{finding.title}{doubt}." in text
+    assert ("The route is gone." in text, "What was the underlying cause?" in text) == (is_explained, not is_explained)
 
 
 def test_a_symptom_that_only_restates_the_failure_is_not_given_as_the_cause():
     finding = NO_ROUTE._replace(claim=Claim(reasoning=Reasoning(basis=Basis.NONE)))
     text = render(build_report(quiet(), [finding], version=VERSION))
-    assert f"{finding.title} (cause not known)" in text
+    assert rf"{finding.title}. **\[To be completed\]** *What was the underlying cause?*" in text
     assert finding.cause[:30] not in text
 
 
 def test_the_trigger_omits_the_employee_s_user_name():
     text = render(report_of(demo.path("outage")))
     assert "oncall" not in text
-    assert text.lower().count("an administrator changed the owner of /var/lib/shop") == 1
+    assert "After an administrator changed the owner of /var/lib/shop" in text
 
 
 def test_rounding_keeps_a_bound_true():
@@ -232,7 +251,7 @@ def test_the_cause_of_the_first_failure_comes_before_that_of_a_later_one(section
         ]
     )
     summary = found["Summary"]
-    assert summary.index("wget") < summary.index("Also blocking") < summary.index("web.conf")
+    assert summary.index("wget") < summary.index("; then") < summary.index("web.conf")
 
 
 def test_lost_contact_is_a_fact_and_the_network_its_likely_cause():
@@ -244,7 +263,7 @@ def test_a_range_is_rounded_as_in_the_list():
     assert for_how_long(Bounds(14_000_000, 125_000_000)) == "for 14 s to 2.1 min"
 
 
-def test_a_service_that_failed_to_start_everywhere_is_still_banned_from_each_node(sections):
+def test_the_cluster_gives_up_on_a_service_that_failed_to_start_everywhere(sections):
     failed = result("10:00", "monitor", "node01", "error"), result("10:01", "stop", "node01")
     starts = [
         *(result("10:02", "start", "node01", "error"), result("10:03", "stop", "node01")),
@@ -257,7 +276,7 @@ def test_a_service_that_failed_to_start_everywhere_is_still_banned_from_each_nod
         for node in ("node01", "node02")
     ]
     shown = sections([result("00:00", "start", "node01"), *failed, *starts, *bans])
-    assert "web is banned from node01 and node02" in shown["Last known state"]
+    assert "would not try web on node01 or node02 again" in shown["Cause"]
 
 
 def test_a_home_directory_does_not_give_a_name_away(sections):
@@ -271,18 +290,18 @@ def test_a_home_directory_does_not_give_a_name_away(sections):
 
 def test_a_file_that_could_not_be_read_is_noted(sections, tmp_path):
     (tmp_path / "cib.xml").write_text('<cib epoch="3"><configuration><nodes><node id="1" uname="no')
-    assert "could not be read to the end" in sections(FAILOVER)["Last known state"]
+    assert "could not be read to the end" in sections(FAILOVER)["About this report"]
 
 
-def test_services_that_all_run_again_are_not_listed_in_part(sections, tmp_path):
+def test_what_is_still_open_leaves_out_what_runs(sections, tmp_path):
     (tmp_path / "crm_mon.txt").write_text(
         "Last updated: Mon Nov 23 02:12:00 2026\nCurrent DC: node02 - partition with quorum\n"
         "2 nodes configured\n2 resources configured\n\nOnline: [ node02 ]\nOFFLINE: [ node01 ]\n\n"
         " web\t(ocf::heartbeat:Dummy):\tStarted node02\n mail\t(ocf::heartbeat:Dummy):\tStarted node02\n"
     )
-    state = sections(FAILOVER[:3])["Last known state"]
-    assert "2 of 2 resources running" in state
-    assert "Still running" not in state
+    state = sections(FAILOVER[:3])["Still open at 02:12:00"]
+    assert "node01" in state
+    assert "mail" not in state
 
 
 @pytest.mark.parametrize(
@@ -299,3 +318,50 @@ def test_a_line_of_sudo_is_described_without_the_person(text, described):
 def test_maintenance_has_no_downtime_but_is_not_monitored(nic):
     entry = nic.main_incident._replace(downtimes=(), is_maintenance=True)
     assert downtime_text(entry) == "not monitored"
+
+
+def test_an_outage_just_before_a_lasting_trouble_on_its_node_is_the_subject(tmp_path):
+    (tmp_path / "messages").write_text("".join(EXPIRED[:4]))
+    (tmp_path / "crm_configure.txt").write_text(CONFIGURATION)
+    with data_of(tmp_path) as data:
+        report = build_report(data, findings_of(data), version=VERSION)
+
+        def on_trouble(node, seconds_later):
+            time = instant(report.main_incident.end_us + seconds_later * SECOND)
+            trouble = Finding(title="web keeps reporting errors", node=node, time=time)
+            answer = report.answer._replace(incident=None, headline=headline_on(trouble))
+            return text_of(postmortem_of(data, replace(report, answer=answer)), ENGLISH)
+
+        text = on_trouble("node01", 15)
+        assert "web was down" in section(text, "Summary")
+        assert "web keeps reporting errors" in section(text, "Still open")
+        assert "was down" not in on_trouble("node02", 15) + on_trouble("node01", 600)
+
+
+@pytest.mark.parametrize(
+    ("is_certain", "words"), [(True, "but failed its users"), (False, "may have failed its users")]
+)
+def test_an_outage_that_the_cluster_did_not_notice_is_the_impact(monkeypatch, is_certain, words):
+    lapse = Lapse("r_ip", at(microseconds(NO_ROUTE.time)), None, is_certain, "r_ip refused its clients")
+    monkeypatch.setattr(review, "lapses_of", lambda _: [lapse])
+    text = render(build_report(quiet(), [NO_ROUTE], version=VERSION))
+    assert words in section(text, "Summary")
+    assert "Unnoticed by the cluster: r_ip refused its clients, beginning at 02:01:35" in section(text, "Impact")
+
+
+@pytest.mark.parametrize(
+    ("state", "words"),
+    [
+        ({"outages": (Outage("r_ip", "down"),)}, "The service r_ip was down when the records were taken"),
+        (
+            {"ailing": (AilingInstance("r_ip", "node02", stops_clients=False),)},
+            "r_ip may not have been working on node02",
+        ),
+        ({}, "The records do not show whether a service was interrupted"),
+    ],
+)
+def test_without_an_incident_the_impact_comes_from_the_state(state, words):
+    data = cluster_data()
+    report = build_report(data, [NO_ROUTE], version=VERSION)
+    postmortem = postmortem_of(data, replace(report, state=report.state._replace(**state)))
+    assert words in section(text_of(postmortem, ENGLISH), "Summary")

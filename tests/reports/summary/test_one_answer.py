@@ -8,13 +8,11 @@ import pytest
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.incidents.present_state import present_state
 from ha_report.results.step import Purpose, StepKind, lines_of
-from ha_report.views.postmortem.internal_details import without_user_names
 from reports.exports import verdict_json
 from reports.findings.block_parts import full_headline
 from reports.findings.labelled_parts import short_title
 from reports.markdown import ticket
 from reports.markdown.finding import prose
-from reports.postmortem import as_markdown
 from reports.terminal import brief_view, default_view, full_view
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line
@@ -49,11 +47,6 @@ def one_fault(case):
         yield f"the verdict's cause is {cause['title']!r}"
     if f"# {prose(report.headline.text, ENGLISH)}" not in ticket.render(report):
         yield "report.md lacks the headline"
-    for each in (report, *report.tabs):
-        loss = f"{prose(each.answer.data_loss.warning, ENGLISH)}\n\n" if each.answer.data_loss else ""
-        opening = f"## Summary\n\n{loss}{prose(without_user_names(case.data, each.answer.from_first_fault.headline.sentence), ENGLISH)}"
-        if opening not in as_markdown.text_of(each.postmortem, ENGLISH):
-            yield f"the postmortem of incident {each.answer.incident} does not open with the headline"
 
 
 def missing_headlines(report):

@@ -1,0 +1,209 @@
+"""Says why it happened: the second sentence of the summary, and the section with the details."""
+
+from collections.abc import Iterator
+from collections.abc import Set as AbstractSet
+
+from ha_report.cluster.model.core import Source
+from ha_report.common.phrases import abbreviated_list, alternatives
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import HoldCause
+from ha_report.history.model import BanCause
+from ha_report.incidents.account.model import LinkRole
+from ha_report.results.finding import Aspect, Basis, Finding, Part, Topic
+from ha_report.views.postmortem.actions import change_in, is_work, main_trigger, trigger_clause
+from ha_report.views.postmortem.blocks import (
+    Blocks,
+    ListItem,
+    SummarySentence,
+    bullets,
+    gap,
+    labelled,
+    retold,
+    retold_clause,
+)
+from ha_report.views.postmortem.own_words import own_words, quotes_a_line, tells_cause
+from ha_report.views.postmortem.review import Review, is_explained
+from ha_report.wording.statements import Statement
+from reports.incident_list.entry_texts import WHY_IT_LASTED
+
+_LONGEST_SENTENCE = 260  # characters; beyond them, the trigger is left to the timeline
+_MAX_DETAILS = 3  # of each finding
+_LONGEST_QUOTATION = 100  # characters of a message that only supports a cause
+_NEEDS_SCREEN = lazy_compile(r"ha-report|the steps|was reported|^It |^Somebody set this|^The same |this state")
+
+
+def cause_sentence(review: Review) -> SummarySentence:
+    """Return what failed and why, after which action, and what then kept the service down."""
+    fault = _fault_text(review)
+    text = _with_sequel(review, retold(fault))
+    trigger = main_trigger(review)
+    if trigger and not _names_an_occasion(review, fault):
+        clause = trigger_clause(review, trigger)
+        if len(clause) + len(text) <= _LONGEST_SENTENCE:
+            text = Phrase("After {action}, {what}", action=clause, what=_with_sequel(review, retold_clause(fault)))
+    return SummarySentence(text, _open_question(review))
+
+
+def _fault_text(review: Review) -> str:
+    if review.fault and (words := own_words(review.fault)):
+        return _with_doubt(words, review.fault)
+    if review.entry is None and review.fault:
+        return Phrase("A program on {node|a node} reported a problem", node=review.fault.node)
+    if review.entry is None:
+        return review.report.headline.sentence
+    first = review.links(LinkRole.FAULT)[0]
+    return review.entry.full_title if _had_nowhere_to_run(review) else first.row_text or first.statement.text
+
+
+def _had_nowhere_to_run(review: Review) -> bool:
+    """Say whether nothing failed, and the cluster's own records say what kept the service off every node."""
+    if review.entry is None or review.fault:
+        return False
+    return review.links(LinkRole.FAULT)[0].is_outage and bool(review.entry.course.obstacles)
+
+
+def _with_doubt(text: str, finding: Finding) -> str:
+    if not tells_cause(finding) or finding.confidence == "certain":
+        return text
+    doubt = Phrase("the likely cause") if finding.confidence == "likely" else Phrase("a possible cause")
+    return Phrase("{title} ({outcome})", title=text, outcome=doubt)
+
+
+def sequel(review: Review) -> Finding | None:
+    """Return the later trouble that the summary names."""
+    return next(
+        (finding for finding in review.setbacks[:1] if own_words(finding) and not finding.claim.at_end.is_pending), None
+    )
+
+
+def _with_sequel(review: Review, text: str) -> str:
+    if (later := sequel(review)) and (words := own_words(later)):
+        return Phrase("{first}; then {later}", first=text, later=retold_clause(_with_doubt(words, later)))
+    if delay := _main_delay(review):
+        return Phrase("{first}; {later}", first=text, later=retold_clause(delay.text))
+    return text
+
+
+def _main_delay(review: Review) -> Statement | None:
+    """Return the wait that the summary names, if it has no later trouble.  A ban after the failure itself is no news."""
+    delays = review.entry.course.delays if review.entry and not sequel(review) else ()
+
+    def is_news(fact: Fact) -> bool:
+        return fact.kind is not FactKind.BANNED or fact.ban_cause is BanCause.CONSTRAINT
+
+    return next((delay for delay in delays if any(map(is_news, review.facts_of(delay)))), None)
+
+
+def _names_an_occasion(review: Review, fault: str) -> bool:
+    """Say whether the words on the fault already tell what people did."""
+    changes = filter(None, (change_in(review, link) for link in review.links(LinkRole.TRIGGER)))
+    return " after " in fault or any(
+        change.user and f"{change.user} " in fault for change in changes if change.user != "root"
+    )
+
+
+def _open_question(review: Review) -> str:
+    later = sequel(review)
+    if (review.has_cause and review.fault and tells_cause(review.fault)) or _had_nowhere_to_run(review):
+        return Phrase("What caused the second fault?") if later and not is_explained(later) else ""
+    if review.fault and review.fault.claim.topic is Topic.LOST_NODE:
+        return Phrase("What exactly happened to {node|the node}?", node=review.fault.node)
+    if later and is_explained(later):
+        return Phrase("What caused the first fault?")
+    return Phrase("What was the underlying cause?")
+
+
+def cause_section(review: Review) -> Blocks:
+    """Return what supports the cause, the other troubles, why the outage lasted, and the gap for the background."""
+    told = [finding for finding in (review.fault, sequel(review)) if finding]
+    items = [item for finding in told for item in _detail_items(review, finding)]
+    items += (_trouble_item(Phrase("Also in the way"), each) for each in review.setbacks if each not in told)
+    items += _delay_items(review)
+    is_known = review.has_cause or _had_nowhere_to_run(review)
+    return *bullets(items), *(gap(_background_question(review)) if is_known else ())
+
+
+def _detail_items(review: Review, finding: Finding) -> Iterator[ListItem]:
+    """Yield the evidence for a cause that is certain or likely, what it means, and the message that it rests on."""
+    details = [part for part in finding.parts if _is_detail(part, finding)] if is_explained(finding) else []
+    changed = (link for link in review.account if link.role is LinkRole.TRIGGER or link.kind is FactKind.CHANGED)
+    in_timeline = {source for link in changed for source in link.statement.sources}
+    proven = [part for part in details if part.proof and not _is_among(part, in_timeline)]
+    if evidence := [part.sentence for part in proven][:_MAX_DETAILS]:
+        yield ListItem(labelled(Phrase("From the records"), retold(Phrase.joined(evidence))))
+    background = [part.sentence for part in details if not part.proof][:_MAX_DETAILS]
+    if background and not (evidence and finding.symptom):  # beside evidence, a symptom's general words add little
+        yield ListItem(labelled(Phrase("Background"), Phrase.joined(background)))
+    changes = [part for part in finding.parts if part.aspect is Aspect.CHANGED and part.proof]
+    changes = [
+        part for part in changes if (part.is_trigger or is_explained(finding)) and not _is_among(part, in_timeline)
+    ]
+    if changes:
+        yield ListItem(
+            labelled(Phrase("What changed"), retold(Phrase.joined(part.sentence for part in changes[:_MAX_DETAILS])))
+        )
+    said = finding.gist.quotation
+    is_cut_short = own_words(finding) is None or (finding.basis.names_cause and not tells_cause(finding))
+    if is_cut_short and not (said and said.words and said.words in finding.title):
+        yield ListItem(labelled(Phrase("In detail"), retold(finding.title)))
+    if said and said.speaker == "sudo":  # the timeline has the command
+        return
+    if said and said.words and not (is_explained(finding) and (evidence or len(said.words) > _LONGEST_QUOTATION)):
+        words = said.words.rstrip(".")
+        yield ListItem(Phrase('Message from {speaker|the log}: "{words}"', speaker=said.speaker, words=words))
+
+
+def _is_among(part: Part, sources: AbstractSet[Source]) -> bool:
+    return Source(part.proof[0].file, part.proof[0].line) in sources
+
+
+def _is_detail(part: Part, finding: Finding) -> bool:
+    """Say whether a part adds to the cause, and can be read without the screen that it was written for."""
+    is_cause = part.aspect is Aspect.CAUSE or (part.aspect is Aspect.DIFFERS and finding.basis is Basis.CONFIRMED)
+    is_new = bool(part.sentence) and part.addition != "" and part.claim is None
+    return is_cause and is_new and not (_NEEDS_SCREEN.search(part.sentence) or quotes_a_line(part.sentence))
+
+
+def _trouble_item(label: str, finding: Finding) -> ListItem:
+    return ListItem(labelled(label, retold_clause(own_words(finding) or finding.title)))
+
+
+def _delay_items(review: Review) -> Iterator[ListItem]:
+    delays = review.entry.course.delays if review.entry else ()
+    delays = tuple(delay for delay in delays if delay is not _main_delay(review))
+    if sentences := [retold(delay.sentence) for delay in delays] or list(_lasting_obstacles(review)):
+        facts = tuple(fact for delay in delays for fact in delay.facts)
+        yield ListItem(labelled(WHY_IT_LASTED, Phrase.joined(sentences)), facts)
+    yield from (
+        ListItem(labelled(label, retold(text))) for label, text in review.report.answer.notes if label != WHY_IT_LASTED
+    )
+
+
+def _lasting_obstacles(review: Review) -> Iterator[str]:
+    """Yield what keeps a service down besides the fault: the cluster has given up, or has no other node."""
+    facts = [fact for link in review.links(LinkRole.OBSTACLE) for fact in review.facts(link) if fact.lasts]
+    if bans := [
+        fact for fact in facts if fact.ban_cause is BanCause.FAILURES and fact.resource in review.stopped_parts
+    ]:
+        yield Phrase(
+            "After these failures, the cluster would not try {resources} on {nodes|any node} again until it was told to.",
+            resources=abbreviated_list(list(dict.fromkeys(str(fact.resource) for fact in bans))),
+            nodes=alternatives(sorted({fact.node for fact in bans if fact.node})),
+        )
+    if blocked := [str(fact.resource) for fact in facts if fact.hold_cause is HoldCause.BLOCKED]:
+        names = abbreviated_list(list(dict.fromkeys(blocked)))
+        yield Phrase("The cluster had blocked {resources}, and would do no more until it was told to.", resources=names)
+    away = [fact for fact in facts if fact.kind in (FactKind.STANDBY, FactKind.ABSENT)] if bans else []
+    for fact in away:
+        if fact.kind is FactKind.STANDBY:
+            yield Phrase("{node} could not take over, as it was in standby.", node=fact.node)
+        else:
+            yield Phrase("{node} could not take over, as it was out of the cluster.", node=fact.node)
+
+
+def _background_question(review: Review) -> str:
+    if is_work(review, main_trigger(review)):
+        return Phrase("What was the purpose of the administrator's action, and why was its effect not foreseen?")
+    return Phrase("How did this come about, and why was it not noticed earlier?")

@@ -1,0 +1,197 @@
+"""Proposes follow-up actions: the plan's steps against a repeat, and the usual safeguards for what the incident showed."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.model.changes import CONFIGURATION_KINDS, FILE, PACKAGE
+from ha_report.common.phrases import abbreviated_list
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase, with_template, words_in
+from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import HoldCause, Operation
+from ha_report.history.model import BanCause
+from ha_report.incidents.account.commands import constraint_of
+from ha_report.incidents.account.model import LinkRole
+from ha_report.results.finding import Finding, Topic
+from ha_report.results.step import Purpose, Step, StepKind
+from ha_report.views.postmortem.actions import change_in, is_node_request, is_start_or_stop, main_trigger
+from ha_report.views.postmortem.blocks import Blocks, ListItem, bullets, gap, labelled
+from ha_report.views.postmortem.impact import services_without_replica
+from ha_report.views.postmortem.own_words import quotes_a_line
+from ha_report.views.postmortem.review import Review, is_explained
+
+_MAX_PROPOSALS = 5
+_POINTS_TO_SCREEN = lazy_compile(r"ha-report|\b(?:quoted|message|below|above)\b|<[A-Z]")
+# By parts of the id of a symptom; the first that fits counts.
+SAFEGUARDS = (
+    ("no-space disk-full area-full", Phrase("Raise an alert well before this disk fills up")),
+    (
+        "key-mismatch tls-file cannot-decrypt",
+        Phrase("Whenever a certificate or key is installed, check on every node that the service can load it"),
+    ),
+    ("agent-certificate certificate-expired", Phrase("Monitor the certificates, and renew them before they expire")),
+    (
+        "login-rejected password status-refused monitor-account",
+        Phrase("When an account or its password changes, update everything that uses it in the same change"),
+    ),
+    ("name-not-resolved", Phrase("Before a host name is changed or removed, check which services use it")),
+    ("keys-differ", Phrase("Change the cluster's keys on all nodes in one step")),
+    ("port-taken port-in-use", Phrase("Reserve the service's port on every node, so that no other program takes it")),
+    ("duplicate-address", Phrase("Reserve the service's address, so that it is not given to another machine")),
+    ("lock-wait", Phrase("Limit how long a database session may hold a lock or stay idle in a transaction")),
+    ("standby-settings", Phrase("Raise such database settings on the replicas first, and on the primary last")),
+    (
+        "config-error syntax-error unknown-option setting-missing setting-unknown postgresql-configuration access-file",
+        Phrase("Test the service's configuration after every change or release, before it is restarted"),
+    ),
+)
+
+
+def follow_up_section(review: Review) -> Blocks:
+    """Return the proposals, and the gap for the decision on them."""
+    safeguards = list(_against_the_cause(review))
+    proposals = [*safeguards, *_against_a_long_outage(review), *_for_what_is_left(review)]
+    shown = [labelled(Phrase("Proposed"), text) for text in dict.fromkeys(proposals)][:_MAX_PROPOSALS]
+    if repair := None if safeguards and review.is_still_down else _open_repair(review):
+        has_condition = repair.startswith(("If ", "Unless "))
+        label = Phrase("Proposed") if has_condition else Phrase("Proposed, unless already done")
+        shown.insert(0, labelled(label, repair))
+    if not shown:
+        return gap(Phrase("What will be done to prevent a repeat, by whom, and by when?"))
+    return (
+        *bullets(map(ListItem, shown)),
+        *gap(Phrase("Who will do what, and by when? Add any other action that was agreed.")),
+    )
+
+
+def _open_repair(review: Review) -> str | None:
+    """Return the repair of the cause, if no record shows that it was made."""
+    entry, findings = review.entry, [each for each in (review.fault, *review.setbacks) if each]
+    finding = next((each for each in findings if is_explained(each)), None if review.is_still_down else review.fault)
+    was_repaired = entry is not None and entry.recovery is not None and entry.recovery.is_by_hand
+    is_guess = finding is not None and finding.basis.names_cause and not is_explained(finding)
+    if finding is None or is_guess or was_repaired or not review.is_about_present:
+        return None
+    if review.outage and services_without_replica(review):
+        return None  # the first step is about saving the former primary's data
+    if finding.claim.topic is Topic.LOST_NODE or _safeguard(finding) or any(map(_is_prevention, finding.steps)):
+        return None
+    step = next(iter(finding.steps), None)
+    if step is None or (step.purpose, step.kind) != (Purpose.REPAIR, StepKind.TASK):
+        return None
+    is_for_screen = step.is_clean_up or step.quoted or _POINTS_TO_SCREEN.search(step.sentence)
+    return None if is_for_screen or quotes_a_line(step.sentence) else _without_commands(step)
+
+
+def _against_the_cause(review: Review) -> Iterator[str]:
+    findings = [each for each in (review.fault, *review.setbacks) if each and is_explained(each)]
+    steps = [step for finding in findings for step in finding.steps if _is_prevention(step)]
+    specific = [*map(_without_commands, steps), *filter(None, map(_safeguard, findings))]
+    if review.has_cause and not specific:
+        specific += _against_such_changes(review)
+    yield from specific
+    fault = review.fault
+    if fault and fault.claim.topic is Topic.LOST_NODE and not review.has_cause and fault.node:
+        yield Phrase("Check the power, hardware and network of {node}, and correct what failed", node=fault.node)
+    if review.incident_facts(FactKind.RAN_TWICE) and review.incident_facts(FactKind.SPLIT):
+        yield Phrase("Check the data for changes that were made on both nodes")
+        yield Phrase("Make sure that fencing is on and works, so that a service cannot run twice")
+
+
+def _is_prevention(step: Step) -> bool:
+    """Say whether a step prevents a repeat, and makes sense without its commands."""
+    return step.purpose is Purpose.PREVENT and step.kind is StepKind.TASK and not step.sentence.startswith("If ")
+
+
+def _without_commands(step: Step) -> str:
+    """Return a sentence without the colon that introduces its commands."""
+
+    def without_colon(text: str) -> str:
+        if not isinstance(text, Phrase):
+            return text.removesuffix(":")
+        if text.template is None:
+            return Phrase.joined([*text.parts[:-1], *map(without_colon, text.parts[-1:])], text.gap)
+        return with_template(text, lambda template: template.removesuffix(":"), text.words)
+
+    return without_colon(step.sentence)
+
+
+def _safeguard(finding: Finding) -> str | None:
+    symptom = finding.symptom or ""
+    return next((text for parts, text in SAFEGUARDS if any(part in symptom for part in parts.split())), None)
+
+
+def _against_such_changes(review: Review) -> Iterator[str]:
+    trigger = main_trigger(review)
+    change = change_in(review, trigger) if trigger else None
+    if change is None or (trigger and is_node_request(review, trigger)):
+        return
+    if not review.incident_facts(FactKind.FAILED):
+        if is_start_or_stop(change) and change.subject not in review.stopped_parts:
+            yield Phrase("Before stopping a resource, check which services depend on it")
+    elif is_start_or_stop(change):
+        yield Phrase("Before a restart, check what has changed since the service last started")
+    elif change.kind in CONFIGURATION_KINDS:
+        yield Phrase("Have changes to the cluster's configuration reviewed, and check them against each node first")
+    elif change.kind in (FILE, PACKAGE) or _has_failed_start(review):
+        yield Phrase("Try such changes on a test system or a single node first, and keep a way to undo them")
+
+
+def _has_failed_start(review: Review) -> bool:
+    """Say whether a part of a service failed to start while that was down."""
+    links = [*review.links(LinkRole.FAULT), *review.links(LinkRole.OBSTACLE)]
+    parts = review.stopped_parts
+    facts = (fact for link in links for fact in review.facts(link))
+    return any(fact.operation is Operation.START and fact.resource in parts for fact in facts)
+
+
+def _against_a_long_outage(review: Review) -> Iterator[str]:
+    if review.incident_facts(FactKind.FENCING_FAILED):
+        yield Phrase("Repair the fencing, test it regularly, and raise an alert when a fence device fails")
+    if review.outage is None:
+        return
+    service = review.outage.service
+    has_left_a_node = any(is_node_request(review, link) for link in review.links(LinkRole.TRIGGER))
+    has_lost_a_node = review.fault is not None and review.fault.claim.topic is Topic.LOST_NODE
+    if _has_failed_start(review) and (has_left_a_node or has_lost_a_node):
+        yield Phrase(
+            "Test regularly, and before planned work, that {service} can move to another node", service=service
+        )
+    if _has_leftover_ban(review):
+        yield Phrase("Lift each manual ban when its work is done, and look for old ones before taking a node out")
+    obstacles = (fact for link in review.links(LinkRole.OBSTACLE) for fact in review.facts(link))
+    if not has_left_a_node and any(fact.kind is FactKind.STANDBY for fact in obstacles):
+        yield Phrase("Raise an alert when a node stays in standby for longer than planned")
+    held = (fact.hold_cause for fact in review.incident_facts(FactKind.HELD))
+    changes = filter(None, (change_in(review, link) for link in review.links(LinkRole.TRIGGER)))
+    was_unwatched = HoldCause.UNMANAGED in held or any("maintenance" in change.name_text for change in changes)
+    if was_unwatched or review.incident_facts(FactKind.MAINTENANCE):
+        yield Phrase("Raise an alert when a service is left unmanaged or in maintenance mode for longer than planned")
+    if review.incident_facts(FactKind.PING_LOST):
+        yield Phrase("Give the connectivity check several targets, so that one silent host cannot stop the service")
+
+
+def _has_leftover_ban(review: Review) -> bool:
+    obstacles = review.entry.course.obstacles if review.entry else ()
+    constraints = [constraint_of(review.data, fact) for statement in obstacles for fact in review.facts_of(statement)]
+    held_back = (each for each in (review.fault, *review.setbacks) if each and each.claim.topic is Topic.HELD_BACK)
+    constraints += words_in(part.sentence for finding in held_back for part in finding.parts)
+    return any(name.startswith("cli-ban-") for name in constraints)
+
+
+def _for_what_is_left(review: Review) -> Iterator[str]:
+    """Yield what gives a running service its protection back."""
+    if not review.is_about_present:
+        return
+    if services := services_without_replica(review):
+        yield Phrase(
+            "Restore the replica of {services}, and raise an alert whenever none can take over", services=services
+        )
+    elif review.outage and review.return_time:
+        bans = [fact for fact in review.incident_facts(FactKind.BANNED) if fact.lasts]
+        bans = [fact for fact in bans if fact.resource in review.stopped_parts]
+        if nodes := sorted({fact.node for fact in bans if fact.node and fact.ban_cause is BanCause.FAILURES}):
+            yield Phrase(
+                "Correct the fault on {nodes} and clear its failures, so that {service} can run there again",
+                nodes=abbreviated_list(nodes),
+                service=review.outage.service,
+            )
