@@ -68,6 +68,8 @@ _PAST_TENSE = {
     "finds": "found",
     "sees": "saw",
     "denies": "denied",
+    "deny": "denied",
+    "asks": "asked",
     "applies": "applied",
     "bans": "banned",
     "forbids": "forbade",

@@ -33,11 +33,11 @@ def is_work(review: Review, link: AccountLink | None) -> bool:
 
 
 def is_node_request(review: Review, link: AccountLink) -> bool:
-    """Say whether a link takes a node out of service, or back into it."""
+    """Say whether a link takes a node out of service, or away from one service."""
     change = change_in(review, link)
-    return link.kind in (FactKind.STANDBY, FactKind.ABSENT) or (
-        change is not None and change.name == "attributes standby"
-    )
+    if change is None:
+        return link.kind in (FactKind.STANDBY, FactKind.ABSENT)
+    return change.name == "attributes standby" or change.subject.startswith("cli-ban-")
 
 
 def main_trigger(review: Review) -> AccountLink | None:

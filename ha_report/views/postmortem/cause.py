@@ -48,7 +48,10 @@ def cause_sentence(review: Review) -> SummarySentence:
 
 def _fault_text(review: Review) -> str:
     if review.fault and (words := own_words(review.fault)):
-        return _with_doubt(words, review.fault)
+        later = sequel(review)
+        has_later_cause = later is not None and review.entry is not None and later.headline in words
+        if review.has_cause or not has_later_cause:  # a cause is told once, with the failure that it explains
+            return _with_doubt(words, review.fault)
     if review.entry is None and review.fault:
         return Phrase("A program on {node|a node} reported a problem", node=review.fault.node)
     if review.entry is None:
@@ -72,10 +75,12 @@ def _with_doubt(text: str, finding: Finding) -> str:
 
 
 def sequel(review: Review) -> Finding | None:
-    """Return the later trouble that the summary names."""
-    return next(
-        (finding for finding in review.setbacks[:1] if own_words(finding) and not finding.claim.at_end.is_pending), None
-    )
+    """Return the later trouble that the summary names: not a mere wait, nor the first obstacle for another service."""
+    later, fault = next(iter(review.setbacks), None), review.fault
+    if later is None or not own_words(later) or (later.claim.at_end.is_pending and not is_explained(later)):
+        return None
+    is_same_obstacle = fault is not None and later.claim.topic is Topic.HELD_BACK and later.rule == fault.rule
+    return None if is_same_obstacle else later
 
 
 def _with_sequel(review: Review, text: str) -> str:
@@ -204,6 +209,8 @@ def _lasting_obstacles(review: Review) -> Iterator[str]:
 
 
 def _background_question(review: Review) -> str:
-    if is_work(review, main_trigger(review)):
+    trigger = main_trigger(review)
+    change = change_in(review, trigger) if trigger else None
+    if change and change.user and is_work(review, trigger):
         return Phrase("What was the purpose of the administrator's action, and why was its effect not foreseen?")
     return Phrase("How did this come about, and why was it not noticed earlier?")

@@ -103,14 +103,21 @@ def _is_prevention(step: Step) -> bool:
 
 
 def _without_commands(step: Step) -> str:
-    """Return a sentence without the colon that introduces its commands."""
+    """Return the words of a step without the colon, or the last sentence, that introduces its commands."""
+
+    def trimmed(template: str) -> str:
+        if not template.endswith(":"):
+            return template
+        return template.rpartition(". ")[0] or template.removesuffix(":")
 
     def without_colon(text: str) -> str:
         if not isinstance(text, Phrase):
             return text.removesuffix(":")
-        if text.template is None:
-            return Phrase.joined([*text.parts[:-1], *map(without_colon, text.parts[-1:])], text.gap)
-        return with_template(text, lambda template: template.removesuffix(":"), text.words)
+        if text.template is not None:
+            return with_template(text, trimmed, text.words)
+        if len(text.parts) > 1 and text.endswith(":") and text.parts[-2].endswith("."):
+            return Phrase.joined(text.parts[:-1], text.gap)
+        return Phrase.joined([*text.parts[:-1], *map(without_colon, text.parts[-1:])], text.gap)
 
     return without_colon(step.sentence)
 
@@ -132,7 +139,7 @@ def _against_such_changes(review: Review) -> Iterator[str]:
         yield Phrase("Before a restart, check what has changed since the service last started")
     elif change.kind in CONFIGURATION_KINDS:
         yield Phrase("Have changes to the cluster's configuration reviewed, and check them against each node first")
-    elif change.kind in (FILE, PACKAGE) or _has_failed_start(review):
+    elif change.user and (change.kind in (FILE, PACKAGE) or _has_failed_start(review)):
         yield Phrase("Try such changes on a test system or a single node first, and keep a way to undo them")
 
 

@@ -162,7 +162,8 @@ def review_of(data: ClusterData, report: Report) -> Review:
     later = [finding for _, finding in report.answer.related_troubles]
     if entry is None and fault and (entry := _outage_just_before(report, fault)):
         first = next(link for link in entry.account if link.role is LinkRole.FAULT)
-        fault, later = by_number.get(first.claim) if first.claim is not None else None, [fault]
+        later = [fault]
+        fault = by_number.get(first.claim) if first.claim is not None else None
     setbacks = [finding for finding in later if finding.claim.outages]
     setbacks += _past_setbacks(entry, by_number) if entry else ()
     is_fencing_first = fault is not None and fault.claim.topic is Topic.FENCING

@@ -6,8 +6,9 @@ import pytest
 
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Finding, Gist
+from ha_report.results.step import Step
 from ha_report.views.postmortem.blocks import retold, retold_clause
-from ha_report.views.postmortem.follow_ups import SAFEGUARDS
+from ha_report.views.postmortem.follow_ups import SAFEGUARDS, _without_commands
 from ha_report.views.postmortem.impact import MONTHS
 from ha_report.views.postmortem.own_words import own_words, tells_cause
 from ha_report.views.postmortem.terms import TERMS, explanations_for
@@ -76,3 +77,11 @@ def test_each_safeguard_is_for_a_symptom_that_exists():
     proposals = {pattern: str(text) for pattern, text in SAFEGUARDS}
     parts = (part for pattern in proposals for part in pattern.split())
     assert [part for part in parts if not any(part in each for each in ids)] == []
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [Phrase("Open the port:"), Phrase("Open the port. List the rules:"), Phrase.joined(["Open the port.", "See:"])],
+)
+def test_a_proposal_does_not_introduce_commands(sentence):
+    assert _without_commands(Step(sentence)).rstrip(".") == "Open the port"
