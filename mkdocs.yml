@@ -72,6 +72,7 @@ nav:
           - reference/firewalls.md
           - reference/membership.md
           - reference/unnoticed.md
+          - reference/client-path.md
           - reference/plans.md
           - reference/replication.md
       - What ha-report knows:

@@ -113,6 +113,8 @@ def _finding(fault: _Fault) -> Finding:
         context=lasting_outages(data, [resource]) if check.question in (Question.HELD, Question.CARRIER) else (),
     )
     steps = _with_restoring(data, cause.fix, outages)
+    if check.question is Question.HELD and (route := fault.path.check(Question.ROUTE)).is_fault:
+        steps += (route_step(data, fault.path, route),)  # it went with the addresses
     return decided_finding(data, trouble, draft, cause._replace(fix=steps, parts=()))
 
 
@@ -258,7 +260,14 @@ def _no_route(fault: _Fault) -> Cause:
 def _apart(fault: _Fault) -> Cause:
     data, path, check = fault.data, fault.path, fault.check
     title = Phrase("{resource} and {service} run on different nodes", **fault.words)
-    details = Phrase("{address} is on {node}, but {service} listens on {others}.", **fault.words)
+    if len(check.services) > 1:
+        title = Phrase("{resource} runs on another node than {service}", **fault.words)
+    details = Phrase.counted(
+        "{address} is on {node}, but {service} listens on {others}.",
+        "{address} is on {node}, but {service} listen on {others}.",
+        len(check.services),
+        **fault.words,
+    )
     if tie_of(data, path.resource).services:
         why = Phrase("Their colocation does not keep them on the same node.")
     else:

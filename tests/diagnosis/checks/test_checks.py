@@ -11,6 +11,7 @@ from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of, resul
 from ha_report.diagnosis.engine import findings_of
 from ha_report.knowledge.checks import check_texts
 from ha_report.results.check_result import CheckLevel, CheckOutcome
+from tests.diagnosis.checks import cases_of_client_paths as client_paths
 from tests.diagnosis.checks import cases_of_cluster as cluster
 from tests.diagnosis.checks import cases_of_sap as sap
 from tests.diagnosis.checks import cases_of_services as services
@@ -20,7 +21,7 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
 
-CASES = [*cluster.CASES, *services.CASES, *sap.CASES]
+CASES = [*cluster.CASES, *services.CASES, *client_paths.CASES, *sap.CASES]
 SUBJECT_OF = {check: subject for subject in SUBJECTS for check in checks_in(subject)}
 
 

@@ -1,0 +1,298 @@
+"""A started address: which faults make its service down, which are warnings, and what only looks like one."""
+
+import pytest
+
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
+from ha_report.history.client_path.model import Question, Verdict
+from ha_report.history.client_path.paths import present_paths
+from ha_report.incidents.lapses import lapses_of
+from ha_report.incidents.service_state import service_state
+from reports.exports.nagios_and_prometheus import PluginStatus, status_of
+from tests.diagnosis.checks.healthy import add, cib, data_with, drop, edit, pairs, primitive
+from tests.diagnosis.checks.served import (
+    APART,
+    FLUSHED,
+    LOOSE,
+    ORDER,
+    SERVED,
+    TWICE,
+    VIP,
+    WEB,
+    beside,
+    bound_to,
+    firewall,
+    listening,
+    no_carrier,
+    no_route,
+    started,
+    substitute,
+    together,
+    wrapped,
+)
+from tests.support.outputs import printed, unwrapped
+
+pytestmark = pytest.mark.bulk
+
+BAN = "crm_resource --resource vip --ban --node node01"
+OPEN = "nft insert rule inet filter input 'tcp dport 80 accept'"
+REDIS = "tcp 127.0.0.1:6379 pid=7 program=redis-server unit=pacemaker.service resource=web"
+NGINX = "tcp 0.0.0.0:443 pid=9 program=nginx unit=nginx.service"
+BACKEND = WEB.replace("0.0.0.0:80", "127.0.0.1:8080")
+DATABASE = "tcp 0.0.0.0:3306 pid=9 program=mariadbd unit=mariadb.service"
+WITH_DATABASE = beside("db", "systemd:mariadb")
+ETH1 = "3: eth1: <BROADCAST,UP,LOWER_UP> mtu 1500\n    inet 10.0.1.11/24 scope global eth1\n"
+IPV6 = [edit("cib.xml", "10.0.1.5", "fd00::5"), edit("node01/ip_addr.txt", VIP, "    inet6 fd00::5/64 scope global\n")]
+STANDBY = cib("node2", pairs("instance_attributes", standby="on"))
+REDIRECT = "table ip nat {\n chain pre {\n  type nat hook prerouting priority dstnat;\n  tcp dport 80 dnat to 10.0.1.1:8080\n }\n}\n"
+PROMOTED = [
+    wrapped("clone", "web-clone", "web", promotable="true"),
+    substitute("node01/cib.xml", '(id="web_last_0" operation=")start', r"\1promote"),
+    started("web", 2),
+]
+
+
+def parameter(resource, name, value):
+    return substitute(
+        "node01/cib.xml",
+        rf'id="{resource}" .*?<instance_attributes>\n',
+        rf'\g<0><nvpair name="{name}" value="{value}"/>\n',
+    )
+
+
+def second_address(number=6):
+    line = VIP.replace(".5/", f".{number}/")
+    return [
+        *beside("vip2", "ocf:heartbeat:IPaddr2", ip=f"10.0.1.{number}"),
+        edit("node01/ip_addr.txt", VIP, VIP + line),
+    ]
+
+
+def status(rows="vip web", time="10:00:00"):
+    """Return the change that adds crm_mon's text, with which the files have a time."""
+    agents = {"vip": "IPaddr2", "web": "apache"}
+    lines = "".join(f"  * {name}\t(ocf:heartbeat:{agents[name]}):\t Started node01\n" for name in rows.split())
+    return add(
+        "node01/crm_mon.txt",
+        "Cluster Summary:\n  * Stack: corosync\n  * Current DC: node01 (version 2.1.5) - partition with quorum\n"
+        f"  * Last updated: Mon Mar  2 {time} 2026\n\nNode List:\n  * Online: [ node01 node02 ]\n\nActive Resources:\n{lines}",
+    )
+
+
+def log(*lines):
+    result = "pacemaker-controld[7]: notice: Result of start operation for {} on node01: ok"
+    rows = [("09:00:00", result.format("vip")), ("09:00:01", result.format("web")), *lines]
+    return add("node01/syslog", "".join(f"2026-03-02T{time}+00:00 node01 {text}\n" for time, text in rows))
+
+
+def shown(folder, *changes, command="show"):
+    with data_with(folder, *changes) as (data, _):
+        return status_of(service_state(data)), unwrapped(printed(command, folder))
+
+
+# What is down, the headline, and a part of the plan.
+DOWN = {
+    "a flushed address": ([*SERVED, FLUSHED], "web", "node01 does not have 10.0.1.5", "crm_resource --refresh --resource vip"),
+    "a flushed address and route": ([*SERVED, FLUSHED, no_route()], "web", "does not have", "ip route add default via 10.0.1.254 dev eth0"),
+    "an address on the wrong node": ([*SERVED, FLUSHED, TWICE], "web", "node02 has it", "--refresh"),
+    "a flushed address without a monitor": ([*SERVED, FLUSHED, edit("cib.xml", 'vip-monitor" name="monitor', 'vip-stop" name="stop')], "web", "none is configured", "Give vip a monitor"),
+    "a flushed address in maintenance": ([*SERVED, FLUSHED, parameter("vip", "cidr_netmask", "24"), cib("defaults", is_managed="false")], "web", "does not have", "ip address add 10.0.1.5/24 dev eth0"),
+    "a duplicate in IPv6": ([*SERVED, *IPV6, edit("node01/ip_addr.txt", "64 scope global", "64 scope global dadfailed tentative"), bound_to("[::]:80")], "web", "another host answered for it first", "--restart --resource vip"),
+    "no carrier": ([*SERVED, no_carrier()], "web", "eth0 of node01 has no carrier, so 10.0.1.5 cannot be reached", f"{BAN} The cluster then moves vip and web to node02"),
+    "no carrier under a group": ([*LOOSE, wrapped("group", "g", "vip", "web"), no_carrier()], "g", "has no carrier", "--resource g --ban"),
+    "no carrier under two addresses": ([*SERVED, *second_address(), no_carrier()], "web", "so 10.0.1.5 and 10.0.1.6 cannot", BAN),
+    "an interface that is down": ([*SERVED, edit("node01/ip_addr.txt", "BROADCAST,UP,LOWER_UP", "BROADCAST")], "web", "eth0 of node01 is down", "ip link set eth0 up"),
+    "a server on the node's address": ([*SERVED, bound_to("10.0.1.1:80")], "web", "web listens on 10.0.1.1:80, but not on 10.0.1.5", "listen on 10.0.1.5 or on all addresses, in its configuration"),
+    "the same beside an agent of the node": ([*SERVED, listening(WEB.replace("0.0.0.0:", "10.0.1.1:"), "tcp 0.0.0.0:4949 pid=4 program=munin")], "web", "but not on 10.0.1.5", "--restart --resource web"),
+    "the same by a parameter": ([*SERVED, bound_to("10.0.1.1:80"), parameter("web", "bind", "10.0.1.1")], "web", "but not on", "Make web listen on 10.0.1.5"),
+    "the same without an order": ([*LOOSE, together("web"), bound_to("10.0.1.1:80")], "web", "but not on", "make web listen on all addresses"),
+    "the same with an overwritten environment": ([*SERVED, listening("tcp 10.0.1.1:80 pid=7 program=httpd unit=pacemaker.service")], "web", "but not on", "--restart"),
+    "a web server on loopback": ([*SERVED, bound_to("127.0.0.1:80")], "web", "listens on 127.0.0.1:80", "--restart"),
+    "a cache on loopback with an open port": ([*SERVED, listening(REDIS), firewall("tcp dport 6379 accept")], "web", "127.0.0.1:6379", "--restart"),
+    "a cache on loopback with a client": ([*SERVED, listening(REDIS), cib("resources", primitive("app", "systemd:app", cache="10.0.1.5:6379")), started("app", 2)], "web", "127.0.0.1:6379", "--restart"),
+    "a port that only the peer opens": ([*SERVED, firewall()], "web", "firewall of node01 blocks port 80/tcp of web", OPEN),
+    "a port that no node opens": ([*SERVED, firewall(), firewall(node="node02")], "web", "blocks port 80/tcp", OPEN),
+    "a closed web port beside an open backend": ([*SERVED, *WITH_DATABASE, listening(WEB, DATABASE), firewall("tcp dport 3306 accept")], "web", "blocks port 80/tcp of web", OPEN),
+    "no constraint": ([*LOOSE, *APART], "vip and web", "vip and web run on different nodes (likely)", "colocation add web with vip"),
+    "a weak colocation": ([*LOOSE, *APART, together("web", score="50")], "vip and web", "Their colocation does not keep", "colocation add web with vip"),
+}  # fmt: skip
+WARNINGS = {
+    "no default route": ([*SERVED, no_route()], "node01 has no default route, unlike node02", "ip route add default via 10.0.1.254 dev eth0"),
+    "a gateway out of reach": ([*SERVED, no_route(), edit("node02/ip_route.txt", "10.0.1.254", "10.9.9.9")], "no default route", "Give node01 a default route, as node02 has"),
+    "another link in the network": ([*SERVED, no_carrier(), edit("node01/ip_addr.txt", VIP, VIP + ETH1)], "10.0.1.5 may not be reachable there", "Restore the link"),
+    "one port of two": ([*SERVED, listening(WEB, WEB.replace(":80", ":8443")), firewall("tcp dport { 80, 8443 } accept", node="node02")], "does not admit port 8443/tcp of web as that of node02 does", "8443"),
+    "a second server on the node's address": ([*SERVED, *WITH_DATABASE, listening(WEB.replace("0.0.0.0:", "10.0.1.1:"), DATABASE), firewall(policy="accept")], "web listens on 10.0.1.1:80", "only if no client connects"),
+    "only IPv4 for an IPv6 address": ([*SERVED, *IPV6], "web listens on 0.0.0.0:80, but not on fd00::5", "--restart"),
+    "two services for one address": ([*LOOSE, *APART, cib("resources", primitive("db", "systemd:mariadb")), started("db", 2), listening(WEB, DATABASE, node="node02")], "vip runs on another node than web and db (unconfirmed)", "is for one of web and db"),
+    "a cloned address without a link": ([*SERVED, wrapped("clone", "vips", "vip"), started("vip", 2), TWICE, no_carrier()], "may not be reachable there", "Restore the link"),
+}  # fmt: skip
+LOOK_ALIKES = {
+    "a worker without a port": [*SERVED, listening()],
+    "a worker with a local cache": [*SERVED, *beside("worker", "systemd:worker"), listening(BACKEND)],
+    "a backend behind a listener of the cluster": [*SERVED, *beside("proxy", "systemd:nginx"), listening(BACKEND, NGINX), firewall("tcp dport 443 accept")],
+    "a backend on the node's address behind it": [*SERVED, *beside("proxy", "systemd:nginx"), listening(WEB.replace("0.0.0.0:80", "10.0.1.1:8080"), NGINX), firewall("tcp dport 443 accept")],
+    "a backend behind a listener outside the cluster": [*SERVED, listening(BACKEND, NGINX)],
+    "a backend behind an unknown listener": [*SERVED, listening(BACKEND, "tcp 0.0.0.0:7000 pid=9 program=front")],
+    "a backend behind the kernel": [*SERVED, listening(BACKEND, "tcp 0.0.0.0:2049")],
+    "a backend whose listener is stopped": [*SERVED, cib("resources", primitive("proxy", "systemd:nginx")), together("proxy"), listening(BACKEND)],
+    "a backend behind another address": [*SERVED, *second_address(), *beside("proxy", "systemd:nginx"), listening(BACKEND, NGINX.replace("0.0.0.0:", "10.0.1.6:")), firewall(policy="accept")],
+    "a backend behind a translated port": [*SERVED, listening(BACKEND), add("node01/firewall.txt", REDIRECT)],
+    "a backend that the firewall hides": [*SERVED, *WITH_DATABASE, listening(WEB, DATABASE)],
+    "the same, on one node only": [*SERVED, *WITH_DATABASE, listening(WEB, DATABASE), firewall(node="node02", policy="accept")],
+    "a hidden backend of a listener outside": [*SERVED, listening(WEB.replace(":80", ":8080"), NGINX), firewall("tcp dport 443 accept")],
+    "a cache as its package sets it up": [*SERVED, listening(REDIS)],
+    "a server on the address alone": [*SERVED, bound_to("10.0.1.5:80")],
+    "a server on all addresses of IPv6": [*SERVED, bound_to("[::]:80")],
+    "a list of sockets that is cut short": [*SERVED, bound_to("10.0.1.1:80"), edit("node01/listeners.txt", "end\n", "")],
+    "a program of that name in another unit": [*SERVED, listening("tcp 10.0.1.1:81 pid=8 program=httpd unit=admin.service")],
+    "a firewall that admits only the clients": [*SERVED, *(firewall("ip saddr 192.0.2.0/24 tcp dport 80 accept", node=node) for node in ("node01", "node02"))],
+    "a rule that cannot be decided": [*SERVED, *(firewall("meta mark 0x7 accept", node=node) for node in ("node01", "node02"))],
+    "a firewall that was not collected": [*SERVED, drop("node01/firewall")],
+    "a cloned address": [*SERVED, wrapped("clone", "vips", "vip"), started("vip", 2), TWICE],
+    "a cloud's address": [*SERVED, *beside("route", "ocf:heartbeat:aws-vpc-move-ip"), TWICE],
+    "a cloud's load balancer": [*SERVED, *beside("lb", "ocf:heartbeat:azure-lb"), bound_to("10.0.1.1:80")],
+    "a director": [*SERVED, *beside("lvs", "ocf:heartbeat:ldirectord"), bound_to("10.0.1.1:80")],
+    "a real server's loopback": [*SERVED, edit("node02/ip_addr.txt", "host lo\n", "host lo\n    inet 10.0.1.5/32 scope global lo\n")],
+    "a source address": [*SERVED, *beside("source", "ocf:heartbeat:IPsrcaddr"), listening(BACKEND)],
+    "an address in a namespace": [*SERVED, parameter("vip", "network_namespace", "blue"), FLUSHED],
+    "an address that ifconfig does not show": [*SERVED, drop("ip_addr"), add("ifconfig.txt", "eth0: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu 1500\n        inet 10.0.1.1  netmask 255.255.255.0\n\nlo: flags=73<UP,LOOPBACK,RUNNING>  mtu 65536\n        inet 127.0.0.1  netmask 255.0.0.0\n")],
+    "an ip too old for LOWER_UP": [*SERVED, edit("ip_addr.txt", "LOWER_UP", "10000")],
+    "a node on its way into standby": [*SERVED, FLUSHED, cib("node1", pairs("instance_attributes", standby="on"))],
+    "a move that the log shows": [*SERVED, FLUSHED, status(), log(("10:00:02", "pacemaker-controld[7]: notice: Result of stop operation for vip on node01: ok"))],
+    "a service that is being stopped": [*SERVED, FLUSHED, status(), edit("crm_mon.txt", "apache):\t Started", "apache):\t Stopping")],
+    "no default route anywhere": [*SERVED, no_route(), no_route("node02")],
+    "a default route that the cluster sets": [*SERVED, no_route(), cib("resources", primitive("gw", "ocf:heartbeat:Route", destination="default")), started("gw", 2)],
+    "a default route in another table": [*SERVED, edit("node01/ip_route.txt", "254 dev eth0", "254 dev eth0 table 7")],
+    "loose resources on one node": LOOSE,
+    "a lone address of a listener outside": [*LOOSE, *APART, listening(NGINX)],
+    "an address that is meant to be elsewhere": [*LOOSE, *APART, together("web", score="-INFINITY")],
+    "a lone address beside a worker": [*LOOSE, *APART, listening(node="node02")],
+}  # fmt: skip
+
+
+def test_a_whole_path_answers_every_question(tmp_path):
+    with data_with(tmp_path, *SERVED) as (data, _):
+        [path] = present_paths(data)
+    assert {check.question: check.verdict for check in path.checks} == dict.fromkeys(Question, Verdict.HOLDS)
+    assert (path.node, path.services, path.ports) == ("node01", ("web",), (("tcp", 80),))
+
+
+@pytest.mark.parametrize("name", DOWN)
+def test_a_proof_makes_the_service_down_and_the_plan_restores_it(name, tmp_path):
+    changes, service, headline, step = DOWN[name]
+    state, screen = shown(tmp_path, *changes)
+    assert state is PluginStatus.CRITICAL
+    assert screen.startswith(f"Down now: {service} ")
+    assert headline in screen
+    assert step in screen.partition("To restore")[2]
+
+
+@pytest.mark.parametrize("name", WARNINGS)
+def test_a_difference_is_told_and_nothing_is_down(name, tmp_path):
+    changes, *said = WARNINGS[name]
+    state, screen = shown(tmp_path, *changes)
+    assert state is not PluginStatus.CRITICAL
+    assert [words for words in said if words not in screen] == [], screen
+
+
+@pytest.mark.parametrize("name", LOOK_ALIKES)
+def test_a_look_alike_is_no_fault(name, tmp_path):
+    with data_with(tmp_path, *LOOK_ALIKES[name]) as (data, _):
+        assert [path.faults for path in present_paths(data) if path.faults] == []
+
+
+def test_an_address_on_two_nodes_is_in_doubt_and_is_announced_again(tmp_path):
+    state, screen = shown(tmp_path, *SERVED, TWICE)
+    assert state is PluginStatus.WARNING
+    assert screen.startswith("Running, but may not work: vip on node01")
+    assert screen.index("ip addr del 10.0.1.5/24 dev eth0") < screen.index("arping -U -c 3 -I eth0 10.0.1.5")
+
+
+def test_an_address_that_left_with_its_service_may_have_moved_after_the_status(tmp_path):
+    state, _ = shown(tmp_path, *SERVED, FLUSHED, TWICE, listening(), listening(WEB, node="node02"))
+    assert state is PluginStatus.OK
+
+
+def test_a_service_stays_up_while_one_of_its_addresses_works(tmp_path):
+    _, screen = shown(tmp_path, *SERVED, *second_address(), FLUSHED)
+    assert screen.startswith("Down now: vip (service web) ")
+
+
+@pytest.mark.parametrize("obstacle", [no_carrier("node02"), firewall(node="node02"), no_route("node02"), STANDBY])
+def test_nothing_is_moved_to_a_node_that_is_no_better(obstacle, tmp_path):
+    _, screen = shown(tmp_path, *SERVED, no_carrier(), obstacle)
+    assert "To restore the service 1. Restore the link of eth0 on node01" in screen
+    assert "--ban" not in screen
+    assert "node standby" not in screen
+
+
+def test_a_standby_moves_a_service_that_a_ban_would_leave_behind(tmp_path):
+    _, screen = shown(tmp_path, *LOOSE, together("web", score="50"), no_carrier())
+    assert "Put node01 in standby" in screen
+    assert "Once that is repaired, take node01 out of standby" in screen
+
+
+def test_an_address_goes_to_the_promoted_instance(tmp_path):
+    replica = [
+        substitute("node01/cib.xml", r'<lrm_resource id="vip">.*?</lrm_resource>', ""),
+        started("vip", 2),
+        FLUSHED,
+        TWICE,
+    ]
+    _, screen = shown(tmp_path, *LOOSE, *PROMOTED, *replica)
+    assert "colocation add vip with master web-clone" in screen.replace("Promoted web", "master web")
+
+
+def test_an_order_tells_which_service_an_address_is_for(tmp_path):
+    database = [cib("resources", primitive("db", "systemd:mariadb")), started("db", 2)]
+    _, screen = shown(tmp_path, *LOOSE, *APART, *database, listening(WEB, DATABASE, node="node02"), ORDER)
+    assert screen.startswith("Down now: vip and web ")
+
+
+@pytest.mark.parametrize(
+    ("fault", "line", "since"),
+    [
+        (no_carrier(), "kernel: igb 0000:01:00.1 eth0: igb: eth0 NIC Link is Down", "since 09:30:00"),
+        (no_carrier(), "kernel: igb 0000:01:00.1 eth1: igb: eth1 NIC Link is Down", "since some time between 09:00:00 and 10:00:00"),
+        (FLUSHED, "avahi-daemon[5]: Withdrawing address record for 10.0.1.5 on eth0.", "since 09:30:00"),
+        (FLUSHED, "avahi-daemon[5]: Withdrawing address record for 10.0.1.50 on eth0.", "since some time between 09:00:00 and 10:00:00"),
+    ],
+)  # fmt: skip
+def test_a_line_on_the_same_object_dates_the_outage(fault, line, since, tmp_path):
+    _, screen = shown(tmp_path, *SERVED, status(), log(("09:30:00", line)), fault)
+    assert screen.startswith(f"Down now: web, {since} ")
+
+
+def test_a_restart_of_the_network_is_named_but_dates_nothing(tmp_path):
+    stop = "systemd[1]: Stopping networking.service - Raise network interfaces..."
+    _, screen = shown(tmp_path, *SERVED, status(), log(("09:30:00", stop)), FLUSHED)
+    assert "The networking service of node01 was stopped or restarted at 09:30:00" in screen
+    assert screen.startswith("Down now: web, since some time between")
+
+
+@pytest.mark.parametrize(
+    ("changes", "how"),
+    [
+        ([*SERVED, FLUSHED], "held"),
+        ([*SERVED, no_carrier()], "carrier"),
+        ([*LOOSE, *APART], "together"),
+        ([*SERVED, bound_to("10.0.1.1:80")], "listener"),
+        ([*SERVED, firewall()], "firewall"),
+    ],
+)
+def test_a_proof_is_a_fact_and_counts_as_downtime(changes, how, tmp_path):
+    with data_with(tmp_path, *changes) as (data, _):
+        facts, lapses = facts_of(data, FactKind.UNREACHABLE), lapses_of(data)
+    assert {(fact.resource, fact.how, fact.detail) for fact in facts} == {
+        (name, how, "10.0.1.5") for name in ("vip", "web")
+    }
+    assert {(lapse.resource, lapse.is_certain, lapse.end) for lapse in lapses} == {
+        ("vip", True, None),
+        ("web", True, None),
+    }
+
+
+def test_audit_tells_a_fault_of_a_spare_once_also_while_that_is_in_standby(tmp_path):
+    for name, more in (("online", []), ("standby", [STANDBY])):
+        _, screen = shown(tmp_path / name, *SERVED, firewall(node="node02"), *more, command="audit")
+        assert screen.count("firewall of node02 blocks port 80/tcp of web") == 1
