@@ -82,6 +82,7 @@ def base_interface_name(interface: str) -> str:
     return interface.partition(":")[0].partition("@")[0]
 
 
+@lru_cache(maxsize=4096)  # each address of the cluster is compared with each of a node
 def ip_of(text: str | None) -> Ip | None:
     """Return an address; None if `text` is not an address."""
     if text is None:

@@ -29,7 +29,7 @@ from ha_report.diagnosis.advice.resources import restart
 from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
-from ha_report.diagnosis.findings.moving_away import steps_to_move
+from ha_report.diagnosis.findings.moving_away import move_for
 from ha_report.diagnosis.findings.trouble_context import lasting_outages
 from ha_report.diagnosis.probes.spares.client_path import firewall_clause, no_route_clause
 from ha_report.evidence.troubles.from_states import trouble_of_state
@@ -38,7 +38,7 @@ from ha_report.history.client_path.model import Check, Path, Question
 from ha_report.history.client_path.node_look import network_now, rows_by_resource
 from ha_report.history.client_path.paths import faults_of
 from ha_report.history.client_path.ties import tie_of
-from ha_report.history.client_path.unreachable import cuts_of, onset_of, resources_behind, start_of
+from ha_report.history.client_path.unreachable import onset_of, resources_behind, start_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
@@ -136,13 +136,8 @@ def _restoring(*steps: Step) -> Steps:
 def _repair_or_move(fault: _Fault, *repairs: Step) -> Steps:
     """Return the repairs if commands do them at once; otherwise, move the services first where that helps."""
     is_quick = all(step.actions for step in repairs)
-    by_tie = {tie_of(fault.data, path.resource): path for path in reversed(fault.paths) if path.resource in cuts_of(fault.data)}  # fmt: skip
-    moves = [] if is_quick else [steps_to_move(fault.data, path) for path in reversed(by_tie.values())]
-    found = [move for move in moves if move]
-    if not found:
-        return _restoring(*repairs)
-    rest = repairs if len(found) == len(moves) else _restoring(*repairs)
-    return *_restoring(*dict.fromkeys(away for away, _ in found)), *rest, *dict.fromkeys(back for _, back in found)
+    move = move_for(fault.data, fault.paths) if fault.check.cuts and not is_quick else None
+    return (*_restoring(move.away), *repairs, move.back) if move else _restoring(*repairs)
 
 
 def _status_lines(fault: _Fault) -> tuple[Evidence, ...]:

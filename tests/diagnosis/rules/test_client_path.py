@@ -232,6 +232,16 @@ def test_a_standby_moves_a_service_that_a_ban_would_leave_behind(tmp_path):
     assert "Once that is repaired, take node01 out of standby" in screen
 
 
+def test_one_standby_moves_many_services(tmp_path):
+    changes = []
+    for number in range(6, 10):
+        changes += [cib("resources", primitive(f"vip{number}", "ocf:heartbeat:IPaddr2", ip=f"10.0.1.{number}"))]
+        changes += [started(f"vip{number}"), edit("node01/ip_addr.txt", VIP, VIP + VIP.replace(".5/", f".{number}/"))]
+    _, screen = shown(tmp_path, *SERVED, *changes, no_carrier())
+    assert screen.count("has no carrier") == 1
+    assert "Put node01 in standby" in screen
+
+
 def test_an_address_goes_to_the_promoted_instance(tmp_path):
     replica = [
         substitute("node01/cib.xml", r'<lrm_resource id="vip">.*?</lrm_resource>', ""),
