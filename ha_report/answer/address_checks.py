@@ -22,19 +22,22 @@ _PASSED = {
 }
 
 
-def address_lines(data: ClusterData) -> Iterator[StateLine]:
-    """Yield the checks that the addresses have passed, if the nodes' sockets were read for that; then the gaps."""
+def address_lines(data: ClusterData, runs: tuple[str, ...]) -> Iterator[StateLine]:
+    """Yield the checks that the addresses have passed, if the nodes' sockets were read for that; then the gaps.
+
+    `runs` are the ids of the facts that show where the resources run.
+    """
     has_sockets = any(entry.path.endswith(_LISTENERS_FILE) for entry in data.inputs)
     if has_sockets and (passed := list(_passed_checks(data, present_paths(data)))):
         count = len(present_paths(data))
         label = Phrase.counted("Checked for {count} address", "Checked for {count} addresses", count)
-        yield StateLine("plain", label, Phrase.joined(passed, ", "))
+        yield StateLine("plain", label, Phrase.joined(passed, ", "), runs)
     if nodes := unreached_nodes(data):
         text = Phrase("the addresses on {nodes} (that needs ssh)", nodes=list_text(nodes))
-        yield StateLine("plain", Phrase("Not looked at"), text)
+        yield StateLine("plain", Phrase("Not looked at"), text, runs)
     if names := sorted(unconfirmed_addresses(data)):
         text = Phrase("{names} (ask again when the cluster has settled)", names=list_text(names))
-        yield StateLine("plain", Phrase("Not checked"), text)
+        yield StateLine("plain", Phrase("Not checked"), text, runs)
 
 
 def _passed_checks(data: ClusterData, paths: Sequence[Path]) -> Iterator[str]:

@@ -266,7 +266,7 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
             _running_fact_ids(data),
             basis=all_clear_basis(data),
         )
-        yield from address_lines(data)
+        yield from address_lines(data, _running_fact_ids(data))
         yield from unasked_lines(data)
 
 

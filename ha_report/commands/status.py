@@ -108,6 +108,7 @@ def status(
             )
             answer, problems = _examine(folder, live, asked, view, choice)
         else:
+            print_problems(["the addresses were not tried: Pacemaker does not answer"] if try_addresses else [])
             answer, problems = _from_logs(folder, login, asked, None, view, choice)
         if archive:
             failures = status_saving.save(folder, live, archive)
@@ -119,10 +120,13 @@ def status(
 
 def _fitting_look(wanted: Look, live: LiveState, view: ViewOptions) -> Look:
     """Return what to look at before the first line.  If the CIB has worse news, that need not wait for the nodes."""
-    is_quiet = not (live.is_own_view or is_changing(live.data) or undated_service_state(live.data).outages)
-    addresses = wanted.addresses and has_running_address(live.data) and (is_quiet or wanted.tries)
+    addresses = wanted.tries or (wanted.addresses and has_running_address(live.data) and _is_quiet(live))
     databases = wanted.databases and view.asked_us is not None and (addresses or not _needs_logs(live, view))
     return wanted._replace(addresses=addresses, databases=databases)
+
+
+def _is_quiet(live: LiveState) -> bool:
+    return not (live.is_own_view or is_changing(live.data) or undated_service_state(live.data).outages)
 
 
 def _examine(

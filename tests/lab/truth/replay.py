@@ -13,7 +13,7 @@ from unittest import mock
 
 from click.testing import CliRunner, Result
 
-from collectors import live_status
+from collectors import live_status, look
 from ha_report.commands import status_collection
 from ha_report.commands.main import main
 from ha_report.errors import UserError
@@ -74,6 +74,7 @@ def replay(question: Path, *options: str) -> Result:
     with (
         mock.patch.object(live_status, "remote_output", remote_output),
         mock.patch.object(status_collection, "collect", collect),
+        mock.patch.object(look, "outputs_by_node", return_value={}),  # no second sample was recorded
         mock.patch("time.time", return_value=notes["begin"]),
     ):
         return status(notes["node"], *options)

@@ -25,8 +25,10 @@ from tests.support.outputs import unwrapped
 
 # In the middle of a move, a service really is down, so only these words are a false alarm there.
 ALARM = re.compile(r"(?i)Running, but|reach|192\.168\.2\d\d\.[56]\d|carrier|coloca|listens|default route|drops|rejects")
+CHECKED = re.compile(r"Checked for \d+ address(?:es)?: [^.:]*?(?= 2 of 2 nodes| Not checked)")
 ALL_CLEAR = re.compile(
-    r"Nothing is down, .* Checked for \d+ addresses: [^.:]* \d of \d nodes online.* No failed [^.]*\.?"
+    rf"Nothing is down, [^:]* {CHECKED.pattern} 2 of 2 nodes online, (\d+) of \1 resources running"
+    r" No failure is listed[^.]* The logs were not read\.[^.]*\. exit status 0"
 )
 PROXIED, BALANCED, CLONED = "192.168.200.61", "192.168.220.64", "192.168.200.62"
 LOOKS_PER_MOVE = 2
@@ -96,9 +98,9 @@ def screens(cluster: Cluster, services: list[str]) -> Iterator[tuple[str, str]]:
 
 def verdict_on(work: str, screen: str) -> str:
     text = unwrapped(screen)
-    if ALL_CLEAR.match(text) and text.endswith("exit status 0") and len(screen.splitlines()) <= 10:
+    if ALL_CLEAR.fullmatch(text):
         return "clear"
-    return "moving" if work == "move" and not ALARM.search(text) else "ALARM"
+    return "moving" if work == "move" and not ALARM.search(CHECKED.sub("", text)) else "ALARM"
 
 
 def count_verdicts(cluster: Cluster, name: str, services: list[str], looks: int, folder: Path) -> Counter[str]:
