@@ -3,6 +3,7 @@
 They are staged on the service `web`, which is added to the lab of `shop`.  Its client is outside the nodes' network.
 """
 
+import re
 from typing import NamedTuple
 
 from tests.lab.plans.cluster import Cluster, until
@@ -14,6 +15,10 @@ ADDRESS, PORT = "192.168.200.60", 8060
 CLIENT, ROUTER = "192.168.210.7", "192.168.200.250"
 STRANGER_MAC = "02:00:c0:a8:c8:3c"  # the lab derives it from the address
 SOUND_CONFIGURATION = "/root/sound.xml"
+# What `status` says of any fault of an address.
+ALARM = re.compile(
+    "Running, but|does not have|no carrier|be reach|no default route|different nodes|listens? on|firewall of|at once"
+)
 
 WEB = f"""
 primitive web-ip IPaddr2 params ip={ADDRESS} cidr_netmask=24 nic=eth1

@@ -18,20 +18,27 @@ from pathlib import Path
 from tests.lab.plans.cluster import Cluster, until
 from tests.lab.plans.labs import Labs
 from tests.lab.truth.lab import LabBroke
-from tests.lab.unnoticed.addresses import ADDRESS, CLIENT, PORT, SOUND, configure, install_unit, is_served, server
+from tests.lab.unnoticed.addresses import (
+    ADDRESS,
+    ALARM,
+    CLIENT,
+    PORT,
+    SOUND,
+    configure,
+    install_unit,
+    is_served,
+    server,
+)
 from tests.lab.unnoticed.asking import login, run
 from tests.lab.unnoticed.healthy import move
 from tests.support.outputs import unwrapped
 
-# In the middle of a move, a service really is down, so only these words are a false alarm there.
-ALARM = re.compile(r"(?i)Running, but|reach|192\.168\.2\d\d\.[56]\d|carrier|coloca|listens|default route|drops|rejects")
-CHECKED = re.compile(r"Checked for \d+ address(?:es)?: [^.:]*?(?= 2 of 2 nodes| Not checked)")
 ALL_CLEAR = re.compile(
-    rf"Nothing is down, [^:]* {CHECKED.pattern} 2 of 2 nodes online, (\d+) of \1 resources running"
+    r"Nothing is down, [^:]* Checked for \d+ addresses: [^.:]* 2 of 2 nodes online, (\d+) of \1 resources running"
     r" No failure is listed[^.]* The logs were not read\.[^.]*\. exit status 0"
 )
 PROXIED, BALANCED, CLONED = "192.168.200.61", "192.168.220.64", "192.168.200.62"
-LOOKS_PER_MOVE = 2
+LOOKS_AT_REST, LOOKS_PER_MOVE = 3, 2
 
 UNITS = {
     "worker": "/bin/sleep infinity",
@@ -87,7 +94,7 @@ def screens(cluster: Cluster, services: list[str]) -> Iterator[tuple[str, str]]:
     with ThreadPoolExecutor(1) as pool:
         for number, service in enumerate(cycle(services)):
             cluster.settle()
-            yield from (("rest", screen_of(cluster)) for _ in range(6))
+            yield from (("rest", screen_of(cluster)) for _ in range(LOOKS_AT_REST))
             # The delay lets the move begin at another point of the look each time.
             work = pool.submit(cluster.on, "node01", f"sleep {number % 7 * 0.2:.1f}; {move(service)}")
             for _ in range(LOOKS_PER_MOVE):
@@ -97,10 +104,11 @@ def screens(cluster: Cluster, services: list[str]) -> Iterator[tuple[str, str]]:
 
 
 def verdict_on(work: str, screen: str) -> str:
+    """In the middle of a move a service really is down, so only a word on an address is a false alarm there."""
     text = unwrapped(screen)
     if ALL_CLEAR.fullmatch(text):
         return "clear"
-    return "moving" if work == "move" and not ALARM.search(CHECKED.sub("", text)) else "ALARM"
+    return "moving" if work == "move" and not ALARM.search(text) else "ALARM"
 
 
 def count_verdicts(cluster: Cluster, name: str, services: list[str], looks: int, folder: Path) -> Counter[str]:

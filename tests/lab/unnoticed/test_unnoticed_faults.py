@@ -54,6 +54,7 @@ def test_a_fault_of_an_address_is_named_and_the_plan_lets_the_client_through(
     done = run("status", *login(cluster), "--check", "--save", bundle, *options)
     reader.note(done.stdout + done.stderr)
     assert [pattern for pattern in patterns if not re.search(pattern, unwrapped(done.stdout))] == [], done.stdout
+    assert addresses.ALARM.search(unwrapped(done.stdout))  # by which false alarms are counted
     assert (done.returncode == CHECK_FAILED) == is_error, done.stderr
     assert not (is_error and re.search("Nothing is (reported )?down", done.stdout)), done.stdout
 
