@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window
-from ha_report.cluster.config.lookups import multi_node_resources, resource_of
+from ha_report.cluster.config.lookups import collected_nodes, multi_node_resources, resource_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence
@@ -110,6 +110,7 @@ def _finding(fault: _Fault) -> Finding:
     trouble = trouble_of_state(
         resource=resource,
         node=fault.path.node,
+        time_us=fault.path.time_us if draft.severity == "error" else None,
         context=lasting_outages(data, [resource]) if check.question in (Question.HELD, Question.CARRIER) else (),
     )
     steps = _with_restoring(data, cause.fix, outages)
@@ -161,13 +162,19 @@ def _not_held(fault: _Fault) -> Cause:
         monitor = Step.run(Phrase("Give {resource} a monitor:", **fault.words), *add_monitor(data, path.resource))
         steps += (monitor.with_purpose(Purpose.PREVENT),)
     # A pasted file may lack a line, but a collected one is a proof, and so are two that agree.
-    is_proved = data.collected or len({row.source.file for row in (network.addresses if network else ())}) > 1
+    is_proved = collected_nodes(data) or len({row.source.file for row in (network.addresses if network else ())}) > 1
     verify = Step.run(
         Phrase("On the node that runs {resource}, this must show the address:", **fault.words),
         networking.ADDRESS_HELD.fill(ip=path.address).on(Place.UNKNOWN),
     )
     return state_cause(title, CERTAIN if is_proved else LIKELY, details)._replace(
-        evidence=_status_lines(fault), parts=tuple(_removal_parts(data, path)), fix=steps, verify=(verify,)
+        evidence=(
+            *_status_lines(fault),
+            *quotes(data, [*check.sources, resource and resource.parameter_sources.get("ip")]),
+        ),
+        parts=tuple(_removal_parts(data, path)),
+        fix=steps,
+        verify=(verify,),
     )
 
 
