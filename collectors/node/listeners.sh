@@ -10,7 +10,7 @@
 
 # shellcheck disable=SC2030,SC2031  # the callees of a loop run in its subshell
 
-: "${own_id=}" "${process_name=}"
+: "${own_id=}"
 
 max_listeners=500
 
@@ -137,9 +137,9 @@ resources_in_environments() {
     done
 }
 
-# Adds to listener_text what is known of the process $1.
+# Adds what is known of the process $1 to the line of its socket.  Sets listener_text.
 describe_listener() {
-    local lineage described_line described_unit described_pid described_resource
+    local lineage process_name described_line described_unit described_pid described_resource
     name_process "/proc/$1" || process_name=''
     process_name=${process_name%%[!A-Za-z0-9._+-]*}
     listener_text="$listener_text pid=$1${process_name:+ program=$process_name}"

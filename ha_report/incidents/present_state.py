@@ -85,14 +85,15 @@ class PresentState(FinalResources):
     @cached_property
     def undated_outages(self) -> tuple[Outage, ...]:
         """The outages, the most severe first, without the times for which all facts must be built."""
+        out_of_reach = set(with_whole_groups(self._data, self.unreachable))
         troubles: dict[OutageKind, list[str]] = {
             "down": [
                 *(name for name in self.down if self.is_down(name)),
-                *with_whole_groups(self._data, self.unreachable),
+                *out_of_reach,
             ],
             "runs twice": self.running_twice,
             "not promoted": self.unpromoted,
-            "not monitored": self.unmonitored,
+            "not monitored": [name for name in self.unmonitored if name not in out_of_reach],
             "unsure": [
                 *(name for name in self.down if self.is_down(name) is None),
                 *self.promoted_but_failed,

@@ -3,6 +3,7 @@
 from ha_report.cluster.config.lookups import parents_of, primitives_in
 from ha_report.common.times import microseconds
 from ha_report.diagnosis.why.placement_answers import answers_of
+from ha_report.history.client_path.unreachable import with_whole_groups
 from ha_report.history.periods import history_of
 from ha_report.incidents.present_state import present_state
 from ha_report.views.build_report import build_report
@@ -19,7 +20,9 @@ def disagreements(data, report):
     written = report_json.document_without_events(report)
     outages = {outage["resource"]: outage["trouble"] for outage in written["state"]["outages"]}
     troubles = {name: trouble for held, trouble in outages.items() for name in primitives_in(data, held)}
-    down = {name for name, trouble in troubles.items() if trouble == "down"}
+    # These are down to their clients, but run.
+    out_of_reach = set(with_whole_groups(data, present_state(data).unreachable))
+    down = {name for name, trouble in troubles.items() if trouble == "down"} - out_of_reach
     not_running = {name for name, trouble in troubles.items() if trouble in ("down", "unsure")}
     broken_groups = {row.parent for row in data.resources if row.id in not_running}
     broken_groups |= {parent.id for name in not_running for parent in parents_of(data, name)}
@@ -30,11 +33,12 @@ def disagreements(data, report):
         "the first line has nothing down": {*outages} if "Nothing is down" in first_line else set(),
         "the list of resources has running": {row["id"] for row in written["resources"] if row["node"] and row["role"] != "Stopped" and not row["failed"]} & down,
         "placement has running": {stay["resource"] for stay in written["placement"] if stay["to"] is None} & down,
+        "what cannot be reached does not run, or is not down": out_of_reach - (running & not_running),
         "downtime has down": {gap["resource"] for gap in written["downtime"] if gap["to"] is None} & running,
         "why has running": {entry["resource"] for entry in written["why"] if entry["verdict"] == "runs"} & down,
         "the story has down": {facts[name].resource for step in report.story if step.kind == "down-for-good" for name in step.facts} - down,
         "the timeline has down": last_bars(report, "down") - not_running - broken_groups,
-        "the timeline has running": (last_bars(report, "started") - down_at_last_moment(report)) & (down | {outage.group for outage in report.state.outages if outage.trouble == "down"}),
+        "the timeline has running": (last_bars(report, "started") - down_at_last_moment(report)) & (down | {outage.group for outage in report.state.outages if outage.trouble == "down" and outage.name not in out_of_reach}),
     }  # fmt: skip
     yield from (f"{claim}: {sorted(names)}" for claim, names in claims.items() if names)
     missing = {

@@ -86,4 +86,7 @@ def listener_steps(data: ClusterData, path: Path, check: Check, service: str) ->
     else:
         edit = Phrase("On each node, make {service} listen on all addresses, in {place}.", place=place, **words)
     restarted = outermost_resource(data, service) if service in multi_node_resources(data) else service
-    return Step(edit), Step.run(Phrase("Restart {service}:", **words), *restart(data, restarted, path.node))
+    return Step(edit), Step.run(
+        Phrase("Restart {service}. That interrupts it, and what depends on it:", **words),
+        *restart(data, restarted, path.node),
+    )

@@ -179,20 +179,14 @@ def _not_held(fault: _Fault) -> Cause:
 
 
 def _step_to_hold(fault: _Fault) -> Step:
-    """Return the step that brings a missing address back.  The cluster does not start one that it does not manage."""
-    data, path = fault.data, fault.path
-    resource = resource_of(data, path.resource)
-    is_unmanaged = any(row.managed is False for row in rows_by_resource(data)[path.resource])
-    if not (is_unmanaged and resource) or fault.check.nodes:
-        sentence = Phrase("Let the cluster check {resource} again:", **fault.words)
-        return Step.run(sentence, reprobe_command(data, path.resource))
-    command = networking.ADD_ADDRESS.fill(
-        node_address=path.address,
-        cidr_netmask=resource.parameters.get("cidr_netmask"),
-        nic=base_interface_name(path.interface.name) if path.interface else None,
-    )
-    sentence = Phrase("The cluster does not manage {resource}. Unless the address was removed on purpose, add it again:", **fault.words)  # fmt: skip
-    return Step.run(sentence, command.on(path.node))
+    """Return the step that lets the cluster find that an address is missing."""
+    sentence = Phrase("Let the cluster check {resource} again:", **fault.words)
+    if any(row.managed is False for row in rows_by_resource(fault.data)[fault.path.resource]):
+        sentence = Phrase(
+            "Let the cluster check {resource} again. It starts the address only once it manages it again:",
+            **fault.words,
+        )
+    return Step.run(sentence, reprobe_command(fault.data, fault.path.resource))
 
 
 def _removal_parts(data: ClusterData, path: Path) -> Iterator[Part]:
@@ -215,7 +209,10 @@ def _refused_as_duplicate(fault: _Fault) -> Cause:
     title = Phrase("{node} does not use {address} of {resource}: another host answered for it first", **fault.words)
     steps = (
         Step(Phrase("Remove {address} from the other host.", **fault.words)),
-        Step.run(Phrase("Restart {resource}:", **fault.words), *restart(data, path.resource, path.node)),
+        Step.run(
+            Phrase("Restart {resource}. That interrupts what depends on it:", **fault.words),
+            *restart(data, path.resource, path.node),
+        ),
     )
     details = Phrase(
         "The kernel lists the address, so the monitor passes, but it has marked it as a duplicate (dadfailed)."

@@ -96,7 +96,7 @@ DOWN = {
     "a flushed address and route": ([*SERVED, FLUSHED, no_route()], "web", "does not have", "ip route add default via 10.0.1.254 dev eth0"),
     "an address on the wrong node": ([*SERVED, FLUSHED, TWICE], "web", "node02 has it", "--refresh"),
     "a flushed address without a monitor": ([*SERVED, FLUSHED, edit("cib.xml", 'vip-monitor" name="monitor', 'vip-stop" name="stop')], "web", "none is configured", "Give vip a monitor"),
-    "a flushed address in maintenance": ([*SERVED, FLUSHED, parameter("vip", "cidr_netmask", "24"), cib("defaults", is_managed="false")], "web", "does not have", "ip address add 10.0.1.5/24 dev eth0"),
+    "a flushed address in maintenance": ([*SERVED, FLUSHED, cib("defaults", is_managed="false")], "web", "does not have", "only once it manages it again"),
     "a duplicate in IPv6": ([*SERVED, *IPV6, edit("node01/ip_addr.txt", "64 scope global", "64 scope global dadfailed tentative"), bound_to("[::]:80")], "web", "another host answered for it first", "--restart --resource vip"),
     "no carrier": ([*SERVED, no_carrier()], "web", "eth0 of node01 has no carrier, so 10.0.1.5 cannot be reached", f"{BAN} The cluster then moves vip and web to node02"),
     "no carrier under a group": ([*LOOSE, wrapped("group", "g", "vip", "web"), no_carrier()], "g", "has no carrier", "--resource g --ban"),
