@@ -14,7 +14,7 @@ from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window, per_c
 from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.finishing import finish_findings, with_repeats
-from ha_report.diagnosis.claims.graph import Edge
+from ha_report.diagnosis.claims.graph import Edge, Relation
 from ha_report.diagnosis.claims.list_order import Rank, rank_of_claim
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
@@ -27,7 +27,7 @@ from ha_report.incidents.decided_troubles import decided_troubles
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.their_findings import is_asked_for
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.finding import Basis, Finding, Topic
 
 
 class Diagnosis(NamedTuple):
@@ -126,6 +126,15 @@ class _ClaimGraph:
         for number, finding in self._kept.items():
             if not postponed.issuperset(finding.claim.facts):
                 self._kept[number] = self._all[number] = with_earlier_cause(self._data, finding, _claims_on_troubles)
+        # A failed start stands for the monitor before it, unless only a bundle from between the two confirmed the cause.
+        for edge in [edge for edge in self._edges if edge.relation is Relation.PRECEDING_MONITOR]:
+            later = self._all[edge.source]
+            if later.basis.names_cause or postponed.issuperset(later.claim.facts):
+                continue
+            monitor = with_earlier_cause(self._data, self._all[edge.target], _claims_on_troubles)
+            if monitor.basis is Basis.CONFIRMED:
+                self._kept[edge.target] = self._all[edge.target] = monitor
+                self._edges.remove(edge)
 
     def keep_past_lapses(self) -> None:
         """Given several bundles, keep what an earlier one found.  That replaces what the logs alone say of the same time."""

@@ -20,6 +20,12 @@ def unwatched_lines(data: ClusterData) -> frozenset[Source]:
     return frozenset(each.source for each in sightings if each and each.is_exact)
 
 
+@per_cluster
+def lines_of_restarts_by_hand(data: ClusterData) -> frozenset[Source]:
+    """Return those of `unwatched_lines` after which no monitor failed, so that the cluster had no part in the recovery."""
+    return unwatched_lines(data) - {stop.stop.source for stop in history_of(data).unwatched_stops if stop.failed_us}
+
+
 def last_seen_stopped_us(data: ClusterData, found: ResourcePeriod) -> int | None:
     """Return when an earlier bundle saw an instance stopped by hand, if nothing is known from then until it was found running."""
     stops = (

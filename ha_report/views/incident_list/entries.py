@@ -12,7 +12,7 @@ from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import FailureMode, OperationFailure
-from ha_report.facts.unwatched_stops import unwatched_lines
+from ha_report.facts.unwatched_stops import lines_of_restarts_by_hand
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.interventions import was_carrying_out
@@ -167,5 +167,5 @@ def _response(data: ClusterData, account: IncidentAccount) -> str:
         words.append(Phrase("fenced {nodes}", nodes=listed(fenced)))
     elif unfenced:
         words.append(Phrase("could not fence {nodes}", nodes=listed(unfenced)))
-    by_cluster = (link for link in account.links if unwatched_lines(data).isdisjoint(link.statement.sources))
+    by_cluster = (link for link in account.links if lines_of_restarts_by_hand(data).isdisjoint(link.statement.sources))
     return Phrase.joined([*words, *(link.brief for link in by_cluster if link.brief)], ", ")

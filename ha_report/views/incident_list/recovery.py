@@ -5,7 +5,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import StopCause
-from ha_report.facts.unwatched_stops import unwatched_lines
+from ha_report.facts.unwatched_stops import lines_of_restarts_by_hand
 from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, Tie
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.model import Incident
@@ -24,7 +24,7 @@ def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount,
     back_us = min(outage.span[1], (arrival and arrival.time.time_us) or END_OF_TIME)
     if repair := _effective_repair(incident, account, back_us):
         return Recovery(is_by_hand=True, text=repair.statement.text, facts=repair.statement.facts)
-    if arrival is None or not unwatched_lines(data).isdisjoint(arrival.statement.sources):
+    if arrival is None or not lines_of_restarts_by_hand(data).isdisjoint(arrival.statement.sources):
         return None
     follows_fault = bool(incident.troubles) and any(_is_due_to_fault(data, fact) for fact in outage.facts)
     if follows_fault and not _was_stuck(incident, account):
