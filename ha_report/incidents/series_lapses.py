@@ -11,7 +11,7 @@ from ha_report.copies.copy_runs import runs_during
 from ha_report.evidence.repeated_errors import collected_us
 from ha_report.facts.lapse import Lapse
 from ha_report.facts.model import FactKind
-from ha_report.history.time_bounds import Bounds, first_of, last_of, within
+from ha_report.history.time_bounds import first_of, last_of, within
 
 Finder = Callable[[ClusterData], Iterable[Lapse]]
 
@@ -20,6 +20,7 @@ class _Look(NamedTuple):
     """One bundle."""
 
     time_us: int
+    end_us: int  # of its files; by itself, it counts a lapse until then
     lapses: list[Lapse]
     items: set[tuple[str, ...]]  # its files, by folder and name
 
@@ -43,7 +44,8 @@ def lapses_in_all_bundles(data: ClusterData, finders: Sequence[Finder]) -> Itera
 
 def _look_at(data: ClusterData, then: ClusterData, time_us: int, finders: Sequence[Finder]) -> _Look:
     lapses = [data.series.citing_kept_files(lapse) for find in finders for lapse in find(then)]
-    return _Look(collected_us(then) or time_us, lapses, {_item(entry.path) for entry in then.current_inputs})
+    items = {_item(entry.path) for entry in then.current_inputs}
+    return _Look(collected_us(then) or time_us, then.window_us[1] or time_us, lapses, items)
 
 
 def _item(file: str) -> tuple[str, ...]:
@@ -61,10 +63,10 @@ def _bounded(data: ClusterData, looks: Sequence[_Look], sightings: Sequence[tupl
     begin = within(last_of(lapse.begin.earliest_us, well_us), lapse.begin.latest_us)
     end = latest.end
     if end is None and last < len(looks) - 1:
-        seen_us = last_of(looks[last].time_us, begin.latest_us)
+        seen_us = last_of(looks[last].end_us, begin.latest_us)
         runs = runs_during(data, lapse.resource, (seen_us, seen_us), FactKind.RAN)
         stopped_us = last_of(*(run.end.latest_us for run in runs if run.end and run.node == lapse.node))
-        end = Bounds(seen_us, first_of(_nearest_look_us(looks, range(last + 1, len(looks)), lapse), stopped_us))
+        end = within(seen_us, first_of(_nearest_look_us(looks, range(last + 1, len(looks)), lapse), stopped_us))
     sources = tuple(dict.fromkeys(source for _, each in sightings for source in each.sources))
     return lapse._replace(
         begin=begin, end=end, is_certain=any(each.is_certain for _, each in sightings), sources=sources

@@ -10,7 +10,7 @@ from ha_report.facts.model import FactKind
 from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.lapses import lapses_of
-from tests.evidence.unnoticed.database_bundles import START, bundle, logged, moment, reading, seconds_of
+from tests.evidence.unnoticed.database_bundles import CIB, START, STATUS, bundle, logged, moment, reading, seconds_of
 from tests.support.outputs import printed, unwrapped
 from tests.support.timed_logs import CONTROLLER, line, started
 
@@ -127,3 +127,22 @@ def test_a_gap_does_not_shorten_the_known_time_without_a_primary(tmp_path):
     with reading(first, second) as data:
         outage = facts_of(data, FactKind.NOT_PROMOTED)[0]
         assert (seconds_of(outage.begin), seconds_of(outage.end)) == ((600, 600), (900, 8500))
+
+
+def test_an_address_that_one_bundle_found_missing_stays_an_outage(tmp_path):
+    def with_addresses(end, *addresses):
+        interface = ["2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP group default"]
+        files = {
+            "node01/cib.xml": [
+                CIB.format(agent="IPaddr2").replace('"repuser" value="copier"', '"ip" value="192.0.2.9"')
+            ],
+            "node01/crm_mon.txt": [STATUS.format(agent="IPaddr2", time=moment(end), marks="")],
+            "node01/ip_addr.txt": [*interface, *(f"    inet {each}/24 scope global eth0" for each in addresses)],
+        }
+        return bundle(tmp_path / str(end), end, files=files)
+
+    bundles = [with_addresses(300, "192.0.2.1"), with_addresses(500, "192.0.2.1", "192.0.2.9")]
+    assert [(begin[1], end, is_certain) for begin, end, is_certain in lapses(bundles)] == [(300, (300, 500), True)]
+    with reading(*bundles) as data:
+        [finding] = [each for each in findings_of(data) if "192.0.2.9" in each.title]
+        assert (finding.outcome, finding.steps) == ("resolved by 00:08:20", ())
