@@ -131,7 +131,8 @@ def test_a_gap_does_not_shorten_the_known_time_without_a_primary(tmp_path):
 
 def test_an_address_that_one_bundle_found_missing_stays_an_outage(tmp_path):
     def with_addresses(end, *addresses):
-        interface = ["2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP group default"]
+        interface = ["1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 state UNKNOWN", "    inet 127.0.0.1/8 scope host lo"]
+        interface += ["2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP group default"]
         files = {
             "node01/cib.xml": [
                 CIB.format(agent="IPaddr2").replace('"repuser" value="copier"', '"ip" value="192.0.2.9"')
