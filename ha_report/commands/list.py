@@ -146,7 +146,8 @@ def _fixed_window(asked: AskedWindow) -> AskedWindow:
 def _listing(data: ClusterData, asked: Window) -> IncidentList:
     findings = findings_of(data)
     others = [each for each in findings_by_number(data, findings).get(None, ()) if _deserves_note(data, each)]
-    incidents, notes = incident_entries(data, findings), [finding.title for finding in others]
+    incidents = incident_entries(data, findings)
+    notes = [finding.title for finding in others if finding.rule != "clients-refused"]  # that has a row
     if incidents:
         notes = [Phrase("{label}: {text}", label=Phrase("Also found"), text=title) for title in notes]
     return IncidentList(

@@ -14,7 +14,7 @@ from ha_report.wording.times import length_text
 from reports.content.replication_data import GapEntry
 from reports.incident_list.availability_texts import availability_caveats, availability_texts
 from reports.incident_list.entry_texts import downtime_text, recovery_text, services_text
-from reports.incident_list.model import IncidentEntry, IncidentList
+from reports.incident_list.model import IncidentEntry, IncidentList, UnnoticedEntry
 from reports.incident_list.series import IncidentSeries, incident_series
 from reports.text.formatting import list_text, window_text
 
@@ -94,11 +94,16 @@ def _title_with_fencing(entry: IncidentEntry) -> str:
 
 def _unnoticed_section(listing: IncidentList) -> ListSection:
     rows = [
-        (_time_text(entry.begin.time_us, listing.zone), entry.service, length_text(entry.length), entry.sentence)
+        (_time_text(entry.begin.time_us, listing.zone), entry.service, _unnoticed_length(entry), entry.sentence)
         for entry in listing.overview.unnoticed
     ]
     heads = *_entry_titles(listing), Phrase("Cause")
     return ListSection(Phrase("Outages that the cluster did not notice"), heads, rows, sentences=heads[-1:])
+
+
+def _unnoticed_length(entry: UnnoticedEntry) -> str:
+    length = length_text(entry.length)
+    return Phrase("{length} so far", length=length) if entry.end is None and length else length
 
 
 def _planned_section(listing: IncidentList) -> ListSection:

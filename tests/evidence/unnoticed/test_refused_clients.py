@@ -46,6 +46,12 @@ def test_a_lasting_run_is_no_all_clear(tmp_path):
     assert "shop from 192.0.2.7 not admitted by pg_hba.conf" in screen
 
 
+def test_the_list_tells_a_lasting_run_once(tmp_path):
+    listing = unwrapped(printed("list", bundle(tmp_path, 460, [*READY, *logged(NO_ENTRY, *RUN)])))
+    assert "at most 61 s so far shop may have been down" in listing
+    assert listing.count("pg_hba.conf") == 1
+
+
 def test_a_run_that_has_stopped_is_over_at_once(tmp_path):
     screen = unwrapped(printed("show", bundle(tmp_path, 470, [*READY, *logged(NO_ENTRY, *RUN)])))
     assert "may not work" not in screen
