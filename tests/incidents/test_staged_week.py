@@ -7,7 +7,7 @@ import pytest
 from tests.incidents import client_record
 from tests.support.outputs import printed
 
-pytestmark = [pytest.mark.field, pytest.mark.cases, pytest.mark.long]
+pytestmark = [pytest.mark.field, pytest.mark.cases, pytest.mark.sweeps]
 
 
 @pytest.fixture(scope="module")
