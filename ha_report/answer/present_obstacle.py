@@ -85,7 +85,7 @@ def _repaired_us(data: ClusterData, fault: Finding) -> int | None:
         return None
     failed_us = last_of(*(each.time_us for each in failures))
     starts = (run.begin_us for run in run_intervals_of(data, failures[0].resource))
-    return first_of(*(begin_us for begin_us in starts if is_later(begin_us, failed_us)))
+    return first_of(*(begin_us for begin_us in starts if failed_us and begin_us > failed_us))
 
 
 def _follows_from_setup(obstacle: Finding, fault: Finding | None) -> bool:

@@ -72,7 +72,7 @@ def test_a_fault_that_was_repaired_does_not_lead(pair):
         pair("reset")
     assert "cidr_netmask=16" in broken
     headline, _, earlier = screen.partition("Earlier:")
-    assert f"the address {ADDRESS} was gone" in headline
+    assert f"The address {ADDRESS} was gone" in headline
     assert "cidr_netmask=16" not in headline
     assert "cidr_netmask=16" in earlier
     assert "the same repair" not in screen

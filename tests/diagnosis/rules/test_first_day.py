@@ -126,6 +126,10 @@ FAULTS = {
         {"oak": on_loopback("oak"), "elm": {"firewall.txt": CLOSED}},
         ["corosync on oak uses the loopback address", "Open 5405/udp in the firewall of elm", "In /etc/hosts on oak", "Start it again on oak"],
     ),
+    "a rule that no command can precede": (
+        {"elm": {"firewall.txt": CLOSED.replace("RULE", "udp dport 5405 drop").replace("chain i", "chain i;j")}},
+        ["A firewall rule on elm blocks corosync traffic", "Accept the other nodes ahead of that rule", "nft list ruleset"],
+    ),
     "a rule": (
         {"elm": {"firewall.txt": "*filter\n:OUTPUT ACCEPT [0:0]\n-A OUTPUT -p udp -j DROP\nCOMMIT\n"}},
         ["A firewall rule on elm blocks corosync traffic", "iptables -t filter -I OUTPUT -d 192.0.2.1 -p udp --dport 5405 -j ACCEPT"],
@@ -204,7 +208,9 @@ def test_a_majority_that_waits_for_an_idle_node_is_restored_by_letting_it_in(tmp
 
 def test_a_running_cluster_learns_of_a_new_node_without_a_restart(tmp_path):
     pair = {"crm_mon.txt": status(["elm", "ash"], quorum=True, web="Started elm"), "corosync.conf": conf("elm", "ash")}
-    text = screen(write(tmp_path, ("elm", "ash", "oak"), elm=pair, ash=pair))
+    peers = "".join(f"\t\tnodeid: {number}:\tdisconnected\n" for number in (1, 2))
+    links = f"Local node ID 3, transport knet\nLINK ID 0 udp\n\taddr\t= 192.0.2.1\n\tstatus:\n{peers}"
+    text = screen(write(tmp_path, ("elm", "ash", "oak"), elm=pair, ash=pair, oak={"links.txt": links}))
     assert in_order(text, "corosync.conf differs", "copy its corosync.conf to ash and elm", "corosync-cfgtool -R")
     assert "systemctl stop" not in text
 

@@ -37,6 +37,7 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, fault_of_network
 from ha_report.diagnosis.messages.daemon_problems import daemon_problems
+from ha_report.diagnosis.rules.network.cluster_network_setup import setup_findings
 from ha_report.diagnosis.rules.network.links_check import links_check
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
@@ -87,7 +88,7 @@ def link_findings(data: ClusterData, explained_facts: Collection[str]) -> Iterat
     ):
         yield from findings
     elif not (silences or isolated or facts_of(data, FactKind.LINK_DOWN, FactKind.SPLIT)):
-        yield from _findings_from_status(data)
+        yield from () if setup_findings(data) else _findings_from_status(data)  # these say why the links are down
     else:
         yield from [_no_link_finding(data, report) for report in no_link_reports] or [
             _lost_token_finding(data, silence) for silence in silences[:1]
