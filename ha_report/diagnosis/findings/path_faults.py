@@ -170,7 +170,7 @@ def _not_held(fault: _Fault) -> Cause:
     return state_cause(title, CERTAIN if is_proved else LIKELY, details)._replace(
         evidence=(
             *_status_lines(fault),
-            *quotes(data, [*check.sources, resource and resource.parameter_sources.get("ip")]),
+            *quotes(data, [*check.sources, resource.parameter_sources.get("ip") if resource else None]),
         ),
         parts=tuple(_removal_parts(data, path)),
         fix=steps,

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.answer.data_at_risk import is_part_of
 from ha_report.answer.healthy_headline import has_logs
+from ha_report.answer.outage_names import service_name
 from ha_report.answer.remaining_risks import NO_REPLICA
 from ha_report.cluster.config.lookups import is_promotable, primitives_in
 from ha_report.cluster.grouping import grouped
@@ -115,7 +116,8 @@ def _with_other_services(entry: IncidentEntry, text: str) -> str:
 def _clause_without_downtime(review: Review) -> str:
     state, day = review.report.state, _on_day(review, review.onset_us or review.end_us)
     if review.entry is None and (down := [each.name for each in state.outages if each.trouble == "down"]):
-        return Phrase("The service {service} was down when the records were taken", service=abbreviated_list(down))
+        names = list(dict.fromkeys(service_name(review.data, name) for name in down))
+        return Phrase("The service {service} was down when the records were taken", service=abbreviated_list(names))
     failing = [lapse.resource for lapse in review.lapses if lapse.is_certain]
     failing += (each.resource for each in state.ailing if each.stops_clients and review.is_about_present)
     if failing:
