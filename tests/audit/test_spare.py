@@ -60,7 +60,7 @@ STALE = {
 }  # fmt: skip
 
 
-def rehearsal_with(folder, *changes, home=HOME):
+def rehearsal_with(folder, *changes, home=HOME, text=CIB):
     spare = files_of(2)
     for name, old, new in changes:
         assert old in spare[name]
@@ -68,7 +68,7 @@ def rehearsal_with(folder, *changes, home=HOME):
     files = {
         f"{node}/{name}": text for node, own in (("node01", home), ("node02", spare)) for name, text in own.items()
     }
-    return rehearsed(folder, CIB, files)
+    return rehearsed(folder, text, files)
 
 
 @pytest.mark.parametrize("name", STALE)
@@ -76,6 +76,15 @@ def test_what_is_stale_on_the_spare_is_named(name, tmp_path):
     changes, expected = STALE[name]
     found = problem_texts(rehearsal_with(tmp_path, *changes))
     assert [bool(re.match(expected, problem)) for problem in found] == [True], found
+
+
+@pytest.mark.parametrize(
+    ("new", "said"), [("22 accept", "no rule accepts 8080"), ("8080 drop", 'has the rule "tcp dport 8080 drop"')]
+)
+def test_the_port_of_a_service_without_an_address_is_compared_too(new, said, tmp_path):
+    alone = cib(UNIT, states=[running("app")])
+    [problem] = problem_texts(rehearsal_with(tmp_path, ("firewall.txt", "8080 accept", new), text=alone))
+    assert said in problem
 
 
 def test_a_route_that_the_cluster_sets_is_not_missing(tmp_path):

@@ -8,6 +8,7 @@ from ha_report.history.client_path.model import Question, Verdict
 from ha_report.history.client_path.paths import present_paths
 from ha_report.incidents.lapses import lapses_of
 from ha_report.incidents.service_state import service_state
+from ha_report.wording.statements import all_facts
 from reports.exports.nagios_and_prometheus import PluginStatus, status_of
 from tests.diagnosis.checks.healthy import add, cib, data_with, drop, edit, pairs, primitive
 from tests.diagnosis.checks.served import (
@@ -281,18 +282,25 @@ def test_a_restart_of_the_network_is_named_but_dates_nothing(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("changes", "how"),
+    ("changes", "how", "why"),
     [
-        ([*SERVED, FLUSHED], "held"),
-        ([*SERVED, no_carrier()], "carrier"),
-        ([*LOOSE, *APART], "together"),
-        ([*SERVED, bound_to("10.0.1.1:80")], "listener"),
-        ([*SERVED, firewall()], "firewall"),
+        ([*SERVED, FLUSHED], "held", "its node lacked the address"),
+        ([*SERVED, no_carrier()], "carrier", "had no link"),
+        (
+            [*LOOSE, *APART, edit("crm_mon.txt", "apache):\t Started node01", "apache):\t Started node02")],
+            "together",
+            "ran on different nodes",
+        ),
+        ([*SERVED, bound_to("10.0.1.1:80")], "listener", "did not listen on its address"),
+        ([*SERVED, firewall()], "firewall", "blocked its ports"),
     ],
 )
-def test_a_proof_is_a_fact_and_counts_as_downtime(changes, how, tmp_path):
-    with data_with(tmp_path, *changes) as (data, _):
+def test_a_proof_is_a_fact_and_counts_as_downtime(changes, how, why, tmp_path):
+    with data_with(tmp_path, status(), log(), *changes) as (data, _):
         facts, lapses = facts_of(data, FactKind.UNREACHABLE), lapses_of(data)
+        sentences = [text for _, text in all_facts(data)]
+    assert "clients cannot reach vip on node01" in sentences
+    assert why in unwrapped(printed("list", tmp_path))
     assert {(fact.resource, fact.how, fact.detail) for fact in facts} == {
         (name, how, "10.0.1.5") for name in ("vip", "web")
     }
