@@ -102,7 +102,7 @@ def interface_for(network: NodeNetwork, resource: ConfiguredResource, address: s
     return max(interfaces, key=lambda interface: bool(interface.carrier), default=None)
 
 
-def check_carrier(network: NodeNetwork, interface: Interface | None, address: str) -> Check:
+def check_carrier(data: ClusterData, network: NodeNetwork, interface: Interface | None, address: str) -> Check:
     """Ask whether the interface of an address has a link.
 
     Linux answers for its addresses on all interfaces, so another one in the same network may stand in.
@@ -113,7 +113,7 @@ def check_carrier(network: NodeNetwork, interface: Interface | None, address: st
     sources = (interface.source, *([assigned.source] if assigned else []))
     if interface.carrier:
         return Check(Question.CARRIER, Verdict.HOLDS, sources)
-    if interface.up is not False and (interface.carrier is None or _has_old_flags(network)):
+    if interface.up is not False and (interface.carrier is None or _may_be_old_flags(data, network, interface)):
         return Check(Question.CARRIER)
     in_segment = [interface_named(network, name) for name, _ in network.in_segment(address)]
     has_stand_in = any(other and other.carrier for other in in_segment)
@@ -121,10 +121,11 @@ def check_carrier(network: NodeNetwork, interface: Interface | None, address: st
     return Check(Question.CARRIER, Verdict.DIFFERS if has_stand_in or is_routed else Verdict.BROKEN, sources)
 
 
-def _has_old_flags(network: NodeNetwork) -> bool:
-    """Say whether ip is too old to print LOWER_UP, which the loopback interface always has."""
+def _may_be_old_flags(data: ClusterData, network: NodeNetwork, interface: Interface) -> bool:
+    """Say whether LOWER_UP may be missing only because ip is too old to print it: the loopback interface lacks it, too."""
     loopback = interface_named(network, "lo")
-    return loopback is not None and loopback.carrier is False
+    is_stated = any("NO-CARRIER" in line.text for line in quotes(data, [interface.source]))
+    return loopback is not None and loopback.carrier is False and not is_stated
 
 
 def check_route(data: ClusterData, network: NodeNetwork, address: str, peers: Iterable[str]) -> Check:

@@ -70,7 +70,7 @@ def _present_path(data: ClusterData, resource: ConfiguredResource, address: str,
     checks = [
         _allowing_for_move(data, check_held(data, network, resource, address), tie, node),
         check_alone(data, resource.id, address),
-        check_carrier(network, interface if assigned else None, address),
+        check_carrier(data, network, interface if assigned else None, address),
         check_route(data, network, address, peers),
         check_together(data, resource.id, node, address),
         check_listener(data, tie, node, address),
@@ -137,7 +137,7 @@ def path_on_spare(data: ClusterData, path: Path, node: str) -> Path:
     interface = interface_for(network, resource, path.address) if network and resource else None
     if network:
         checks = [
-            check_carrier(network, interface, path.address),
+            check_carrier(data, network, interface, path.address),
             check_route(data, network, path.address, peers),
             *checks,
         ]
