@@ -48,7 +48,7 @@ def overview_of(report: Report, timeline: Timeline | None) -> OverviewLayout | N
     if report.incident_count <= 1 and adds_nothing:
         return None
     rows = incident_series(report.incidents)
-    figures = list(availability_texts(services, compact=True).items())
+    figures = list(availability_texts(services).items())
     return OverviewLayout(
         figures=figures[:_MAX_SERVICE_LANES],
         further_figures=figures[_MAX_SERVICE_LANES:],

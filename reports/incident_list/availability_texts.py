@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
-from ha_report.wording.times import for_how_long, length_text
+from ha_report.wording.times import for_how_long
 from reports.incident_list.entry_texts import compact_length_text
 from reports.incident_list.model import Overview, ServiceAvailability, Share
 
@@ -24,13 +24,14 @@ class AvailabilityTexts(NamedTuple):
     observed: str  # the time that `available` is a share of
 
 
-def availability_texts(rows: Sequence[ServiceAvailability], *, compact: bool = False) -> dict[str, AvailabilityTexts]:
+def availability_texts(rows: Sequence[ServiceAvailability]) -> dict[str, AvailabilityTexts]:
     """Return the figures of each service.  All percentages have the same precision."""
-    text_of = compact_length_text if compact else length_text
     decimals = decimals_for(row.observed for row in rows)
     texts = {}
     for row in rows:
-        downtime, planned = (text_of(length) if any(length) and for_how_long(length) else "" for length in row.listed)
+        downtime, planned = (
+            compact_length_text(length) if any(length) and for_how_long(length) else "" for length in row.listed
+        )
         observed = duration_text(row.observed.length_us / SECOND) if row.observed.length_us else ""
         texts[row.service] = AvailabilityTexts(downtime, planned, percent_text(row.observed, decimals), observed)
     return texts

@@ -33,7 +33,6 @@ STATE_SIGNS = {
     "cut-off": "p",
     "unclean": "u",
     "unsure": "?",
-    "maybe": "?",
     "possibly": "?",
     "unserved": "_",
     "not-promoted": "_",
@@ -134,6 +133,8 @@ def _row(lane: Lane, timeline: Timeline, columns: int) -> PlotRow:
     for bar in lane.bars:
         if bar.is_dc and bar.state == "online":
             sign = DC
+        elif bar.state == "maybe" and bar.node is None:  # on a node, its letter says more
+            sign = STATE_SIGNS["possibly"]
         else:
             sign = STATE_SIGNS.get(bar.state) or _letter(bar.node, timeline.letters)
         if bar.state == "silent":

@@ -86,5 +86,5 @@ def test_the_totals_of_the_list_are_the_sums_of_its_rows(tmp_path):
     with cluster(tmp_path, *recovery(600), result(900, "stop", name="mail"), result(2000, "start", name="mail")):
         rows, totals = wide_list(tmp_path).split("Totals for")
     downtime = only_line(totals, "mail").split(maxsplit=2)[2].partition("  ")[0]
-    assert f"  {downtime}  " in rows
+    assert f"  {downtime.replace('–', ' s to ')}  " in rows
     assert totals.count("leaves out up to") == 1

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.time_tolerances import SERVICE_STARTUP
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.lapse import Lapse
@@ -79,8 +80,10 @@ def _remaining_claims(data: ClusterData, name: str) -> Iterator[Segment]:
             if run is runs[0] or since_us > runs[0].span[0]:
                 yield Segment(since_us, seen_us, Served.YES, Why.RUNNING, name, fact=run)
     for first in (runs or facts_of_resource(data, name, FactKind.RAN))[:1]:
-        if first.was_started:
-            yield Segment(first.span[0], order_of(first), Served.UNKNOWN, Why.NOT_STARTED, name, fact=first)
+        if first.was_started:  # the members of a group start one after the other
+            yield Segment(
+                first.span[0] - SERVICE_STARTUP, order_of(first), Served.UNKNOWN, Why.NOT_STARTED, name, fact=first
+            )
         yield Segment(first.time_us or START_OF_TIME, END_OF_TIME, Served.UNKNOWN, Why.UNLOGGED, name)
     yield Segment(START_OF_TIME, END_OF_TIME, Served.UNKNOWN, Why.RESTING, name)
 
