@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.answer.state_lines import LABELS
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.common.times import SECOND, TimeWord, instant, microseconds
@@ -11,6 +12,8 @@ from ha_report.common.translation import words_in
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.history.coverage.spans import SpanUs, subtract_spans
 from ha_report.incidents.client_services import service_of, services_of
+from ha_report.incidents.segments.model import clipped
+from ha_report.incidents.segments.of_services import service_segments
 from ha_report.wording.times import for_how_long
 from reports.content.report_data import Bar, Report
 from reports.incident_list.model import ServiceAvailability
@@ -34,24 +37,43 @@ def time_flaws(data: ClusterData, report: Report) -> dict[str, str]:
 def _beginnings(data: ClusterData, report: Report) -> Iterator[str]:
     """Yield the services that are down now, but not since the same time in the state and in the list."""
     rows = {row.service: row for row in report.overview.services}
-    first_us, _ = report.overview.period or (0, 0)
+    first_us, last_us = report.overview.period or (0, 0)
     demoted_us = [
         each for line in report.state_lines if line.label == LABELS["not promoted"] for each in _times_in(line)
     ]
     for line in (line for line in report.state_lines if line.label == LABELS["down"]):
         services = (service_of(data, str(fact_with_id(data, fact).resource)) for fact in line.facts)
         names = sorted({service.name for service in services if service})
-        listed = {name for entry in report.incidents if entry.lasts for name, _ in entry.downtimes}
+        listed = {
+            name
+            for entry in (*report.incidents, *report.overview.planned)
+            if entry.lasts
+            for name, _ in entry.downtimes
+        }
         yield from (f"{name} is down now, but not in the list" for name in names if name not in listed)
         onsets = [onset for name in names if name in rows and (onset := _last_onset(rows[name]))]
         # An address stops after its primary has failed, and the line on that primary dates the outage.
         onsets = [
             (onset[0], END_OF_TIME) if any(_is_in(each, [onset]) for each in demoted_us) else onset for onset in onsets
         ]
+        # An address may also stop because of a failure of one of several primaries, which is in no line of the state.
+        stopped = {fact_with_id(data, fact).resource for fact in line.facts}
+        if not stopped.issuperset(_parts_down_at(data, names, onsets)):
+            onsets = [(onset[0], END_OF_TIME) for onset in onsets]
+        # The state is that at the end of the files, also if `share` has cut the logs before.
+        times_us = [time_us for time_us in _times_in(line) if time_us <= last_us + _SLACK_US]
         # Services that went down at nearly the same time share one.
         slack_us = APPROXIMATE_TIME if len(line.names) > 1 else _SLACK_US
-        if onsets and not all(_is_in(max(time_us, first_us), onsets, slack_us) for time_us in _times_in(line)):
+        if onsets and not all(_is_in(max(time_us, first_us), onsets, slack_us) for time_us in times_us):
             yield f"{line.full_text}; in the list, since {', '.join(_clock(onset[0]) for onset in onsets)}"
+
+
+def _parts_down_at(data: ClusterData, names: Sequence[str], onsets: Sequence[SpanUs]) -> Iterator[str | None]:
+    """Yield the clones whose failure made some services certainly down."""
+    for service in (service for service in services_of(data) if service.name in names):
+        for _, time_us in onsets:
+            segments = clipped(service_segments(data, service), (time_us, time_us + 1))
+            yield from (each.resource for each in segments if each.resource in multi_node_resources(data))
 
 
 def _is_in(time_us: int, spans: Iterable[SpanUs], slack_us: int = _SLACK_US) -> bool:
@@ -85,7 +107,7 @@ def _past_lengths(report: Report) -> Iterator[str]:
             yield f"{line.full_text}; in the list, {for_how_long(length) if length else 'not at all'}"
         spans = [span[:2] for row in report.overview.services if row.service == service for span in row.spans]
         for time_us in _times_in(line) if spans else ():
-            if not _is_in(time_us, spans):
+            if _is_in(time_us, [report.overview.period or (0, 0)], 0) and not _is_in(time_us, spans):
                 yield f"{line.full_text}; in the list, it ran then"
 
 

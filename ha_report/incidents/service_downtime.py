@@ -138,7 +138,8 @@ def _measured(
         claims = tuple(claim._replace(wanted=Wanted.DISABLED) for claim in claims)
     least_us, most_us = downtime_of(clipped(overlay(claims), (START_OF_TIME, _end_of_files_us(data, whole))))
     elapsed = length = Bounds(least_us, whole.length.latest_us)
-    if whole.lasts and data.window_us[1] and whole.begin.earliest_us == onset_us(whole.begin):
+    has_close_bounds = data.window_us[1] and whole.begin.earliest_us == onset_us(whole.begin)
+    if whole.lasts and has_close_bounds:
         elapsed = Bounds(least_us, most_us)
     return ServiceOutage(
         service=service,

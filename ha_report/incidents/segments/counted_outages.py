@@ -39,6 +39,7 @@ def is_intended(data: ClusterData, facts: Sequence[Fact]) -> bool:
 
 def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
     group = group_of(data, str(stop.resource))
+    # It ran, and no failure or lost node stopped it.
     is_orderly_stop = stop.kind is FactKind.DOWN and stop.node is not None and stop.follows is None
     if group is None or not is_orderly_stop:
         return False
@@ -67,6 +68,7 @@ def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
 
 def _since_creation(data: ClusterData, outage: Fact) -> Fact:
     """Limit the outage of a resource that was added, and failed its very first start."""
+    # No run precedes it, but a failure belongs to it.
     has_never_run = outage.begin.earliest_us is None and outage.node is None and outage.follows
     return (
         outage._replace(begin=outage.begin._replace(earliest_us=_created_us(data, outage))) if has_never_run else outage

@@ -27,7 +27,8 @@ def unlogged_doubts(data: ClusterData, first: Fact, until_us: int) -> tuple[list
     """
     service = service_of(data, str(first.resource))
     lacks_logs = nodes_with_blind_spans(data) or _follows_start_before_logs(data, first)
-    if service is None or first.is_intended or not lacks_logs:
+    may_hide_more = lacks_logs and not first.is_intended
+    if service is None or not may_hide_more:
         return [], []
     beginnings = list(_unseen_beginnings(data, first, service.resources, until_us))
     return beginnings, _doubts(data, service.resources).overlapping(order_of(first), until_us)

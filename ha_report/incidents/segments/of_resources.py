@@ -4,9 +4,10 @@ from bisect import bisect_right
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import is_promotable
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import SERVICE_STARTUP
+from ha_report.cluster.time_tolerances import SERVICE_STARTUP, SETTLED
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.lapse import Lapse
@@ -15,6 +16,8 @@ from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import Stall, StallSign
 from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
+from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import Bounds, first_of
 from ha_report.history.unlogged_operations import unlogged_spans
 from ha_report.history.unwatched_periods import has_unwatched_periods, unwatched_periods
 from ha_report.incidents.client_services import service_of
@@ -43,11 +46,10 @@ def resource_segments(data: ClusterData, name: str) -> list[Segment]:
         return Segment(*span, served, why, name, fact=fact)
 
     certain_runs = [(span, run) for run in runs if (span := certain_span(run))]
-    before_creation = claim((START_OF_TIME, configured_after_us(data, name)), Served.NO, Why.MISSING)
     return overlay(
         [
             *(each for each in (*outages, *lapses) if each.served is Served.NO),
-            before_creation._replace(wanted=Wanted.NOT_CONFIGURED),
+            _before_creation(data, name),
             *(each for each in (*outages, *lapses) if each.served is Served.UNKNOWN),
             *(each for each in rests if each.served is Served.NO),
             *(claim(stall.span, Served.UNKNOWN, Why.FROZEN, stall) for stall in _freezes(data, name)),
@@ -63,27 +65,41 @@ def resource_segments(data: ClusterData, name: str) -> list[Segment]:
 @per_cluster
 def _serving_runs(data: ClusterData, name: str) -> list[Fact]:
     """Return when a resource had the role in which it serves, with a run of which the logs show only the end."""
-    has_role = facts_of_resource(data, name, FactKind.PROMOTED, FactKind.NOT_PROMOTED)
-    kind = FactKind.PROMOTED if has_role else FactKind.RAN
+    kind = FactKind.PROMOTED if _has_promoted_role(data, name) else FactKind.RAN
     earlier = [run.fact for run in with_run_before_logs(data, kind, name)[:1] if run.first.begin_us is None]
     return [*earlier, *facts_of_resource(data, name, kind)]
+
+
+def _has_promoted_role(data: ClusterData, name: str) -> bool:
+    """Say whether a resource serves only while promoted.  Without a configuration, its operations and roles show that."""
+    if is_promotable(data, name) or facts_of_resource(data, name, FactKind.NOT_PROMOTED):
+        return True
+    periods = (period for own in history_of(data).periods.get(name, {}).values() for period in own)
+    return any(period.role in ("Promoted", "Unpromoted") or period.operation == "demote" for period in periods)
+
+
+def _before_creation(data: ClusterData, name: str) -> Segment:
+    """Return the claim on the time before a resource existed.  A node that joins logs all it had missed as added."""
+    created_us = configured_after_us(data, name)
+    served = Served.UNKNOWN if unlogged_spans(data, created_us - SETTLED, created_us) else Served.NO
+    return Segment(START_OF_TIME, created_us, served, Why.MISSING, name, Wanted.NOT_CONFIGURED)
 
 
 def _remaining_claims(data: ClusterData, name: str) -> Iterator[Segment]:
     """Yield the claims on the time that no fact is certain about."""
     runs = _serving_runs(data, name)
     gap_ends_us = [START_OF_TIME, *(end_us for _, end_us in _unlogged_spans(data))]
-    for run in runs:
-        seen_us = run.begin.latest_us or (run.end and run.end.earliest_us)
-        if seen_us and run.begin.earliest_us is None:  # since the last gap, a log would have shown its start
-            since_us = gap_ends_us[bisect_right(gap_ends_us, seen_us) - 1]
-            if run is runs[0] or since_us > runs[0].span[0]:
-                yield Segment(since_us, seen_us, Served.YES, Why.RUNNING, name, fact=run)
-    for first in (runs or facts_of_resource(data, name, FactKind.RAN))[:1]:
+    for run in (run for run in runs if run.begin.earliest_us is None):
+        seen_us = run.begin.latest_us or (run.end or Bounds()).earliest_us
+        since_us = gap_ends_us[bisect_right(gap_ends_us, seen_us or START_OF_TIME) - 1]
+        # Since the last gap, a log would have shown its start, unless that of an earlier run is known.
+        was_running = seen_us and (run is runs[0] or since_us > runs[0].span[0])
+        if seen_us and was_running:
+            yield Segment(since_us, seen_us, Served.YES, Why.RUNNING, name, fact=run)
+    for first in (facts_of_resource(data, name, FactKind.RAN) or runs)[:1]:
+        serves_us = order_of(runs[0] if runs else first)
         if first.was_started:  # the members of a group start one after the other
-            yield Segment(
-                first.span[0] - SERVICE_STARTUP, order_of(first), Served.UNKNOWN, Why.NOT_STARTED, name, fact=first
-            )
+            yield Segment(first.span[0] - SERVICE_STARTUP, serves_us, Served.UNKNOWN, Why.NOT_STARTED, name, fact=first)
         yield Segment(first.time_us or START_OF_TIME, END_OF_TIME, Served.UNKNOWN, Why.UNLOGGED, name)
     yield Segment(START_OF_TIME, END_OF_TIME, Served.UNKNOWN, Why.RESTING, name)
 
@@ -112,7 +128,7 @@ def _lapse_claims(data: ClusterData, lapse: Lapse) -> Iterator[Segment]:
     if found_us := lapse.begin.time_us:
         runs = _run_index(data, lapse.resource).overlapping(found_us, found_us)
         begin_us = lapse.begin.earliest_us or max((run.span[0] for run in runs), default=found_us)
-        end_us = (lapse.end and lapse.end.latest_us) or END_OF_TIME
+        end_us = (lapse.end or Bounds()).latest_us or END_OF_TIME
         yield Segment(begin_us, end_us, Served.UNKNOWN, Why.LAPSE, lapse.resource, lapse=lapse)
 
 
@@ -123,11 +139,20 @@ def _rest_claims(data: ClusterData, stop: Fact) -> Iterator[Segment]:
         yield Segment(*stop.span, Served.UNKNOWN, Why.UNLOGGED, name, fact=stop)
         return
     service = service_of(data, name)
+    # Its service does not wait for it.
     is_unused = stop.lasts or stop.is_intended or service is None or is_beside_service(data, service, stop)
     why = Why.MISSING if is_deletion(stop) else Why.RESTING if is_unused else Why.NOT_STARTED
     if span:
         yield Segment(*span, Served.NO, why, name, wanted_in(stop), stop)
-    yield Segment(stop.time_us or stop.span[0], stop.span[1], Served.UNKNOWN, why, name, wanted_in(stop), stop)
+    yield Segment(
+        first_of(*stop.begin) or START_OF_TIME,
+        stop.span[1],
+        Served.UNKNOWN,
+        why,
+        name,
+        wanted_in(stop),
+        stop,
+    )
 
 
 @per_cluster

@@ -2,6 +2,7 @@
 
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.common.times import SECOND, microseconds
+from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.coverage.collected_period import covered_period
 from ha_report.incidents.client_services import services_of
 from ha_report.incidents.segments.model import Served, clipped
@@ -56,14 +57,22 @@ def overlap_s(first, second):
 
 
 def reversals(whole, part):
-    """Yield where fewer files turn "yes" into "no", or the reverse."""
+    """Yield where fewer files turn "yes" into "no", or the reverse.
+
+    "Yes" rests on Pacemaker's monitors, so it may hide an outage that only a service's own log or answer shows.
+    """
     period, known = covered_period(part, part.asked), histories(whole)
     for parts, segments in histories(part).items() if period else ():
         for segment in clipped(segments, period):
             opposite = {Served.YES: Served.NO, Served.NO: Served.YES}.get(segment.served)
             others = (each for each in clipped(known.get(parts, []), segment.span) if each.served is opposite)
+            others = (each for each in others if not is_unnoticed(whole, each))
             if any(each.end_us - each.begin_us > SLACK_S * SECOND for each in others):
                 yield text_of(parts, segment)
+
+
+def is_unnoticed(data, segment):
+    return bool(segment.lapse or (segment.fact and not unwatched_lines(data).isdisjoint(segment.fact.sources)))
 
 
 def times_outside_period(data, report):

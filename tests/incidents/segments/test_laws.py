@@ -54,7 +54,7 @@ def test_fewer_files_only_turn_values_into_unknown(case):
         for name, form in forms_of(bundle, None, Path(scratch), without=REWRITTEN_FORMS):
             with data_of(form, timezone.utc) as data:
                 faults += (f"{name}: {fault}" for fault in reversals(case.data, data))
-    assert faults == []
+    hold_to_list("segments", case.name, faults)
 
 
 @pytest.mark.long
