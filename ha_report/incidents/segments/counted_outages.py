@@ -39,8 +39,7 @@ def is_intended(data: ClusterData, facts: Sequence[Fact]) -> bool:
 
 def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
     group = group_of(data, str(stop.resource))
-    # It ran, and no failure or lost node stopped it.
-    is_orderly_stop = stop.kind is FactKind.DOWN and stop.node is not None and stop.follows is None
+    is_orderly_stop = stop.kind is FactKind.DOWN and stop.follows is None
     if group is None or not is_orderly_stop:
         return False
     holds = facts_during(data, (order_of(stop), order_of(stop)), FactKind.HELD)
@@ -135,7 +134,8 @@ def _may_be_meant_to_rest(data: ClusterData, outage: Fact) -> bool:
     """
     name = str(outage.resource)
     service = service_of(data, name)
-    has_run_or_failed = outage.node or outage.follows
+    # After a gap in the logs, an outage has no node although its resource ran before.
+    has_run_or_failed = outage.node or outage.follows or facts_of_resource(data, name, FactKind.RAN)
     if service is None or has_run_or_failed:
         return False
     is_unconfigured = outage.begin.earliest_us is None and resource_of(data, name) is None

@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.history.coverage.spans import SpanUs
-from ha_report.history.time_bounds import Bounds
+from ha_report.history.time_bounds import Bounds, is_later
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import services_of
 from ha_report.incidents.segments.model import Segment, Served, Why, clipped, downtime_of
@@ -32,8 +32,9 @@ _SPAN_KINDS: dict[SegmentKind, SpanKind] = {
 def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailability]:
     """Return the totals of all services in a period, those with the most downtime first."""
     incidents = incidents_of(data)
-    hit = Counter(name for incident in incidents for name in {outage.service for outage in incident.outages})
-    unmeasured = Counter(name for incident in incidents for name in services_without_downtime(data, incident))
+    begun = [incident for incident in incidents if not is_later(incident.begin.earliest_us, period[1])]
+    hit = Counter(name for incident in begun for name in {outage.service for outage in incident.outages})
+    unmeasured = Counter(name for incident in begun for name in services_without_downtime(data, incident))
     has_work = bool(planned_work_of(data)) or any(incident.may_be_planned for incident in incidents)
     rows = []
     for service in services_of(data):

@@ -97,7 +97,7 @@ def test_maintenance_is_observed_only_if_the_service_was_well_afterwards(tmp_pat
 def test_totals_leave_out_an_outage_after_their_period(tmp_path):
     with cluster(tmp_path, *recovery(300), *recovery(600), idle(900)) as data:
         [mail] = (row for row in availability_of(data, (at(0), at(500))) if row.service == "mail")
-    assert mail.listed.downtime.earliest_us == 2 * SECOND
+    assert (mail.incidents, mail.listed.downtime.earliest_us) == (1, 2 * SECOND)
 
 
 def test_members_that_arrive_minutes_apart_are_not_dated_together(tmp_path):
