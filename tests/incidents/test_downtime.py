@@ -48,7 +48,7 @@ def test_a_short_fence_delay_does_not_explain_a_long_wait(case):
 # The last of these outages may have begun just before the logs.
 @staged("power-loss-fencing-confirmed-by-hand", "crash-in-maintenance-two-incidents", "disk-full-old-ban-cleared")
 def test_the_total_of_a_sole_outage_is_its_downtime(case):
-    downtime, total = re.findall(r"g_onair .*?(\d+ s to \d+ s)", printed("list", case.folder))
+    downtime, total = re.findall(r"g_onair .*?(\d+)(?: s to |–)(\d+) s", printed("list", case.folder))
     assert downtime == total
 
 

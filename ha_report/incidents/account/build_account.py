@@ -197,7 +197,9 @@ def _without_repeated_time(link: AccountLink, obstacle: Fact) -> AccountLink:
     if obstacle.kind is not FactKind.HELD or link.statement.facts != (obstacle.id,):
         return link
     time_us = link.time.time_us
-    if time_us is None or obstacle.time_us is None or time_us // SECOND != obstacle.time_us // SECOND:
+    if time_us is None or obstacle.time_us is None:
+        return link
+    if time_us // SECOND != obstacle.time_us // SECOND:
         return link
     return link._replace(row_text=describe_start([obstacle], None).text)
 
