@@ -12,7 +12,11 @@ pytestmark = [pytest.mark.bulk, pytest.mark.shfmt]
 
 SCOPE = program.CollectionScope(0, 0, 0, wait_s=1)
 SECOND_LOGIN = program.follow_up_program(SCOPE, ["/srv"], "", ["test_hosts db"], ["/srv/log"])
-OTHER_SCRIPTS = [ROOT / "collectors/node/fence_trial.sh", *sorted((ROOT / "collectors/watch").glob("*.sh"))]
+OTHER_SCRIPTS = [
+    ROOT / "collectors/node/fence_trial.sh",
+    ROOT / "collectors/node/address_tries.sh",
+    *sorted((ROOT / "collectors/watch").glob("*.sh")),
+]
 PROGRAMS = {
     "collect and status": program.program(SCOPE),
     "the items of the second login": SECOND_LOGIN[SECOND_LOGIN.index("\ntake_1") :],
