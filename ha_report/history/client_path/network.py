@@ -36,6 +36,8 @@ def check_held(data: ClusterData, network: NodeNetwork, resource: ConfiguredReso
     if not (network.is_whole and network.addresses and (listed or has_label)):
         return Check(Question.HELD)
     others = [row.source for row in listed or network.addresses if row.scope in ("global", None)]
+    if not others:  # a member has some address, so an output without any was cut short
+        return Check(Question.HELD)
     elsewhere = tuple(other.node for other, _ in holders_of(data, address) if other.node != network.node)
     has_all_interfaces = any(row.interface == "lo" for row in network.addresses)
     status = sampled_status(data)
