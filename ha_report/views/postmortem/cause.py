@@ -80,7 +80,8 @@ def sequel(review: Review) -> Finding | None:
     if later is None or not own_words(later) or (later.claim.at_end.is_pending and not is_explained(later)):
         return None
     is_same_obstacle = fault is not None and later.claim.topic is Topic.HELD_BACK and later.rule == fault.rule
-    return None if is_same_obstacle else later
+    has_several_sentences = ". " in (own_words(later) or "")
+    return None if is_same_obstacle or has_several_sentences else later
 
 
 def _with_sequel(review: Review, text: str) -> str:
