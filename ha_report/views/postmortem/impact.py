@@ -194,7 +194,8 @@ def _downtime_table(review: Review) -> Blocks:
         parts = abbreviated_list(list(dict.fromkeys(fact.resource for fact in facts if fact.resource)))
         text = length_text(length) if rows else downtime_text(review.entry)
         if rows and review.incident and any(outage.end is None for outage in outages):
-            text = Phrase("{length} so far", length=length_text(review.incident.downtime_so_far(service)))
+            so_far = review.incident._replace(outages=tuple(outages)).downtime_so_far(service)
+            text = Phrase("{length} so far", length=length_text(so_far))
         if review.end_us and any(outage.end is None for outage in outages):
             text = _up_to(text, review.clock(review.end_us))
         rows.append(Row((service, text, parts), ids_of(*facts) or review.entry.facts))

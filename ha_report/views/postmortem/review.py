@@ -52,7 +52,8 @@ class Review(NamedTuple):
     @property
     def interruptions(self) -> list[ServiceOutage]:
         """The outages of the service that was hit hardest, in order of time."""
-        own = (each for each in self.outages if self.outage and each.service == self.outage.service)
+        main = self.outage
+        own = (each for each in self.outages if main and each.service == main.service)
         return sorted(own, key=lambda each: each.begin.time_us or 0)
 
     @property
