@@ -10,10 +10,11 @@ from benchmarks.proofread.times import time_flaws
 from benchmarks.proofread.wording import wording_flaws
 from ha_report.common.times import MINUTE
 from ha_report.history.time_bounds import Bounds
-from tests.support.all_cases import each_case, staged
-from tests.support.exceptions import hold_to_list
+from tests.support.all_cases import LOOSE, STAGED, each_case, sampled_cases, staged
+from tests.support.exceptions import excepted_cases, hold_to_list
 
-BUNDLES = [f"field/{name}" for name, case in cases_in(INCLUDED).items() if any(case.glob("in/bundle.tar.*"))]
+BUNDLES = [f"field/{name}" for name, case in cases_in(INCLUDED).items() if any(case.glob("in/*.tar.*"))]
+NIGHTS = ["busy_night/14-node-lost-fence-broken", "database_night/10-power-and-hba"]  # their last bundles
 SCREEN = """\
 Down now: web, since 10:00:00
 2 of 3 resources running, as of 2026-05-04 10:05:00 UTC
@@ -25,10 +26,30 @@ The port of web is in use on both nodes
 """
 
 
-@each_case(BUNDLES)
-def test_a_report_has_no_flaw_but_those_that_are_known(case):
+def proofread(case):
     flaws = flaws_of(case.data, case.report)
     hold_to_list("proofreading", case.name, [f"{kind}: {text}" for kind, text in flaws.items()])
+
+
+@each_case(BUNDLES)
+def test_a_report_has_no_flaw_but_those_that_are_known(case):
+    proofread(case)
+
+
+@pytest.mark.long
+@sampled_cases(STAGED, always=NIGHTS)
+def test_a_report_on_a_bundle_without_a_label_has_no_new_flaw(case):
+    proofread(case)
+
+
+@pytest.mark.long
+@sampled_cases(LOOSE)
+def test_a_report_on_any_other_stored_archive_has_no_new_flaw(case):
+    proofread(case)
+
+
+def test_each_exception_names_a_stored_bundle():
+    assert excepted_cases("proofreading") <= {*BUNDLES, *STAGED, *LOOSE}
 
 
 @pytest.mark.parametrize(
