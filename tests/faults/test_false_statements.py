@@ -95,6 +95,20 @@ def test_the_headline_of_a_past_incident_has_its_known_cause(given):
 
 
 @pytest.mark.sweeps
+def test_the_postmortem_on_a_diverged_standby_tells_the_outage_that_led_to_it(given):
+    given("standbys/03-pg-lock-removed-timeline-diverged")
+    result_of("analyze", "in", "-o", "report")
+    assert "09:54:" in Path("report/postmortem.md").read_text()
+
+
+@pytest.mark.sweeps
+def test_the_archive_of_one_incident_invents_no_second_primary(given):
+    given("week/20-whole-period")
+    result_of("share", "in", "--incident", "11:12")
+    assert not re.search("promoted on both|data may differ", " ".join(Path("bug-report.txt").read_text().split()))
+
+
+@pytest.mark.sweeps
 def test_the_bounds_of_a_beginning_include_the_time_at_which_clients_first_failed(given):
     given("replicated/galera-no-bootstrap")
     result_of("analyze", "in", "-o", "report")

@@ -1,5 +1,6 @@
 """Rows, times and totals that `list`, `lines` and `why` once got wrong."""
 
+import csv
 import json
 import re
 
@@ -60,6 +61,14 @@ def test_a_failover_that_only_the_survivor_logged_has_a_downtime(given, name, so
     services = json.loads(output_of("list", "--format", "json", source))["services"]
     bounds = [(service["seconds"] or {}).get("most") for service in services]
     assert any(most is None or most >= seconds for most in bounds), bounds
+
+
+@pytest.mark.sweeps
+def test_a_service_that_never_started_is_not_available_most_of_the_time(given):
+    given("busy/05-four-at-once-and-whole-period")
+    rows = csv.DictReader(output_of("list", "--format", "csv", "in").splitlines())
+    [total] = [row for row in rows if (row["kind"], row["service"]) == ("total", "svc_erp_app")]
+    assert float(total["availability_most"] or 0) <= 50
 
 
 def test_a_time_just_before_summer_time_begins_is_shown_and_found_as_it_was_logged(given):
