@@ -33,7 +33,10 @@ def restart_cluster(data: ClusterData, nodes: Sequence[str], *between: Step) -> 
     """Yield the steps to stop the cluster on some nodes, and to start it again."""
     where: Where = nodes or Place.UNKNOWN
     names = listed(nodes) or None
-    sentence = Phrase("Stop the cluster on {nodes|that node}. This interrupts what runs there:", nodes=names)
+    sentence = Phrase(
+        "Stop the cluster on {nodes|that node}. This interrupts what runs there, so wait if that must not happen now:",
+        nodes=names,
+    )
     yield Step.run(sentence, stop_cluster(data, where))
     yield from between
     yield Step.run(Phrase("Start it again on {nodes|that node}:", nodes=names), start_cluster(data).on(where))
