@@ -8,11 +8,10 @@ from ha_report.answer.subject import Choice
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
-from ha_report.diagnosis.impact.untested_repairs import was_reconfigured
 from ha_report.facts.model import order_of
 from ha_report.history.operations.address_failures import monitor_found_stopped
 from ha_report.history.operations.repeats import is_repeat
-from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import first_of, is_later, last_of
 from ha_report.incidents.account.fault import cause_key, explanatory_findings, root_of

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.config.lookups import multi_node_resources, parameters_of
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     START_OF_TIME,
@@ -20,6 +20,7 @@ from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import LONGEST_BOOT, PROPAGATION_DELAY
 from ha_report.common.times import microseconds
+from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.coverage.sources import CONTROLLER_EVENTS
 from ha_report.history.degraded_and_flapping import flapping_services
 from ha_report.history.disabled_periods import REMOVED
@@ -244,3 +245,9 @@ def _is_seen_outside(data: ClusterData, boot: Boot) -> bool:
 def starts_under_way(data: ClusterData) -> list[tuple[Event, int]]:
     """Return the line that began each start which the last status shows as pending, and how long it had run by then."""
     return [(request, length_us) for request, length_us in operations_under_way(data) if request.operation == "start"]
+
+
+def was_reconfigured(data: ClusterData, failure: Failure) -> bool:
+    """Say whether the parameters of a resource are known to have changed since it failed."""
+    then, now = parameters_at(data, failure.resource, failure.time_us), parameters_of(data, failure.resource)
+    return then is not None and now is not None and then != now

@@ -3,15 +3,14 @@
 from collections.abc import Collection
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.model.changes import Change
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.evidence.activities import changes_on_node
 from ha_report.evidence.on_trouble import evidence_on_failure
 from ha_report.evidence.validity.changes import can_repair
-from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.operations.model import Failure
+from ha_report.history.remaining_effects import was_reconfigured
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.results.step import Step, Steps
 
@@ -41,12 +40,6 @@ def untested_repair_steps(
             **words,
         )
     return (Step(sentence).named(UNTESTED_REPAIR, failure.resource, *sorted(untried)),)
-
-
-def was_reconfigured(data: ClusterData, failure: Failure) -> bool:
-    """Say whether the parameters of a resource are known to have changed since it failed."""
-    then, now = parameters_at(data, failure.resource, failure.time_us), parameters_of(data, failure.resource)
-    return then is not None and now is not None and then != now
 
 
 def _changes_before_restart(data: ClusterData, failure: Failure, restarted: Collection[str]) -> list[Change]:
