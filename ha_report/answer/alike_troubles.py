@@ -5,8 +5,10 @@ from collections.abc import Hashable, Iterable, Iterator
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.results.finding import Finding
+from ha_report.results.finding import Aspect, Basis, Finding
 from reports.summary.answer_data import AlikeTroubles, Answer
+
+_MAX_TOLD_APART = 5  # failures with the same ending may still have different causes
 
 
 def alike_troubles(answer: Answer) -> Iterator[AlikeTroubles]:
@@ -19,14 +21,16 @@ def alike_troubles(answer: Answer) -> Iterator[AlikeTroubles]:
             yield AlikeTroubles(first, others, sentence)
 
 
-def by_cause(findings: Iterable[Finding]) -> Iterable[list[Finding]]:
-    """Group the findings that name the same cause on the same nodes."""
-    return grouped(filter(_is_explained, findings), _cause_key).values()
+def by_cause(findings: Iterable[Finding]) -> list[list[Finding]]:
+    """Group the findings that name the same cause on the same nodes, or that end alike in great numbers."""
+    groups = grouped(filter(_is_comparable, findings), _cause_key).values()
+    return [group for group in groups if group[0].basis.names_cause or len(group) > _MAX_TOLD_APART]
 
 
-def _is_explained(finding: Finding) -> bool:
-    """Say whether a resource's trouble has a cause that can be compared with others."""
-    return bool(finding.resource and finding.basis.names_cause and _clauses(finding))
+def _is_comparable(finding: Finding) -> bool:
+    """Return whether a resource's trouble has a cause, or else nothing but its ending, to compare with others."""
+    has_only_ending = finding.basis is Basis.NONE and all(part.aspect is not Aspect.SAID for part in finding.parts)
+    return bool(finding.resource and _clauses(finding)) and (finding.basis.names_cause or has_only_ending)
 
 
 def _clauses(finding: Finding) -> tuple[str, ...]:
@@ -35,4 +39,5 @@ def _clauses(finding: Finding) -> tuple[str, ...]:
 
 def _cause_key(finding: Finding) -> Hashable:
     nodes = frozenset((finding.node, *finding.claim.nodes))
-    return finding.rule, finding.symptom, finding.claim.reasoning.faulty_object, _clauses(finding), nodes
+    cause = finding.basis.names_cause, finding.claim.reasoning.faulty_object, _clauses(finding)
+    return finding.rule, finding.symptom, cause, nodes
