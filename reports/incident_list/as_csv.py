@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.common.times import SECOND, instant
 from ha_report.history.time_bounds import Bounds
 from reports.exports.events_csv import cell_of
-from reports.incident_list.model import IncidentEntry, IncidentList, Overview, ServiceDowntime, Share
+from reports.incident_list.model import IncidentEntry, IncidentList, Overview, ServiceDowntime, Share, UnnoticedEntry
 
 
 class _Row(NamedTuple):
@@ -28,6 +28,7 @@ class _Row(NamedTuple):
     observed_s: str | None = None
     observed_availability_least: str | None = None
     observed_availability_most: str | None = None
+    unnoticed: str | None = None
 
     def with_downtime(self, length: Bounds) -> "_Row":
         least, most = (None if bound_us is None else _number(bound_us / SECOND) for bound_us in length)
@@ -42,10 +43,7 @@ def render(listing: IncidentList) -> str:
 def _rows(listing: IncidentList) -> Iterator[_Row]:
     for entry in (*listing.incidents, *listing.overview.planned):
         yield from _entry_rows(entry)
-    for each in listing.overview.unnoticed:
-        begin, end = _time(each.begin.time_us), _time(each.end.time_us if each.end else None)
-        row = _Row("unnoticed", None, begin, end, "no" if end else "yes", each.service, description=each.sentence)
-        yield row.with_downtime(each.length)
+    yield from map(_unnoticed_row, listing.overview.unnoticed)
     for gap in listing.replication_gaps:
         yield _Row("replication", begin_utc=_time(gap.begin_us), end_utc=_time(gap.end_us), description=gap.title)
     yield from _total_rows(listing.overview)
@@ -67,6 +65,19 @@ def _entry_rows(entry: IncidentEntry) -> Iterator[_Row]:
     if entry.recovery:
         main = main._replace(recovered_by=entry.recovery.by, recovery=entry.recovery.text)
     yield from (main, *others)
+
+
+def _unnoticed_row(entry: UnnoticedEntry) -> _Row:
+    """Return a note with a downtime.  Programs rely on the list of kinds, so it has no kind of its own."""
+    return _Row(
+        "note",
+        begin_utc=_time(entry.begin.time_us),
+        end_utc=_time(entry.end.time_us if entry.end else None),
+        ongoing="no" if entry.end else "yes",
+        service=entry.service,
+        description=entry.sentence,
+        unnoticed="certain" if entry.is_certain else "possible",
+    ).with_downtime(entry.length)
 
 
 def _total_rows(overview: Overview) -> Iterator[_Row]:

@@ -93,7 +93,8 @@ class UnnoticedEntry(NamedTuple):
     service: str
     begin: Bounds
     end: Bounds | None  # None: it lasts
-    length: Bounds  # up to the end of the files
+    length: Bounds  # within the period; no upper bound if it may reach beyond that
+    elapsed: Bounds  # the same, but one that is not over counts as ending with the files
     is_certain: bool
     cause: str
     proof: tuple[Evidence, ...]  # masking needs the lines that the cause quotes

@@ -10,7 +10,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds, within
 from ha_report.incidents.account.model import LinkRole
-from ha_report.wording.times import length_text
+from ha_report.wording.times import for_how_long, length_text
 from reports.content.replication_data import GapEntry
 from reports.incident_list.availability_texts import availability_caveats, availability_texts
 from reports.incident_list.entry_texts import downtime_text, recovery_text, services_text
@@ -102,8 +102,11 @@ def _unnoticed_section(listing: IncidentList) -> ListSection:
 
 
 def _unnoticed_length(entry: UnnoticedEntry) -> str:
-    length = length_text(entry.length)
-    return Phrase("{length} so far", length=length) if entry.end is None and length else length
+    if entry.end:
+        return length_text(entry.length)
+    if not for_how_long(entry.elapsed):
+        return Phrase("not over")
+    return Phrase("{length} so far", length=length_text(entry.elapsed))
 
 
 def _planned_section(listing: IncidentList) -> ListSection:

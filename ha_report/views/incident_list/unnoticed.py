@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.facts.lapse import Lapse
@@ -22,19 +22,28 @@ def unnoticed_entries(data: ClusterData, period: SpanUs) -> tuple[UnnoticedEntry
         segments = clipped(service_segments(data, service), period)
         for lapse, own in grouped(segments, lambda segment: segment.lapse).items():
             if lapse and downtime_of(own)[1] > ROUNDING:
-                entries.append(_entry(data, service.name, lapse, own))
+                entries.append(_entry(data, service.name, lapse, own, period))
     return tuple(sorted(entries, key=lambda entry: entry.begin.time_us or period[0]))
 
 
-def _entry(data: ClusterData, service: str, lapse: Lapse, segments: Sequence[Segment]) -> UnnoticedEntry:
+def _entry(
+    data: ClusterData, service: str, lapse: Lapse, segments: Sequence[Segment], period: SpanUs
+) -> UnnoticedEntry:
     first_us, last_us = segments[0].begin_us, segments[-1].end_us
     down = [segment for segment in segments if segment.served is Served.NO]
     begin_us = down[0].begin_us if down else min(last_of(first_us, lapse.begin.time_us), last_us)
+    end = lapse.end and Bounds(down[-1].end_us if down else begin_us, last_us)
+    # The edges of the period are no bounds of the lapse.
+    may_begin_earlier = (lapse.begin.earliest_us or START_OF_TIME) < first_us == period[0]
+    may_end_later = lapse.end is not None and (lapse.end.latest_us or END_OF_TIME) > last_us == period[1]
+    least_us, most_us = downtime_of(segments)
+    elapsed = Bounds(least_us, None if may_begin_earlier or may_end_later else most_us)
     return UnnoticedEntry(
         service=service,
-        begin=Bounds(first_us, begin_us),
-        end=lapse.end and Bounds(down[-1].end_us if down else begin_us, last_us),
-        length=Bounds(*downtime_of(segments)),
+        begin=lapse.begin if may_begin_earlier else Bounds(first_us, begin_us),
+        end=lapse.end if may_end_later else end,
+        length=elapsed if lapse.end else Bounds(least_us, None),
+        elapsed=elapsed,
         is_certain=lapse.is_certain,
         cause=lapse.why,
         proof=quotes(data, lapse.sources),

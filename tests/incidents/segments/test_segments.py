@@ -2,6 +2,7 @@
 
 import csv
 import json
+from datetime import datetime
 
 import pytest
 
@@ -162,14 +163,40 @@ def test_an_outage_that_the_cluster_did_not_notice_has_a_row_and_counts_once(ref
     ]
     assert listing["services"][0]["seconds"] == {"least": 102, "most": 172}
     assert "mail may have been down: mail logged refusals" in unwrapped(printed("list", tmp_path))
-    rows = csv.DictReader(printed("list", tmp_path, "--format", "csv").splitlines())
-    assert [row["downtime_most_s"] for row in rows if row["kind"] == "unnoticed"] == ["110", "60"]
+    rows = list(csv.DictReader(printed("list", tmp_path, "--format", "csv").splitlines()))
+    assert {row["kind"] for row in rows} <= {"incident", "planned", "total", "replication", "note"}  # as released
+    assert [(row["unnoticed"], row["downtime_most_s"]) for row in rows if row["unnoticed"]] == [
+        ("certain", "110"),
+        ("possible", "60"),
+    ]
     assert [bar for bar in bars_of(refusals, "mail") if bar[0] != "started"] == [
         ("maybe", 190), ("unserved", 200), ("down", 300), ("maybe", 500)
     ]  # fmt: skip
     page = render(full_report(refusals, findings_of(refusals)))
     assert "running, but failing its clients" in page
     assert "mail refused its clients" in page
+
+
+@pytest.mark.parametrize(
+    ("begin", "end", "option", "least_s", "text"),
+    [
+        ((840, 840), None, (), 60, "60 s so far"),
+        ((-300, 900), None, (), 0, "not over"),
+        ((-300, 840), None, (), 60, "at least 60 s so far"),
+        ((200, 200), (360, 360), ("--from", "2026-11-23 00:05"), 60, "at least 60 s"),
+        ((240, 240), (400, 400), ("--to", "2026-11-23 00:05"), 60, "at least 60 s"),
+    ],
+)
+def test_an_unnoticed_outage_that_may_reach_beyond_the_period_has_no_upper_bound(
+    tmp_path, monkeypatch, begin, end, option, least_s, text
+):
+    lapse = Lapse("mail", Bounds(*map(at, begin)), end and Bounds(*map(at, end)), True, "mail was cut off", "blue")
+    monkeypatch.setattr(lapses, "_FINDERS", (lambda _data: [lapse],))
+    with cluster(tmp_path, idle(900)):
+        [row] = json.loads(printed("list", tmp_path, "--format", "json", *option))["unnoticed"]
+        assert f"mail {text} mail was cut off" in unwrapped(printed("list", tmp_path, *option))
+    assert row["seconds"] == {"least": pytest.approx(least_s, abs=1), "most": None}
+    assert microseconds(datetime.fromisoformat(row["begin"]["earliest"].replace("Z", "+00:00"))) == at(begin[0])
 
 
 def test_the_text_says_how_long_a_service_was_observed(tmp_path):
@@ -180,11 +207,12 @@ def test_the_text_says_how_long_a_service_was_observed(tmp_path):
     assert "Availability leaves out up to 18.3 min" in unwrapped(text)
 
 
-@staged("addresses-flushed")
+@staged("disk-full-failover")
 def test_the_timeline_has_no_outage_from_before_the_period(case):
     later = build(case.data.sources, case.readings, Window(incidents_of(case.data)[-1].end_us + SECOND, None))
     timeline = build_timeline(later, [], None, for_terminal=False)
     assert incidents_of(later) == []
+    assert microseconds(timeline.begin) >= later.asked.begin_us
     assert [bar for lane in timeline.resources for bar in lane.bars if bar.state == "down"] == []
 
 
