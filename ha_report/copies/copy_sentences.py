@@ -1,9 +1,10 @@
 """Words the state of a copy."""
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.common.translation import Phrase
 from ha_report.copies.model import Copy, CopyState, ReplicationGap
-from ha_report.copies.states import copy_at
+from ha_report.copies.states import copy_at, states_between
 from ha_report.wording.times import time_formatter
 
 
@@ -30,9 +31,17 @@ def gap_clause(data: ClusterData, gap: ReplicationGap) -> str:
         return Phrase("{resource} on {node} may be out of sync ({state})", **words)
     if gap.end_us is None and copy_at(data, gap.resource, gap.copy.node).state is CopyState.CATCHING_UP:
         return Phrase("{resource} on {node} fell out of sync ({state}) and is still catching up", **words)
-    if gap.end_us is None or (not gap.has_caught_up and copy_at(data, gap.resource, gap.copy.node).counts_as_broken):
+    if gap.end_us is None or _is_behind_ever_since(data, gap, gap.end_us):
         return Phrase("{resource} on {node} is out of sync ({state})", **words)
     if gap.begin_us is None or gap.may_have_ended_earlier or not gap.has_caught_up:
         return Phrase("{resource} on {node} was out of sync ({state})", **words)
     begin, end = map(time_formatter(data), (gap.begin_us, gap.end_us))
     return Phrase("{resource} on {node} was out of sync ({state}) from {begin} to {end}", begin=begin, end=end, **words)
+
+
+def _is_behind_ever_since(data: ClusterData, gap: ReplicationGap, end_us: int) -> bool:
+    """Say whether a copy is still behind from a gap that ended with a stop, or with the logs."""
+    if gap.has_caught_up or not copy_at(data, gap.resource, gap.copy.node).counts_as_broken:
+        return False
+    later = states_between(data, gap.resource, gap.copy.node, end_us, END_OF_TIME)
+    return all(copy.state is not CopyState.IN_SYNC for copy in later)

@@ -76,6 +76,14 @@ def test_a_past_gap_has_its_cause_and_is_no_incident(tmp_path):
     assert gaps(tmp_path, files, "--from", "2026-11-23 00:20") == []
 
 
+def test_a_gap_that_ended_with_a_stop_is_past_once_the_replica_has_followed_again(tmp_path):
+    restart = result(600, "stop", "db", "node02"), result(700, "start", "db", "node02")
+    log = [*LOST, *restart, data_status(710, "DISCONNECT", SYNC), data_status(1200, SYNC, "DISCONNECT")]
+    past, present = gaps(tmp_path, cluster("pgsql", attributes=BROKEN, log=log))
+    assert past["title"].startswith("db on node02 was out of sync")
+    assert present["title"].startswith("db on node02 is out of sync")
+
+
 def test_a_complaint_that_is_no_longer_repeated_is_over(tmp_path):
     (gap,) = gaps(tmp_path, cluster("mariadb", log=repeated(THREADS, until=1200)))
     assert not gap["lasts"]
