@@ -41,5 +41,7 @@ def unreachable_lapses(data: ClusterData) -> Iterator[Lapse]:
     """Yield the same as downtime."""
     for fact in unreachable_facts(data):
         question = fact.specifics_as(BrokenPath).question
-        lapse = Lapse(str(fact.resource), fact.begin, None, is_certain=True, why=_REASONS[question], node=fact.node)
+        resource = str(fact.resource)
+        why = Phrase("clients could not reach {resource}: {why}", resource=resource, why=_REASONS[question])
+        lapse = Lapse(resource, fact.begin, None, is_certain=True, why=why, node=fact.node)
         yield lapse._replace(sources=fact.sources, kind=question.name)

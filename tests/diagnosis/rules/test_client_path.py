@@ -301,6 +301,7 @@ def test_a_proof_is_a_fact_and_counts_as_downtime(changes, how, why, tmp_path):
         sentences = [text for _, text in all_facts(data)]
     assert "clients cannot reach vip on node01" in sentences
     assert why in unwrapped(printed("list", tmp_path))
+    assert all(lapse.why.startswith(f"clients could not reach {lapse.resource}: ") for lapse in lapses)
     assert {(fact.resource, fact.how, fact.detail) for fact in facts} == {
         (name, how, "10.0.1.5") for name in ("vip", "web")
     }
