@@ -25,6 +25,8 @@ from ha_report.incidents.present_state import present_state
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
+FENCING_AT_RISK = Phrase("Fencing may not work")
+QUORUM_AT_RISK = Phrase("Quorum at risk")
 NO_REPLICA = Phrase("No replica to take over")
 
 
@@ -85,7 +87,7 @@ def _fencing_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[Stat
         nodes = list_text(sorted(down & {fact.node for fact in failed}))
         yield StateLine("doubtful", Phrase("Cannot fence"), nodes, tuple(fact.id for fact in failed))
     elif state.is_fencing_down:
-        yield StateLine("doubtful", Phrase("Fencing may not work"), Phrase("no fence device is running"))
+        yield StateLine("doubtful", FENCING_AT_RISK, Phrase("no fence device is running"))
 
 
 def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
@@ -135,4 +137,4 @@ def _quorum_risk_lines(data: ClusterData) -> Iterator[StateLine]:
         bare_majority = expected // 2 + 1
         if votes == bare_majority and bare_majority < expected:
             text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))
-            yield StateLine("doubtful", Phrase("Quorum at risk"), text)
+            yield StateLine("doubtful", QUORUM_AT_RISK, text)

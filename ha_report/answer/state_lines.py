@@ -31,6 +31,8 @@ from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import CERTAIN_TROUBLES, is_state_unknown
 from reports.text.formatting import list_text
 
+DEGRADED = Phrase("Degraded")
+STILL_REPORTING = Phrase("Still reporting errors")
 LABELS = {
     "down": Phrase("Down now"),
     "runs twice": Phrase("Running on two nodes at once"),
@@ -156,7 +158,7 @@ def degraded_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine
         clones = [clone.name for clone in state.degraded]
         instances = (base_name(row.id) for row in data.resources if row.parent in clones)
         runs = facts_of_services(data, (*clones, *instances), FactKind.RAN)
-        yield StateLine("doubtful", Phrase("Degraded"), list_text(degraded), ids_of(*runs))
+        yield StateLine("doubtful", DEGRADED, list_text(degraded), ids_of(*runs))
 
 
 def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
@@ -234,7 +236,7 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
         )
     if state.failing_daemons:
         daemons = [Phrase("{program} on {node}", program=program, node=node) for program, node in state.failing_daemons]
-        yield StateLine("doubtful", Phrase("Still reporting errors"), list_text(daemons))
+        yield StateLine("doubtful", STILL_REPORTING, list_text(daemons))
     if state.has_trouble:
         if state.hidden:
             yield StateLine("doubtful", Phrase("Also not running"), _hidden_text(state))

@@ -147,7 +147,7 @@ def _listing(data: ClusterData, asked: Window) -> IncidentList:
     findings = findings_of(data)
     others = [each for each in findings_by_number(data, findings).get(None, ()) if _deserves_note(data, each)]
     incidents = incident_entries(data, findings)
-    notes = [finding.title for finding in others if finding.rule != "clients-refused"]  # that has a row
+    notes = [finding.title for finding in others if not finding.claim.scope.has_own_row]
     if incidents:
         notes = [Phrase("{label}: {text}", label=Phrase("Also found"), text=title) for title in notes]
     return IncidentList(

@@ -79,6 +79,7 @@ class ClaimScope(NamedTuple):
     gap_times_us: tuple[int, ...] = ()  # when lines are missing; empty if a gap is not limited to some times
     unlogged_us: tuple[int, ...] = ()  # of a gap that concerns only some failures: their times
     is_mere_preference: bool = False  # its constraints exclude no node, so they keep nothing down
+    has_own_row: bool = False  # the list has a row for it among the outages that the cluster did not notice
 
 
 class EarlierDecision(NamedTuple):
@@ -205,6 +206,7 @@ class Part(NamedTuple):
     is_trigger: bool = False  # of a change: the files connect it with the failure
     claim: int | None = None  # the number of the claim that it only points to
     addition: str | None = None  # what it adds to the headline, if that is less than `sentence`; empty: nothing
+    needs_context: bool = False  # it makes sense only beside the finding's headline, steps and quoted lines
 
 
 class Gist(NamedTuple):

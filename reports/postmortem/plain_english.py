@@ -45,7 +45,7 @@ PLAIN_CLAUSES = {
     "it was no longer running": "it had stopped running",
     "stopped from outside the cluster": "through an action outside the cluster",
 }
-_OPERATIONS = {"monitor": "health check", "promote": "promotion", "demote": "demotion"}
+_REASON = lazy_compile(r": \{(why)\}")
 # Verbs that our templates hardly use as nouns.  One that is missing only stays in the present tense.
 _PAST_TENSE = {
     "is": "was",
@@ -112,10 +112,9 @@ def plain(text: str, *, is_marked: bool = False) -> str:
     words = {name: plain(word, is_marked=is_marked) for name, word in text.words.items()}
     if not is_marked:
         return with_template(text, str, words)
-    if text.template == "failed its {operation}":
-        words["operation"] = _OPERATIONS.get(words["operation"], words["operation"])
-    if ": {why}" in text.template and "why" in words:
-        words["why"] = _in_lower_case(words["why"])
+    if words.get("operation") == "monitor":
+        words["operation"] = "health check"
+    words |= {name: _in_lower_case(words[name]) for name in _REASON.findall(text.template) if name in words}
     return with_template(text, _retold_template, words)
 
 

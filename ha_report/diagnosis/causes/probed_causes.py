@@ -189,7 +189,8 @@ def _other_nodes_parts(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Pa
         }
     ):
         proof = tuple(line for part in different.values() for line in part.proof[:1])
-        yield Part(cause.parts[0].aspect, Phrase("The same is true of {nodes}.", nodes=listed(different)), proof)
+        sentence = Phrase("The same is true of {nodes}.", nodes=listed(different))
+        yield Part(cause.parts[0].aspect, sentence, proof, needs_context=True)
 
 
 def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:

@@ -156,7 +156,7 @@ def _sightings(data: ClusterData, wait: LastingWait) -> Part:
         seen=wait.seen,
         looks=wait.looks,
     )
-    return Part(Aspect.CAUSE, seen, quotes(data, [wait.chain[0].source]))
+    return Part(Aspect.CAUSE, seen, quotes(data, [wait.chain[0].source]), needs_context=True)
 
 
 def _step(wait: LastingWait, node: str | None) -> Step:

@@ -107,7 +107,7 @@ def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
     faulty = (node for finding in (latest, *earlier) for node in finding.claim.repair.faulty_nodes)
     repair = claim.repair._replace(faulty_nodes=tuple(dict.fromkeys(faulty)))
     return latest._replace(
-        parts=(*latest.parts, Part(Aspect.CAUSE, note)),
+        parts=(*latest.parts, Part(Aspect.CAUSE, note, needs_context=True)),
         evidence=(*latest.evidence, *proof),
         claim=claim._replace(nodes=(*claim.nodes, *nodes), repair=repair),
     )

@@ -5,7 +5,6 @@ from collections.abc import Set as AbstractSet
 
 from ha_report.cluster.model.core import Source
 from ha_report.common.phrases import abbreviated_list, alternatives
-from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import HoldCause
@@ -23,7 +22,7 @@ from ha_report.views.postmortem.blocks import (
     retold,
     retold_clause,
 )
-from ha_report.views.postmortem.own_words import own_words, quotes_a_line, tells_cause
+from ha_report.views.postmortem.own_words import has_place_for, own_words, quotes_a_line, tells_cause
 from ha_report.views.postmortem.review import Review, is_explained
 from ha_report.wording.statements import Statement
 from reports.incident_list.entry_texts import WHY_IT_LASTED
@@ -31,7 +30,6 @@ from reports.incident_list.entry_texts import WHY_IT_LASTED
 _LONGEST_SENTENCE = 260  # characters; beyond them, the trigger is left to the timeline
 _MAX_DETAILS = 3  # of each finding
 _LONGEST_QUOTATION = 100  # characters of a message that only supports a cause
-_NEEDS_SCREEN = lazy_compile(r"ha-report|the steps|was reported|^It |^Somebody set this|^The same |this state")
 
 
 def cause_sentence(review: Review) -> SummarySentence:
@@ -105,7 +103,7 @@ def _main_delay(review: Review) -> Statement | None:
 def _names_an_occasion(review: Review, fault: str) -> bool:
     """Say whether the words on the fault already tell what people did."""
     changes = filter(None, (change_in(review, link) for link in review.links(LinkRole.TRIGGER)))
-    return " after " in fault or any(
+    return has_place_for(fault, "occasion") or any(
         change.user and f"{change.user} " in fault for change in changes if change.user != "root"
     )
 
@@ -169,7 +167,7 @@ def _is_detail(part: Part, finding: Finding) -> bool:
     """Say whether a part adds to the cause, and can be read without the screen that it was written for."""
     is_cause = part.aspect is Aspect.CAUSE or (part.aspect is Aspect.DIFFERS and finding.basis is Basis.CONFIRMED)
     is_new = bool(part.sentence) and part.addition != "" and part.claim is None
-    return is_cause and is_new and not (_NEEDS_SCREEN.search(part.sentence) or quotes_a_line(part.sentence))
+    return is_cause and is_new and not (part.needs_context or quotes_a_line(part.sentence))
 
 
 def _trouble_item(label: str, finding: Finding) -> ListItem:

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.answer.remaining_risks import FENCING_AT_RISK, QUORUM_AT_RISK
+from ha_report.answer.state_lines import DEGRADED, STILL_REPORTING
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Topic
@@ -13,7 +15,7 @@ from ha_report.views.postmortem.review import Review
 from ha_report.wording.times import when_phrase
 from reports.summary.answer_data import StateLine
 
-_OF_WHOLE_CLUSTER = ("Fencing may not work", "Quorum at risk", "Still reporting errors")
+_OF_WHOLE_CLUSTER = (FENCING_AT_RISK, QUORUM_AT_RISK, STILL_REPORTING)
 _WHEN_AND_HOW = Phrase("When did the service return, how long was it down in all, and what ended the outage?")
 
 
@@ -69,7 +71,7 @@ def open_items(review: Review) -> Iterator[ListItem]:
 
     def is_left_over(line: StateLine) -> bool:
         is_own = not own.isdisjoint(line.facts) or review.is_about(line.full_text) or line.label in _OF_WHOLE_CLUSTER
-        is_implied = line.label == "Degraded" and (review.is_still_down or bool(services_without_replica(review)))
+        is_implied = line.label == DEGRADED and (review.is_still_down or bool(services_without_replica(review)))
         return line.kind in ("bad", "doubtful") and is_own and told.isdisjoint(line.facts) and not is_implied
 
     yield from state_items([line for line in (*answer.state_lines, *answer.risk_lines) if is_left_over(line)])

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from ha_report.cluster.model.changes import CONFIGURATION_KINDS, FILE, PACKAGE
 from ha_report.common.phrases import abbreviated_list
-from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase, with_template, words_in
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import HoldCause, Operation
@@ -20,7 +19,6 @@ from ha_report.views.postmortem.own_words import quotes_a_line
 from ha_report.views.postmortem.review import Review, is_explained
 
 _MAX_PROPOSALS = 5
-_POINTS_TO_SCREEN = lazy_compile(r"ha-report|\b(?:quoted|message|below|above)\b|<[A-Z]")
 # By parts of the id of a symptom; the first that fits counts.
 SAFEGUARDS = (
     ("no-space disk-full area-full", Phrase("Raise an alert well before this disk fills up")),
@@ -52,9 +50,7 @@ def follow_up_section(review: Review) -> Blocks:
     proposals = [*safeguards, *_against_a_long_outage(review), *_for_what_is_left(review)]
     shown = [labelled(Phrase("Proposed"), text) for text in dict.fromkeys(proposals)][:_MAX_PROPOSALS]
     if repair := None if safeguards and review.is_still_down else _open_repair(review):
-        has_condition = repair.startswith(("If ", "Unless "))
-        label = Phrase("Proposed") if has_condition else Phrase("Proposed, unless already done")
-        shown.insert(0, labelled(label, repair))
+        shown.insert(0, labelled(Phrase("Proposed, unless already done"), repair))
     if not shown:
         return gap(Phrase("What will be done to prevent a repeat, by whom, and by when?"))
     return (
@@ -78,7 +74,7 @@ def _open_repair(review: Review) -> str | None:
     step = next(iter(finding.steps), None)
     if step is None or (step.purpose, step.kind) != (Purpose.REPAIR, StepKind.TASK):
         return None
-    is_for_screen = step.is_clean_up or step.quoted or _POINTS_TO_SCREEN.search(step.sentence)
+    is_for_screen = step.is_clean_up or step.quoted or step.needs_context
     return None if is_for_screen or quotes_a_line(step.sentence) else _without_commands(step)
 
 
@@ -98,8 +94,8 @@ def _against_the_cause(review: Review) -> Iterator[str]:
 
 
 def _is_prevention(step: Step) -> bool:
-    """Say whether a step prevents a repeat, and makes sense without its commands."""
-    return step.purpose is Purpose.PREVENT and step.kind is StepKind.TASK and not step.sentence.startswith("If ")
+    """Say whether a step prevents a repeat."""
+    return step.purpose is Purpose.PREVENT and step.kind is StepKind.TASK
 
 
 def _without_commands(step: Step) -> str:

@@ -3,7 +3,7 @@
 All downtime is that of the list.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.answer.data_at_risk import is_part_of
 from ha_report.answer.healthy_headline import has_logs
@@ -16,6 +16,7 @@ from ha_report.common.times import SECOND, instant
 from ha_report.common.translation import Phrase
 from ha_report.copies.data_warnings import DataRisk, data_warnings
 from ha_report.facts.model import FactKind, ids_of
+from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.views.postmortem.blocks import (
@@ -31,7 +32,6 @@ from ha_report.views.postmortem.blocks import (
 )
 from ha_report.views.postmortem.review import Review
 from ha_report.wording.times import for_how_long, length_text, when_phrase
-from reports.incident_list.entry_texts import downtime_text
 from reports.incident_list.model import IncidentEntry
 
 MONTHS = (
@@ -117,7 +117,12 @@ def _clause_without_downtime(review: Review) -> str:
     state, day = review.report.state, _on_day(review, review.onset_us or review.end_us)
     if review.entry is None and (down := [each.name for each in state.outages if each.trouble == "down"]):
         names = list(dict.fromkeys(service_name(review.data, name) for name in down))
-        return Phrase("The service {service} was down when the records were taken", service=abbreviated_list(names))
+        return Phrase.counted(
+            "The service {service} was down when the records were taken",
+            "The services {service} were down when the records were taken",
+            len(names),
+            service=abbreviated_list(names),
+        )
     failing = [lapse.resource for lapse in review.lapses if lapse.is_certain]
     failing += (each.resource for each in state.ailing if each.stops_clients and review.is_about_present)
     if failing:
@@ -192,21 +197,24 @@ def _downtime_table(review: Review) -> Blocks:
         outages = by_service.get(service, [])
         facts = [fact for outage in outages for fact in outage.facts]
         parts = abbreviated_list(list(dict.fromkeys(fact.resource for fact in facts if fact.resource)))
-        text = length_text(length) if rows else downtime_text(review.entry)
-        if rows and review.incident and any(outage.end is None for outage in outages):
-            so_far = review.incident._replace(outages=tuple(outages)).downtime_so_far(service)
-            text = Phrase("{length} so far", length=length_text(so_far))
-        if review.end_us and any(outage.end is None for outage in outages):
-            text = _up_to(text, review.clock(review.end_us))
+        text = _downtime_cell(review, review.entry, service, length, outages)
         rows.append(Row((service, text, parts), ids_of(*facts) or review.entry.facts))
     return table((Phrase("Service"), Phrase("Downtime"), Phrase("Parts affected")), rows)
 
 
-def _up_to(downtime: str, time: str) -> str:
-    """Replace the "so far" of the list, since the postmortem is read later."""
-    if isinstance(downtime, Phrase) and downtime.template == "{length} so far":
-        return Phrase("{length}, counted up to {time}", length=downtime.words["length"], time=time)
-    return downtime
+def _downtime_cell(
+    review: Review, entry: IncidentEntry, service: str, length: Bounds, outages: Sequence[ServiceOutage]
+) -> str:
+    """Return a service's downtime.  The list's "so far" becomes a time, since the postmortem is read later."""
+    if review.incident is None or review.end_us is None or all(outage.end is not None for outage in outages):
+        return length_text(length)
+    if service == entry.downtimes[0].service:
+        so_far = entry.so_far if entry.so_far and any(entry.so_far) and for_how_long(entry.so_far) else None
+    else:
+        so_far = review.incident._replace(outages=tuple(outages)).downtime_so_far(service)
+    if so_far is None:
+        return length_text(length)
+    return Phrase("{length}, counted up to {time}", length=length_text(so_far), time=review.clock(review.end_us))
 
 
 def _planned_stop_items(review: Review) -> Iterator[ListItem]:

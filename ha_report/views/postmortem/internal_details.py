@@ -57,11 +57,12 @@ def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool)
     words: dict[str, str] = {}
     for name, word in text.words.items():
         follows_label = (text.template, name) == ("{label}: {text}", "text")
-        leads = follows_label or (is_first and text.template.startswith("{" + name))
+        is_subject = text.template.startswith("{" + name)
+        leads = follows_label or (is_first and is_subject)
         person = Phrase("An administrator") if leads else Phrase("an administrator")
         if name == "user" and word in accounts:
             words[name] = person
-        elif name == "user" and word == "root" and text.template.startswith("{user"):
+        elif name == "user" and word == "root" and is_subject:
             words[name] = Phrase("The root account") if leads else Phrase("the root account")
         else:
             words[name] = _replace_user_names(word, accounts, is_first=leads)

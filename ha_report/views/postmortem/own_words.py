@@ -45,6 +45,14 @@ def quotes_a_line(text: str, messages: Sequence[str] = ()) -> bool:
     return has_value or any(quotes_a_line(each, messages) for each in (*phrases, *text.parts))
 
 
+def has_place_for(text: str, name: str) -> bool:
+    """Say whether a text shows the value of a placeholder, at any depth."""
+    if not isinstance(text, Phrase):
+        return False
+    shown = _shown_words(text.template or "", text.words)
+    return bool(shown.get(name)) or any(has_place_for(each, name) for each in (*shown.values(), *text.parts))
+
+
 def _shown_words(template: str, words: Mapping[str, Any]) -> dict[str, Any]:
     """Return the values that a template has a place for.  Phrases are given more, such as the message itself."""
     return {name: word for name, word in words.items() if f"{{{name}}}" in template or f"{{{name}|" in template}

@@ -10,7 +10,7 @@ from ha_report.results.step import Step
 from ha_report.views.postmortem.blocks import retold, retold_clause
 from ha_report.views.postmortem.follow_ups import SAFEGUARDS, _without_commands
 from ha_report.views.postmortem.impact import MONTHS
-from ha_report.views.postmortem.own_words import own_words, tells_cause
+from ha_report.views.postmortem.own_words import has_place_for, own_words, tells_cause
 from ha_report.views.postmortem.terms import TERMS, explanations_for
 from reports.postmortem.plain_english import PLAIN_CLAUSES, PLAIN_WORDS, plain
 from tests.support.paths import ROOT
@@ -60,6 +60,12 @@ def test_a_cause_that_cannot_do_without_its_message_gives_way_to_the_failure():
 def test_a_value_that_a_sentence_does_not_show_is_no_quotation():
     title = Phrase("the handshake failed", reason="the key was rejected by the service")
     assert own_words(Finding(title=title)) == title
+
+
+def test_an_occasion_is_known_by_its_placeholder_and_not_by_the_word_after():
+    occasion = Phrase("{where} after {occasion}", where="on node01", occasion="the backup ran")
+    assert has_place_for(Phrase("web failed {where}", where=occasion) + ".", "occasion")
+    assert not has_place_for(Phrase("it timed out after {seconds} s", seconds="30", occasion="unused"), "occasion")
 
 
 def test_the_months_are_in_order():

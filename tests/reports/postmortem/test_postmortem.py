@@ -353,6 +353,7 @@ def test_an_outage_that_the_cluster_did_not_notice_is_the_impact(monkeypatch, is
     ("state", "words"),
     [
         ({"outages": (Outage("r_ip", "down"),)}, "The service r_ip was down when the records were taken"),
+        ({"outages": (Outage("r_ip", "down"), Outage("r_db", "down"))}, "The services r_ip and r_db were down when"),
         (
             {"ailing": (AilingInstance("r_ip", "node02", stops_clients=False),)},
             "r_ip may not have been working on node02",

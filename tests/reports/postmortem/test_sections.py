@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from tests.support.all_cases import staged
+from tests.support.all_cases import each_case, staged
 from tests.support.outputs import (
     only_line,
     postmortem,
@@ -70,3 +70,11 @@ def test_the_summary_ends_with_what_people_did_and_the_follow_ups_fit_the_cause(
 def test_a_repair_that_no_record_shows_is_a_gap(case):
     summary = section(postmortem(case), "Summary")
     assert r"told to try again. **\[To be completed\]** *What had been put right before that?*" in summary
+
+
+@each_case(["field/live/recorded-file-lock", "field/small/authkey-gone-on-all-nodes", "field/small/vmware-host-down"])
+def test_sentences_that_refer_to_the_screen_are_left_out(case):
+    said = [part.sentence for finding in case.findings for part in finding.parts if part.needs_context]
+    said += [step.sentence for finding in case.findings for step in finding.steps if step.needs_context]
+    assert any(said)
+    assert not re.search("in this state|the steps apply|DEVICE below", postmortem(case))

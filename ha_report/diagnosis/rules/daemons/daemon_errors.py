@@ -237,7 +237,9 @@ def _concurrent_error_parts(data: ClusterData, trouble: Trouble, problem: Daemon
 def _history_parts(data: ClusterData, problem: DaemonProblem) -> Iterator[Part]:
     """Yield how often the problem was reported, and when the affected node rejoined."""
     if problem.last_us != problem.first_us:
-        yield Part(Aspect.CAUSE, Phrase("It was reported {count} times.", count=len(problem.events)))
+        yield Part(
+            Aspect.CAUSE, Phrase("It was reported {count} times.", count=len(problem.events)), needs_context=True
+        )
     if problem.restarted is not None and problem.symptom.down != FAULT:
         absence = absence_at(data, problem.node, problem.restarted.time_us)
         if absence:

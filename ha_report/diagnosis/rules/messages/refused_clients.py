@@ -20,7 +20,7 @@ from ha_report.evidence.unnoticed.model import Ailment
 from ha_report.evidence.unnoticed.refused_clients import RefusalRun, refusal_runs
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Claim, Finding, StateAtEnd
+from ha_report.results.finding import Claim, ClaimScope, Finding, StateAtEnd
 from ha_report.results.step import Step
 
 _MAX_RUNS = 20  # the latest get a finding; `list` has all
@@ -52,7 +52,11 @@ def _finding(data: ClusterData, run: RefusalRun) -> Finding:
         evidence=run.proof,
         parts=tuple(complaint_part(data, trigger, trouble) for trigger in triggers),
         steps=() if run.end else (_step(data, run),),
-        claim=Claim(over_us=run.end and run.end.time_us, at_end=StateAtEnd(is_live_warning=run.end is None)),
+        claim=Claim(
+            over_us=run.end and run.end.time_us,
+            at_end=StateAtEnd(is_live_warning=run.end is None),
+            scope=ClaimScope(has_own_row=True),
+        ),
     )
     return decided_finding(data, trouble, draft, state_cause(run.sentence, CERTAIN, details))
 
