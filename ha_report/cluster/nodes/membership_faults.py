@@ -20,6 +20,7 @@ from ha_report.common.numerals import whole_number
 
 DEFAULT_PORT = 5405
 DEFAULTS = {"mcastport": str(DEFAULT_PORT), "knet_transport": "udp"}  # the others depend on the version
+_LOOPBACK_NAMES = ("localhost", "ip6-localhost", "ip6-loopback")
 
 
 class Loopback(NamedTuple):
@@ -106,15 +107,20 @@ def has_address(data: ClusterData, node: str, address: str) -> bool | None:
 @per_cluster
 def wrong_names(data: ClusterData) -> tuple[WrongName, ...]:
     """Return the wrong lines for the names that corosync.conf has in place of addresses."""
-    wrong = []
-    for node, conf in corosync_confs(data).items():
-        names = ((name, member.name or name) for member in conf.nodes for name in member.addresses if not ip_of(name))
-        for name, owner in names:
-            entries = entries_for(data, node, name)
-            local = [entry for entry in entries if _is_loopback(entry.address)]
-            is_stale = all(has_address(data, owner, entry.address) is False for entry in entries)
-            wrong += [WrongName(str(node), name, owner, entry) for entry in local or (entries[:1] if is_stale else ())]
+    wrong = (each for node, conf in corosync_confs(data).items() if node for each in wrong_names_on(data, node, conf))
     return tuple(sorted(wrong, key=lambda each: each.node))
+
+
+def wrong_names_on(data: ClusterData, node: str, conf: StackFacts) -> Iterator[WrongName]:
+    """Yield the lines of a node's /etc/hosts that are wrong for a corosync.conf, which may be another node's."""
+    names = ((name, member.name or name) for member in conf.nodes for name in member.addresses if not ip_of(name))
+    for name, owner in names:
+        if name.startswith(_LOOPBACK_NAMES):  # the mistake is in corosync.conf
+            continue
+        entries = entries_for(data, node, name)
+        local = [entry for entry in entries if _is_loopback(entry.address)]
+        is_stale = all(has_address(data, owner, entry.address) is False for entry in entries)
+        yield from (WrongName(node, name, owner, entry) for entry in local or (entries[:1] if is_stale else ()))
 
 
 def _resolved(data: ClusterData, node: str | None, address: str | None) -> str | None:

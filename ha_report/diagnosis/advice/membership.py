@@ -14,6 +14,7 @@ from ha_report.cluster.nodes.membership_faults import (
     has_address,
     loopbacks,
     wrong_names,
+    wrong_names_on,
 )
 from ha_report.cluster.nodes.node_network import ip_of
 from ha_report.cluster.nodes.node_system import system_of
@@ -47,8 +48,10 @@ def correct_names(data: ClusterData, suspects: Sequence[str] = ()) -> Iterator[S
 
     The `suspects` stand for the writer of a line that names none.
     """
-    wrong = wrong_names(data)
+    wrong = [each for each in wrong_names(data) if _is_fault_of_file(data, each)]
     yield from _steps_to_edit_hosts(data, wrong)
+    lost = {each.owner: each.entry.address for each in wrong_names(data) if each not in wrong}
+    yield from (step_to_restore_address(node, address, "/etc/hosts") for node, address in lost.items())
     edited = {each.node for each in wrong}
     bound = [node for each in loopbacks(data) for node in ([each.node] if each.node or not suspects else suspects)]
     others = [node for node in dict.fromkeys(bound) if node not in edited]
@@ -61,7 +64,24 @@ def correct_names(data: ClusterData, suspects: Sequence[str] = ()) -> Iterator[S
             nodes=listed(nodes) or None,
         )
         yield Step.run(sentence, cluster_daemons.OWN_ADDRESS.on(nodes or Place.UNKNOWN))
-    yield from restart_cluster(data, sorted(edited.union(filter(None, others))))
+    yield from restart_cluster(data, sorted(edited.union(lost, filter(None, others))))
+
+
+def step_to_restore_address(node: str, address: str, file: str) -> Step:
+    """Return the step for a node that lacks the address that a file assigns to it.  A restart must follow."""
+    sentence = Phrase(
+        "Give {node} the address {address}. Or correct it in {file} on all nodes, and take the next steps on each of"
+        " them.",
+        node=node,
+        address=address,
+        file=file,
+    )
+    return Step(sentence)
+
+
+def _is_fault_of_file(data: ClusterData, fault: WrongName) -> bool:
+    """Say whether a line must change.  If no node knows a better address, its owner may merely have lost this one."""
+    return fault.is_loopback or _right_address(data, fault) is not None
 
 
 def _resolves_rightly(data: ClusterData, node: str) -> bool:
@@ -116,8 +136,9 @@ def _right_address(data: ClusterData, fault: WrongName) -> str | None:
 
 
 def copy_corosync_conf(data: ClusterData, source: str, targets: Sequence[str]) -> Iterator[Step]:
-    """Yield the steps that give some nodes the corosync.conf of another, with the key if it uses one."""
-    settings = corosync_confs(data)[source].shared_settings
+    """Yield the steps that give some nodes the corosync.conf of another, with its key and the right addresses for its names."""
+    conf = corosync_confs(data)[source]
+    settings = conf.shared_settings
     uses_key = any(settings.get(name, "none") not in ("none", "off") for name in ("crypto_hash", "secauth"))
     names = ["corosync.conf", "authkey"] if uses_key else ["corosync.conf"]
     words = {"nodes": listed(targets), "files": listed(names), "source": source}
@@ -125,7 +146,9 @@ def copy_corosync_conf(data: ClusterData, source: str, targets: Sequence[str]) -
         Phrase("On {nodes}, copy {files} from {source}:", **words),
         *(networking.FETCH_COROSYNC_FILE.fill(file=f"{source}:/etc/corosync/{name}").on(targets) for name in names),
     )
-    stop, *rest = restart_cluster(data, targets, copying, *_steps_to_set_cib_aside(data, targets))
+    wrong = [each for node in targets for each in wrong_names_on(data, node, conf) if _is_fault_of_file(data, each)]
+    changes = (copying, *_steps_to_edit_hosts(data, wrong), *_steps_to_set_cib_aside(data, targets))
+    stop, *rest = restart_cluster(data, targets, *changes)
     if set(targets) <= data.stray_nodes.keys():
         yield stop
     else:

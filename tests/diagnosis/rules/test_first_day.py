@@ -105,6 +105,14 @@ FAULTS = {
         ["In a cluster of its own: elm", "1 of 2 nodes", "cluster_name is debian on elm and wood on oak", "Stop the cluster on elm",
          "scp -p oak:/etc/corosync/corosync.conf", "scp -p oak:/etc/corosync/authkey", "mv /var/lib/pacemaker/cib/cib*", "systemctl start"],
     ),
+    "the sample configuration, and Debian's line in /etc/hosts": (
+        {"elm": own_cluster(hosts=f"127.0.1.1 elm\n{HOSTS}")},
+        ["cluster_name is debian on elm and wood on oak", "Stop the cluster on elm", "scp -p", "In /etc/hosts on elm", "Start it again on elm"],
+    ),
+    "another cipher and loopback": (
+        {"oak": on_loopback("oak") | {"corosync.conf": conf("oak", "elm", cipher="aes128")}},
+        ["corosync on oak uses the loopback address", "scp -p", "In /etc/hosts on oak", "Start it again on oak"],
+    ),
     "a list with only itself": (
         {"oak": own_cluster("oak")},
         ["In a cluster of its own: oak", "corosync.conf differs", "scp -p elm:/etc/corosync/corosync.conf"],
@@ -204,6 +212,23 @@ def test_a_majority_that_waits_for_an_idle_node_is_restored_by_letting_it_in(tmp
     text = screen(write(tmp_path, tuple(ADDRESSES), elm=pair, ash=pair, oak={"firewall.txt": CLOSED}))
     assert in_order(text, "The firewall of oak", "1. Open 5405/udp", "{ 192.0.2.2, 192.0.2.3 }"), text
     assert "stonith_admin" not in text
+
+
+def test_a_node_that_has_lost_its_address_costs_the_others_neither_their_hosts_file_nor_a_restart(tmp_path):
+    pair = {"crm_mon.txt": status(["elm", "ash"], ["oak"], quorum=True, web="Started elm")}
+    lost = {"ip_addr.txt": "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536\n    inet 127.0.0.1/8 scope host lo\n"}
+    text = screen(write(tmp_path, tuple(ADDRESSES), elm=pair, ash=pair, oak=lost))
+    assert in_order(text, "1. Give oak the address 192.0.2.1", "Stop the cluster on oak.", "Start it again on oak:"), (
+        text
+    )
+    assert "sed " not in text
+
+
+def test_localhost_in_corosync_conf_is_not_taken_out_of_the_hosts_file(tmp_path):
+    files = {"corosync.conf": conf("oak", "elm").replace("ring0_addr: elm", "ring0_addr: localhost")}
+    text = screen(write(tmp_path, oak=files, elm=files | {"journal.log": log("elm", "127.0.0.1")}))
+    assert "correct the node's own address in /etc/hosts or in corosync.conf" in text
+    assert "sed " not in text
 
 
 def test_a_running_cluster_learns_of_a_new_node_without_a_restart(tmp_path):

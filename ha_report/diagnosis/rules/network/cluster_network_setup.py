@@ -26,6 +26,7 @@ from ha_report.diagnosis.advice.membership import (
     correct_names,
     restart_cluster,
     restart_stray_nodes,
+    step_to_restore_address,
 )
 from ha_report.diagnosis.advice.open_port import Opening, step_to_open
 from ha_report.diagnosis.findings.from_cause import decided_finding
@@ -157,12 +158,8 @@ def _unusable_address_findings(data: ClusterData, network: NodeNetwork, conf: St
             assigned, words = network.find_address(address), {"node": node, "address": address}
             if assigned is None and network.is_whole:
                 title = Phrase("{node} does not have the address {address}, which corosync.conf assigns to it", **words)
-                sentence = Phrase(
-                    "Give {node} the address {address}. Or correct it in corosync.conf on all nodes, and take the next"
-                    " steps on each of them.",
-                    **words,
-                )
-                yield _finding(data, node, title, [member.source], (Step(sentence), *restart_cluster(data, [node])))
+                step = step_to_restore_address(node, address, "corosync.conf")
+                yield _finding(data, node, title, [member.source], (step, *restart_cluster(data, [node])))
             elif assigned and (nic := down.get(name := base_interface_name(assigned.interface))) is not None:
                 title = Phrase("{nic} of {node}, with corosync's address {address}, is down", nic=nic.name, **words)
                 step = Step(Phrase("Check the cable and the switch port of {nic} on {node}.", nic=name, node=node))
