@@ -23,6 +23,7 @@ from ha_report.results.command import Command
 from ha_report.results.step import Step, Steps
 
 _PLAIN_NAMES = lazy_compile(r"\w[\w./-]*(?: \w[\w./-]*)*")  # nft parses its arguments again, so quotes do not help
+_PLAIN_ADDRESSES = lazy_compile(r"[0-9a-f.:/-]+")
 _ZONE_DISPATCH = lazy_compile(r"(?:filter_)?INPUT_(?:ZONES(?:_SOURCE)?|POLICIES)")
 _ZONE_CHAIN = lazy_compile(r"(?:filter_)?IN_(?!policy_)(\S+)")
 _IPV6 = 6
@@ -44,7 +45,8 @@ class _Repair(NamedTuple):
 def steps_to_open_port(data: ClusterData, node: str, protocol: str, port: int, address: str | None = None) -> Steps:
     """Return the step that opens a port for clients: for those that the other nodes admit, or else for all."""
     packet = client_packet(data, node, protocol, port, address)
-    hosts = tuple(filter(address_range, senders_admitted_by_peers(data, protocol, port, address)))
+    admitted = senders_admitted_by_peers(data, protocol, port, address)
+    hosts = tuple(host for host in admitted if _PLAIN_ADDRESSES.fullmatch(host) and address_range(host))
     if hosts and (bounds := address_range(hosts[0])):
         packet = packet._replace(sender=str(bounds[0]))
     return (step_to_open(data, node, [Opening(packet, hosts)]),)

@@ -126,3 +126,10 @@ def test_a_name_that_nft_would_run_gets_no_command(tmp_path):
     with cluster(tmp_path, CLOSED.replace("chain c", "chain c;flush")) as data:
         [step] = steps_to_open_port(data, "oak", *WEB)
     assert (step.sentence, step.commands) == ("Open 80/tcp in the firewall of oak, and in its saved rules.", ())
+
+
+def test_an_address_that_nft_would_run_is_left_out_of_the_command(tmp_path):
+    peer = nft("ip saddr { 203.0.113.7, 203.0.113.8%;flush ruleset;-203.0.113.9 } tcp dport 80 accept", policy="drop")
+    with cluster(tmp_path, CLOSED, peer) as data:
+        [step] = steps_to_open_port(data, "oak", *WEB)
+    assert step.commands[0].text.endswith("'ip saddr 203.0.113.7 tcp dport 80 accept'")
