@@ -31,7 +31,7 @@ def address_lines(data: ClusterData, runs: tuple[str, ...]) -> Iterator[StateLin
     if has_sockets and (passed := list(_passed_checks(data, present_paths(data)))):
         count = len(present_paths(data))
         label = Phrase.counted("Checked for {count} address", "Checked for {count} addresses", count)
-        yield StateLine("plain", label, Phrase.joined(passed, ", "), runs)
+        yield StateLine("plain", label, Phrase.joined(passed, ", "), runs, lists_checks=True)
     if nodes := unreached_nodes(data):
         text = Phrase("the addresses on {nodes} (that needs ssh)", nodes=list_text(nodes))
         yield StateLine("plain", Phrase("Not looked at"), text, runs)

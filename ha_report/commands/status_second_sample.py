@@ -66,9 +66,19 @@ def confirmed_look(folder: Path, first: LiveState) -> Iterator[LiveState]:
             _second_sample(folder, first.login, only_files(first.files, DATABASES_FILE))
         )
         live = second or first
-        doubted = {resource for resource, *_ in path_faults(live.data) - (suspected & lasting)}
-        note = live.files.get(live.node, {}).get(ADDRESS_LOOK_FILE, b"") + unconfirmed_note(doubted)
-        yield stack.enter_context(with_files(folder, live, {live.node: {ADDRESS_LOOK_FILE: note}} if doubted else {}))
+        if doubted := _doubted_addresses(path_faults(live.data), suspected & lasting):
+            node = min(live.files)  # the CIB may not know the asked node by the name that the user gave
+            note = live.files[node].get(ADDRESS_LOOK_FILE, b"") + unconfirmed_note(doubted)
+            live = stack.enter_context(with_files(folder, live, {node: {ADDRESS_LOOK_FILE: note}}))
+        yield live
+
+
+def _doubted_addresses(faults: frozenset[Fault], confirmed: frozenset[Fault]) -> set[str]:
+    """Return the resources with an unconfirmed fault.  A mere difference casts no doubt on a confirmed break."""
+    broken = {resource for resource, *_, verdict in faults & confirmed if verdict is Verdict.BROKEN}
+    return {
+        resource for resource, *_, verdict in faults - confirmed if verdict is Verdict.BROKEN or resource not in broken
+    }
 
 
 @contextmanager
@@ -77,17 +87,16 @@ def confirmed_bundle(bundle: Path, data: ClusterData, login: Login, look: LiveSt
 
     Those of the earlier `look` are confirmed already.  If Pacemaker did not answer for that, the DC is asked now.
     """
-    doubted = path_faults(data)
-    if doubted and look:
-        doubted -= path_faults(look.data)
-    if doubted:
+    faults = path_faults(data)
+    confirmed = path_faults(look.data) if faults and look else frozenset()
+    if doubted := _doubted_addresses(faults, confirmed):
         asked = look.login if look else login._replace(from_node=data.cluster.dc or login.from_node)
         with _second_sample(bundle.parent, asked, {}) as (_, lasting):
-            doubted -= lasting
+            doubted = _doubted_addresses(faults, confirmed | lasting)
     if not doubted:
         yield data
         return
-    _add_note(bundle, unconfirmed_note({resource for resource, *_ in doubted}))
+    _add_note(bundle, unconfirmed_note(doubted))
     with read_cluster_data([str(bundle)], None, lambda _: None) as (noted, _):
         noted.sources = data.sources
         yield noted

@@ -8,7 +8,7 @@ from collectors.address_tries import ArpProbe, Connect, tries_item
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.nodes.node_network import base_interface_name, last_networks
+from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, last_networks
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.login_options import Login
 from ha_report.commands.status_queries import LiveState, NodeFiles, live_state
@@ -17,7 +17,7 @@ from ha_report.commands.status_second_sample import has_stayed_settled, is_chang
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import ADDRESS_TRIES_FILE
 from ha_report.files.destination import temporary_folder
-from ha_report.history.client_path.model import Path
+from ha_report.history.client_path.model import Path, Question, Verdict
 from ha_report.history.client_path.paths import present_paths
 from ha_report.history.client_path.ties import tie_of
 
@@ -64,16 +64,25 @@ def _not_tried(reason: str) -> NodeFiles:
 
 
 def _planned_tries(data: ClusterData) -> Iterator[tuple[str, ArpProbe | Connect]]:
-    """Yield each try with the node that makes it."""
+    """Yield each try with the node that makes it.
+
+    The address is passed on as parsed: with a suffix from the CIB, a node would resolve it as a name.
+    """
     for path in present_paths(data):
+        ip = ip_of(path.address)
+        if ip is None or ip.is_loopback:
+            continue
         if nic := _interface_to_probe(data, path):
-            yield path.node, ArpProbe(path.address, nic)
-        if peer := _peer_of(data, path):
-            yield from ((peer, Connect(path.address, port.number)) for port in path.ports if port.protocol == "tcp")
+            yield path.node, ArpProbe(str(ip), nic)
+        needs_zone = ":" in path.address and ip.is_link_local
+        if not needs_zone and (peer := _peer_of(data, path)):
+            yield from ((peer, Connect(str(ip), port.number)) for port in path.ports if port.protocol == "tcp")
 
 
 def _interface_to_probe(data: ClusterData, path: Path) -> str | None:
     """Return None for IPv6, and where others may answer by design: for a clone, in a cloud, or behind a load balancer."""
+    if path.check(Question.HELD).verdict is not Verdict.HOLDS:  # a node that has it instead would pass for a stranger
+        return None
     is_shared = path.resource in multi_node_resources(data) or tie_of(data, path.resource).is_balanced
     if is_shared or ":" in path.address or path.interface is None or not path.interface.carrier:
         return None

@@ -82,7 +82,7 @@ def nagios(summary: Summary) -> str:
     summary = summary.in_local_time
     state, status = summary.state, status_of(summary.state)
     alerts = [part.short_text for part in summary.state_lines if part.kind in _ALERT_KINDS]
-    rest = [part.full_text for part in summary.state_lines if part.kind not in _ALERT_KINDS]
+    rest = [part.full_text for part in summary.state_lines if part.kind not in _ALERT_KINDS and not part.lists_checks]
     why = _current_causes(summary.answer) if status in (PluginStatus.WARNING, PluginStatus.CRITICAL) else []
     return plugin_line(status, [*alerts, *why, *rest], _counts(state))
 

@@ -24,6 +24,7 @@ class StateLine(NamedTuple):
     names: tuple[str, ...] = ()  # of the services or nodes that it lists
     since: str | None = None  # what `text` adds to them, if that is the same for all
     basis: str | None = None  # what an all-clear rests on
+    lists_checks: bool = False  # too long for a monitoring system
 
     @property
     def full_text(self) -> str:

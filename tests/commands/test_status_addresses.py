@@ -136,6 +136,13 @@ def test_only_the_text_format_looks(run, nodes, option):
     assert "Checked" not in result.stdout
 
 
+def test_the_line_for_nagios_keeps_its_counts_when_the_logs_are_read(run, monkeypatch):
+    collect_from(monkeypatch, SOUND)
+    output = run("status", "--format=nagios", "--from", "1H").stdout
+    assert output.startswith("CLUSTER OK - Nothing is down; 2 of 2 nodes online")
+    assert "Checked" not in output
+
+
 def test_without_ssh_only_what_the_own_node_shows_is_claimed(run, nodes):
     nodes.samples = [{"red": SOUND["red"]}]
     result = run("status", "--check")
@@ -174,6 +181,22 @@ def test_a_fault_in_the_second_sample_alone_is_no_alarm_and_no_proof_of_health(r
     assert "Not checked: vip" in printed("show", "now.tar")
 
 
+def test_a_fault_is_withheld_also_if_the_cib_has_another_name_for_the_asked_node(run, nodes, monkeypatch):
+    monkeypatch.setattr(Login, "node_among", lambda *_: "192.0.2.1")
+    nodes.samples = [FLUSHED, NO_LINK]
+    assert is_withheld(run("status", "--check"))
+
+
+def test_a_difference_that_only_the_collected_files_show_does_not_withdraw_a_confirmed_fault(run, nodes, monkeypatch):
+    nodes.samples = [FLUSHED]
+    collect_from(
+        monkeypatch, FLUSHED | {"red": FLUSHED["red"] | {"ip_route.txt": "192.0.2.0/24 dev eth0 scope link\n"}}
+    )
+    result = run("status", "--check")
+    assert result.exit_code == CHECK_FAILED
+    assert f"red does not have {ADDRESS}" in unwrapped(result.stdout)
+
+
 @pytest.mark.parametrize(
     "controller", ["echo 'Status of crmd@red: S_TRANSITION_ENGINE (ok)'", "sed -i 's/call-id=.5/&1/' cib.xml"]
 )
@@ -203,6 +226,31 @@ def test_the_holder_probes_and_a_peer_connects(run, nodes):
     assert "no other machine answers ARP, another node can connect" in screen
     assert f"{{ try_arp {ADDRESS} eth0 & wait; }}" in nodes.commands("red")
     assert f"{{ try_port {ADDRESS} 80 & wait; }}" in nodes.commands("blue")
+
+
+@pytest.mark.parametrize("suffix", ["/24", "%x.example.org", "/$(id)"])
+def test_only_the_address_itself_reaches_a_node(run, nodes, monkeypatch, suffix):
+    monkeypatch.setattr(fake_node_module, "CIB", CIB.replace(ADDRESS, ADDRESS + suffix))
+    run("status", "--try-addresses")
+    assert f"try_arp {ADDRESS} eth0" in nodes.commands("red")
+    assert f"try_port {ADDRESS} 80" in nodes.commands("blue")
+
+
+@pytest.mark.parametrize("address", ["127.0.0.5", "fe80::5"])
+def test_no_peer_connects_to_an_address_that_means_something_else_there(run, nodes, monkeypatch, address):
+    monkeypatch.setattr(fake_node_module, "CIB", CIB.replace(ADDRESS, address))
+    red = node("192.0.2.1", address, listeners=SERVER + SERVER.replace("0.0.0.0:", "[::]:"))
+    red["ip_addr.txt"] = red["ip_addr.txt"].replace("inet fe80", "inet6 fe80")
+    nodes.samples = [SOUND | {"red": red}]
+    assert "no running address was found that can be tried" in run("status", "--try-addresses").stderr
+
+
+def test_a_node_that_has_the_address_instead_is_no_stranger(run, nodes):
+    nodes.samples = [FLUSHED | {"blue": node("192.0.2.2", ADDRESS)}]
+    nodes.tries["red"] = f"arp {ADDRESS} eth0 answered: 02:00:00:00:00:01"
+    screen = unwrapped(run("status", "--try-addresses").stdout)
+    assert "blue has it" in screen
+    assert "Another machine" not in screen
 
 
 def test_a_stranger_is_an_error_that_explains_a_failed_connection(run, nodes):
