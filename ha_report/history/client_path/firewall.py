@@ -1,15 +1,25 @@
 """Asks whether a node's firewall lets clients reach the ports of a service."""
 
 from collections.abc import Iterable, Sequence
+from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.node_system import Listener
 from ha_report.cluster.nodes.port_access import Access, peer_openings, port_access
 from ha_report.history.client_path.model import Check, Port, Question, Verdict
-from ha_report.history.client_path.sockets import WEB_PORTS, Listening, takes, translates_addresses
+from ha_report.history.client_path.sockets import (
+    WEB_PORTS,
+    Listening,
+    cluster_addresses,
+    has_fixed_tcp_port,
+    has_web_port,
+    takes,
+    translates_addresses,
+)
 from ha_report.history.client_path.ties import Tie
 
 _MAX_PORTS = 20  # of one service; each is a walk through the rules of every node
+_MAX_ADDRESSES = 8  # of one service, that are compared
 _ADMITTED = (Access.OPEN, Access.RESTRICTED)
 
 
@@ -32,6 +42,18 @@ class _Firewall:
 
     def is_opened_only_by_peer(self, port: Port) -> bool:
         return bool(peer_openings(self._data, self._node, *port, self._address))
+
+    def is_singled_out(self, port: Port) -> bool:
+        """Say whether a rule for a dropped port, here or on a peer, shows that it matters."""
+        is_by_default = port_access(self._data, self._node, *port, self._address).is_by_default
+        return not is_by_default or self.is_opened_only_by_peer(port)
+
+    def admits_on_other_address(self, tie: Tie, ports: Sequence[Port]) -> bool:
+        """Say whether the clients may be meant to use another address of the service, of the same family."""
+        addresses = (cluster_addresses(self._data).get(name) for name in tie.members)
+        alike = (str(ip) for ip in addresses if ip and (":" in str(ip)) == (":" in self._address))
+        others = (_Firewall(self._data, self._node, address) for address in islice(alike, _MAX_ADDRESSES))
+        return any(other.access(port) in _ADMITTED for other in others for port in ports[:_MAX_PORTS])
 
     def fault(self, verdict: Verdict, ports: dict[str, list[Port]], peers: Sequence[str]) -> Check:
         """Return the check on blocked ports.  If the peers admit some of them, the others are closed on purpose."""
@@ -58,21 +80,26 @@ def check_firewall(
 
     A closed port beside an open one may be a backend's or an administrator's, so only a peer's rule makes it suspect.
     """
-    ports = {name: ports_of(sockets) for name, sockets in listening.serving(address).items()}
+    if tie.blocks_ports:
+        return Check(Question.FIREWALL)
+    serving = listening.serving(address)
+    ports = {name: ports_of(sockets) for name, sockets in serving.items()}
     firewall = _Firewall(data, node, address)
     dropped = {name: own for name, own in ports.items() if firewall.drops_all(own)}
     fronts = [each for each in listening.fronts if takes(each, address) and not firewall.drops_all(ports_of([each]))]
     is_shut = len(dropped) == len(ports) and set(fronts).isdisjoint(listening.likely_fronts)
     blocked = firewall.fault(Verdict.BROKEN, dropped, peers)
+    doubted = blocked._replace(verdict=Verdict.DIFFERS)
+    closed = [each for name in dropped for each in serving[name] if Port(each.protocol, each.port) in blocked.ports]
+    has_other_use = fronts or tie.may_serve_without_socket or tie.is_balanced or translates_addresses(data, node)
+    is_only_way = has_fixed_tcp_port(closed) and not (has_other_use or listening.may_serve_unseen)
     if dropped and blocked.nodes:
-        is_no_backend = any(port.number in WEB_PORTS for port in blocked.ports) and not any(fronts)
-        if is_shut or is_no_backend:
-            return blocked
-    elif dropped and is_shut:
-        has_other_use = fronts or tie.may_serve_without_socket or translates_addresses(data, node)
-        if not has_other_use:
-            is_sure = any(port.protocol == "tcp" for port in blocked.ports) and not listening.has_silent_service
-            return blocked if is_sure else blocked._replace(verdict=Verdict.DIFFERS)
+        if is_shut or (has_web_port(closed) and not fronts):
+            # A peer that admits everything does not show which ports the clients use.
+            is_for_clients = is_only_way or has_web_port(closed) or any(map(firewall.is_singled_out, blocked.ports))
+            return blocked if is_for_clients else doubted
+    elif dropped and is_shut and not has_other_use:
+        return blocked if is_only_way and not firewall.admits_on_other_address(tie, blocked.ports) else doubted
     return _check_of_single_ports(firewall, {name: own[:_MAX_PORTS] for name, own in ports.items()}, peers)
 
 

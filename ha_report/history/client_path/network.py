@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, configurations, multi_node_resources
-from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.event_lookups import END_OF_TIME, quotes
 from ha_report.cluster.model.configuration import Address, ConfiguredResource, Interface, NetworkFacts, Route
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.nodes.node_network import (
@@ -16,9 +16,10 @@ from ha_report.cluster.nodes.node_network import (
     network_at,
 )
 from ha_report.history.client_path.model import Check, Question, Verdict
-from ha_report.history.client_path.node_look import sampled_status
+from ha_report.history.client_path.node_look import sampled_status, was_started_after
 from ha_report.history.client_path.ties import tie_of
 from ha_report.history.conflicting_memberships import separated_nodes
+from ha_report.history.nodes.address_look import unconfirmed_addresses
 from ha_report.history.nodes.partitions import partitions
 
 _MAX_LINES = 3  # of the addresses that a node has instead
@@ -80,6 +81,11 @@ def check_alone(data: ClusterData, resource: str, address: str) -> Check:
     is_one_moment = is_one_collection and are_collected_together(network.time_us for network, _ in holders)
     if not is_one_moment or partitions(data) or separated_nodes(data) is not None:
         return Check(Question.ALONE)
+    first_seen = min((network for network, _ in holders), key=lambda network: network.time_us or END_OF_TIME)
+    if resource in unconfirmed_addresses(data) or any(
+        was_started_after(data, resource, node, first_seen) for node in nodes
+    ):
+        return Check(Question.ALONE)  # it may have moved between the looks at two nodes
     return Check(Question.ALONE, Verdict.BROKEN, sources, nodes=nodes)
 
 

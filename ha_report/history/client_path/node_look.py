@@ -11,10 +11,13 @@ from ha_report.cluster.nodes.node_network import NodeNetwork, are_collected_toge
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import configured_ports, needs_by_resource, usual_programs
 from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.common.times import SECOND
 from ha_report.history.final_status import last_status
 from ha_report.history.nodes.last_look import is_current
+from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import is_later
 
-_FIRST_EPHEMERAL_PORT = 32768  # a UDP socket from here on is a client's
+_FIRST_EPHEMERAL_PORT = 32768
 _CLUSTER_UNITS = ("pacemaker", "corosync", "heartbeat", "user@")  # su moves a server into the account's own
 
 
@@ -37,6 +40,12 @@ def network_now(data: ClusterData, node: str) -> NodeNetwork | None:
     return next((each for each in together if are_collected_together([status_us, each.time_us])), None)
 
 
+def was_started_after(data: ClusterData, resource: str, node: str, network: NodeNetwork) -> bool:
+    """Say whether a resource came to a node after a network was seen.  The nodes' outputs can be many seconds apart."""
+    run = history_of(data).last(resource).get(node)
+    return bool(run and run.is_exact and network.time_us and is_later(run.begin_us, network.time_us + SECOND))
+
+
 @per_cluster
 def rows_by_resource(data: ClusterData) -> dict[str, list[ResourceState]]:
     """Return the instances of each resource at the end of the files."""
@@ -50,18 +59,25 @@ def resources_on(data: ClusterData, node: str) -> dict[str, ConfiguredResource]:
     return {name: resource for name in names if (resource := resource_of(data, name))}
 
 
+def has_ephemeral_port(socket: Listener) -> bool:
+    """Say whether the kernel may have chosen the port of a socket, so that no client is set up for it."""
+    return socket.port >= _FIRST_EPHEMERAL_PORT
+
+
 @per_cluster
 def sockets_on(data: ClusterData, node: str) -> list[Listener]:
-    """Return all sockets on which a node waits for clients, each with the resource that it belongs to, if any."""
+    """Return the sockets on which a node waits for clients.  One of UDP with an ephemeral port is usually a client's."""
+    return [each for each in all_sockets_on(data, node) if each.protocol == "tcp" or not has_ephemeral_port(each)]
+
+
+@per_cluster
+def all_sockets_on(data: ClusterData, node: str) -> list[Listener]:
+    """Return the unconnected sockets of a node, each with the resource that it belongs to, if any."""
     if network_now(data, node) is None:
         return []
     listed = list(system_of(data, node).listeners) or _from_socket_table(data, node)
     owners = _Owners(data, node)
-    return [
-        row._replace(resource=owners.of(row))
-        for row in listed
-        if is_current(data, row.source.file) and (row.protocol == "tcp" or row.port < _FIRST_EPHEMERAL_PORT)
-    ]
+    return [row._replace(resource=owners.of(row)) for row in listed if is_current(data, row.source.file)]
 
 
 def _from_socket_table(data: ClusterData, node: str) -> list[Listener]:

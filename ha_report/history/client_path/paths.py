@@ -18,7 +18,13 @@ from ha_report.history.client_path.network import (
     interface_for,
     interface_named,
 )
-from ha_report.history.client_path.node_look import network_now, resources_on, rows_by_resource, sampled_status
+from ha_report.history.client_path.node_look import (
+    network_now,
+    resources_on,
+    rows_by_resource,
+    sampled_status,
+    was_started_after,
+)
 from ha_report.history.client_path.sockets import check_listener, listening_for
 from ha_report.history.client_path.ties import Tie, tie_of
 from ha_report.history.client_path.together import check_kept_together, check_together
@@ -90,7 +96,7 @@ def _time_of(data: ClusterData, network: NodeNetwork) -> int | None:
 
 def _is_changing(data: ClusterData, tie: Tie, resource: str, network: NodeNetwork) -> bool:
     """Say whether the cluster was at work on the service, so that the node may have been seen in another state."""
-    if _has_pending_operation(data, tie):
+    if _has_pending_operation(data, tie) or was_started_after(data, resource, network.node, network):
         return True
     run = history_of(data).last(resource).get(network.node)
     if run and run.is_exact and is_later(run.begin_us, _time_of(data, network) or END_OF_TIME):

@@ -3,7 +3,7 @@
 A service that does not may still be a backend, so each verdict depends on what else could answer the clients.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -17,7 +17,13 @@ from ha_report.cluster.nodes.port_access import port_access
 from ha_report.cluster.nodes.service_needs import needs_of, possible_hosts
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.client_path.model import Check, Question, Verdict
-from ha_report.history.client_path.node_look import network_now, resources_on, sockets_on
+from ha_report.history.client_path.node_look import (
+    all_sockets_on,
+    has_ephemeral_port,
+    network_now,
+    resources_on,
+    sockets_on,
+)
 from ha_report.history.client_path.ties import Tie, tie_of
 from ha_report.history.nodes.last_look import latest_lines
 
@@ -26,13 +32,14 @@ _PROXIES = lazy_compile(
     r"(?:nginx|haproxy|httpd|apache2|envoy|caddy|traefik|stunnel|hitch|varnish|cache-main|squid|pound|socat|xinetd"
     r"|pgbouncer|pgpool|proxysql|maxscale|mysqlrouter|docker-proxy|conmon|systemd-socket).*"
 )
-# What any node listens on: ssh, mail, DHCP, rpcbind, time, SNMP, name discovery, the cluster stack, monitoring agents.
+# What any node listens on: ssh, DHCP, rpcbind, time, SNMP, name discovery, the cluster stack, monitoring agents.
 _PORTS_OF_NODES = frozenset(
-    (22, 25, 68, 111, 123, 161, 323, 546, 694, 2224, 3121, 5353, 5355, 5403, 5404, 5405, 5406, 5407, 5666, 6556, 7630)
+    (22, 68, 111, 123, 161, 323, 546, 694, 2224, 3121, 5353, 5355, 5403, 5404, 5405, 5406, 5407, 5666, 6556, 7630)
 ) | {9100, 9664, 9929, 10050, 21064}
 _PROGRAMS_OF_NODES = lazy_compile(r"(?:sshd|corosync|heartbeat|pacemaker|pcsd|booth|rpc\.statd|avahi|chronyd|ntpd).*")
 _DATA_STORES = lazy_compile(r"postgres|postmaster|mysqld|mariadbd|(?:redis|valkey)-server|memcached|mongod")
 _TRANSLATION = lazy_compile(r"(?i)\b(?:dnat|redirect|tproxy) (?:ip6? )?(?:to |--to|--on-port)")
+_SOURCE_TRANSLATION = lazy_compile(r"(?i)\b(?:snat|masquerade)\b")
 _IPV4 = 4
 
 
@@ -62,12 +69,23 @@ def is_proxy(socket: Listener) -> bool:
     return is_of_kernel or socket.port in WEB_PORTS or _PROXIES.fullmatch(socket.program or "") is not None
 
 
+def has_web_port(sockets: Iterable[Listener]) -> bool:
+    """Say whether one of some sockets has a port that is for clients, and not for a proxy or an administrator."""
+    return any(each.port in WEB_PORTS for each in sockets)
+
+
+def has_fixed_tcp_port(sockets: Iterable[Listener]) -> bool:
+    """Say whether one of some sockets is surely a server's."""
+    return any(each.protocol == "tcp" and not has_ephemeral_port(each) for each in sockets)
+
+
 class Listening(NamedTuple):
     """The sockets on a node that matter to the addresses of one tie."""
 
     own: dict[str, list[Listener]]  # those of the tied services
     fronts: list[Listener]  # those of other programs that could answer on the addresses
     has_silent_service: bool  # a tied service runs there without any socket
+    may_serve_unseen: bool  # by such a service, on a high port of UDP, or as a router
 
     @property
     def likely_fronts(self) -> list[Listener]:
@@ -85,29 +103,31 @@ def listening_for(data: ClusterData, tie: Tie, node: str) -> Listening:
     """Sort the sockets of a node by what they are to a tie."""
     sockets = sockets_on(data, node)
     own = grouped((each for each in sockets if each.resource in tie.services), lambda each: str(each.resource))
-    addresses = {_addresses(data).get(name) for name in tie.addresses} - {None}
+    addresses = {cluster_addresses(data).get(name) for name in tie.addresses} - {None}
     fronts = [each for each in sockets if each.resource not in tie.members and _may_be_front(data, each, addresses)]
-    silent = (name for name in tie.services if name not in own and name in resources_on(data, node))
-    return Listening(own, fronts, any(silent))
+    has_silent = any(name not in own and name in resources_on(data, node) for name in tie.services)
+    of_udp = (each for each in all_sockets_on(data, node) if each.protocol == "udp" and each.resource in tie.services)
+    has_high_udp_port = any(has_ephemeral_port(each) and not is_local(each) for each in of_udp)
+    return Listening(own, fronts, has_silent, has_silent or has_high_udp_port or _is_router(data, node))
 
 
 def _may_be_front(data: ClusterData, socket: Listener, addresses: set[Ip | None]) -> bool:
-    if socket.port in _PORTS_OF_NODES or _PROGRAMS_OF_NODES.fullmatch(socket.program or ""):
-        return False
-    if not is_on_all_addresses(socket):
-        return ip_of(socket.address) in addresses
+    is_of_node = socket.port in _PORTS_OF_NODES or _PROGRAMS_OF_NODES.fullmatch(socket.program or "") is not None
+    if not is_on_all_addresses(socket):  # ntpd binds each address that it finds
+        return ip_of(socket.address) in addresses and (socket.protocol == "tcp" or not is_of_node)
     has_own_address = socket.resource is not None and bool(tie_of(data, socket.resource).addresses)
-    return not has_own_address
+    return not (is_of_node or has_own_address)
 
 
 @per_cluster
-def _addresses(data: ClusterData) -> dict[str, Ip | None]:
+def cluster_addresses(data: ClusterData) -> dict[str, Ip | None]:
+    """Return the address of each address resource."""
     return {resource.id: ip_of(address) for resource, address in address_resources(data)}
 
 
 @per_cluster
 def _addresses_on(data: ClusterData, node: str) -> set[Ip | None]:
-    return {ip for name, ip in _addresses(data).items() if name in resources_on(data, node)}
+    return {ip for name, ip in cluster_addresses(data).items() if name in resources_on(data, node)}
 
 
 @per_cluster
@@ -116,13 +136,19 @@ def translates_addresses(data: ClusterData, node: str) -> bool:
     return any(_TRANSLATION.search(line.text) for line in latest_lines(data, node, "firewall.txt"))
 
 
+@per_cluster
+def _is_router(data: ClusterData, node: str) -> bool:
+    """Say whether the firewall of a node rewrites senders, so that an address may be a gateway or a source."""
+    return any(_SOURCE_TRANSLATION.search(line.text) for line in latest_lines(data, node, "firewall.txt"))
+
+
 def check_listener(data: ClusterData, tie: Tie, node: str, address: str) -> Check:
     """Ask whether the services that are tied to an address listen on it."""
-    listening, cluster_addresses = listening_for(data, tie, node), _addresses_on(data, node)
+    listening, held = listening_for(data, tie, node), _addresses_on(data, node)
     astray = {
         name: sockets
         for name, sockets in listening.own.items()
-        if not any(is_on_all_addresses(each) or ip_of(each.address) in cluster_addresses for each in sockets)
+        if not any(is_on_all_addresses(each) or ip_of(each.address) in held for each in sockets)
     }
     if astray and len(astray) == len(listening.own):
         verdict = _verdict_without_listener(data, tie, node, listening)
@@ -152,11 +178,12 @@ def _verdict_without_listener(data: ClusterData, tie: Tie, node: str, listening:
     is_incomplete = not all(name in resources_on(data, node) for name in tie.services)  # its front may be stopped
     if fronts or is_incomplete or tie.is_balanced or tie.may_serve_without_socket:
         return Verdict.UNKNOWN
-    may_serve_worker = listening.has_silent_service and not exposed
-    has_no_tcp = all(each.protocol != "tcp" for each in sockets)
-    if may_serve_worker or translates_addresses(data, node):
+    may_be_for_node = listening.has_silent_service or all(map(has_ephemeral_port, sockets))
+    if (may_be_for_node and not exposed) or translates_addresses(data, node):
         return Verdict.DIFFERS if exposed else Verdict.UNKNOWN
-    return Verdict.DIFFERS if has_no_tcp or _has_foreign_address(data, node, exposed) else Verdict.BROKEN
+    may_be_backend = (listening.fronts or listening.may_serve_unseen) and not has_web_port(sockets)
+    is_in_doubt = may_be_backend or not has_fixed_tcp_port(sockets) or _has_foreign_address(data, node, exposed)
+    return Verdict.DIFFERS if is_in_doubt else Verdict.BROKEN
 
 
 def _may_be_local_by_design(data: ClusterData, node: str, address: str, astray: dict[str, list[Listener]]) -> bool:

@@ -10,7 +10,13 @@ from ha_report.cluster.model.core import PROMOTED
 from ha_report.cluster.model.node_system import Listener
 from ha_report.history.client_path.model import Check, Question, Verdict
 from ha_report.history.client_path.node_look import resources_on, rows_by_resource, sockets_on
-from ha_report.history.client_path.sockets import is_on_all_addresses, listening_for, takes, translates_addresses
+from ha_report.history.client_path.sockets import (
+    has_fixed_tcp_port,
+    is_on_all_addresses,
+    listening_for,
+    takes,
+    translates_addresses,
+)
 from ha_report.history.client_path.ties import runs_everywhere, tie_of
 
 _Servers = dict[tuple[str, str], list[Listener]]  # by resource and node
@@ -32,7 +38,8 @@ def check_together(data: ClusterData, resource: str, node: str, address: str) ->
     if answering or not sockets_on(data, node) or translates_addresses(data, node):
         return Check(Question.TOGETHER)
     is_only_pair = len({tie_of(data, name) for name, _ in servers}) == 1 and len(_lone_addresses(data)) <= 1
-    is_meant = tie.services or is_only_pair or _ordered_with(data, resource, servers)
+    is_server = any(map(has_fixed_tcp_port, servers.values()))
+    is_meant = tie.services or (is_only_pair and is_server) or _ordered_with(data, resource, servers)
     return _check_on(data, resource, Verdict.BROKEN if is_meant and not listening.fronts else Verdict.DIFFERS, servers)
 
 

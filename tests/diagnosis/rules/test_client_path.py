@@ -4,8 +4,10 @@ import pytest
 
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.files.bundle_format import ADDRESS_LOOK_FILE
 from ha_report.history.client_path.model import Question, Verdict
-from ha_report.history.client_path.paths import present_paths
+from ha_report.history.client_path.paths import present_paths, spare_paths
+from ha_report.history.nodes.address_look import unconfirmed_note
 from ha_report.incidents.lapses import lapses_of
 from ha_report.incidents.service_state import service_state
 from ha_report.wording.statements import all_facts
@@ -46,6 +48,14 @@ ETH1 = "3: eth1: <BROADCAST,UP,LOWER_UP> mtu 1500\n    inet 10.0.1.11/24 scope g
 IPV6 = [edit("cib.xml", "10.0.1.5", "fd00::5"), edit("node01/ip_addr.txt", VIP, "    inet6 fd00::5/64 scope global\n")]
 STANDBY = cib("node2", pairs("instance_attributes", standby="on"))
 REDIRECT = "table ip nat {\n chain pre {\n  type nat hook prerouting priority dstnat;\n  tcp dport 80 dnat to 10.0.1.1:8080\n }\n}\n"
+MASQUERADE = (
+    "table ip nat {\n chain post {\n  type nat hook postrouting priority srcnat;\n  oifname eth1 masquerade\n }\n}\n"
+)
+ADMIN = WEB.replace(":80", ":7500")  # a port that need not be the clients'
+ADMIN_ON_NODE = ADMIN.replace("0.0.0.0:", "10.0.1.1:")
+HIGH_UDP = WEB.replace("tcp", "udp").replace(":80", ":51820")
+OTHER_FRONT = "tcp 0.0.0.0:1521 pid=9 program=tnslsnr"
+OPEN_PEER = firewall(node="node02", policy="accept")
 PROMOTED = [
     wrapped("clone", "web-clone", "web", promotable="true"),
     substitute("node01/cib.xml", '(id="web_last_0" operation=")start', r"\1promote"),
@@ -69,12 +79,12 @@ def second_address(number=6):
     ]
 
 
-def status(rows="vip web", time="10:00:00"):
+def status(rows="vip web", time="10:00:00", node="node01"):
     """Return the change that adds crm_mon's text, with which the files have a time."""
     agents = {"vip": "IPaddr2", "web": "apache"}
     lines = "".join(f"  * {name}\t(ocf:heartbeat:{agents[name]}):\t Started node01\n" for name in rows.split())
     return add(
-        "node01/crm_mon.txt",
+        f"{node}/crm_mon.txt",
         "Cluster Summary:\n  * Stack: corosync\n  * Current DC: node01 (version 2.1.5) - partition with quorum\n"
         f"  * Last updated: Mon Mar  2 {time} 2026\n\nNode List:\n  * Online: [ node01 node02 ]\n\nActive Resources:\n{lines}",
     )
@@ -91,6 +101,10 @@ def shown(folder, *changes, command="show"):
         return status_of(service_state(data)), unwrapped(printed(command, folder))
 
 
+LATE_START = log(
+    ("09:59:50", "pacemaker-controld[7]: notice: Result of stop operation for vip on node01: ok"),
+    ("09:59:55", "pacemaker-controld[7]: notice: Result of start operation for vip on node01: ok"),
+)
 # What is down, the headline, and a part of the plan.
 DOWN = {
     "a flushed address": ([*SERVED, FLUSHED], "web", "node01 does not have 10.0.1.5", "crm_resource --refresh --resource vip"),
@@ -114,6 +128,9 @@ DOWN = {
     "a port that only the peer opens": ([*SERVED, firewall()], "web", "firewall of node01 blocks port 80/tcp of web", OPEN),
     "a port that no node opens": ([*SERVED, firewall(), firewall(node="node02")], "web", "blocks port 80/tcp", OPEN),
     "a closed web port beside an open backend": ([*SERVED, *WITH_DATABASE, listening(WEB, DATABASE), firewall("tcp dport 3306 accept")], "web", "blocks port 80/tcp of web", OPEN),
+    "any port that only the peer opens": ([*SERVED, listening(ADMIN, OTHER_FRONT), firewall("tcp dport 1521 accept"), firewall("tcp dport 7500 accept", node="node02")], "web", "blocks port 7500/tcp", "7500"),
+    "any port that a rule singles out": ([*SERVED, listening(ADMIN, OTHER_FRONT), firewall("tcp dport 7500 drop", policy="accept"), OPEN_PEER], "web", "blocks port 7500/tcp", "7500"),
+    "any server on the node's address": ([*SERVED, listening(ADMIN_ON_NODE)], "web", "listens on 10.0.1.1:7500", "--restart"),
     "no constraint": ([*LOOSE, *APART], "vip and web", "vip and web run on different nodes (likely)", "colocation add web with vip"),
     "a weak colocation": ([*LOOSE, *APART, together("web", score="50")], "vip and web", "Their colocation does not keep", "colocation add web with vip"),
 }  # fmt: skip
@@ -125,6 +142,15 @@ WARNINGS = {
     "a second server on the node's address": ([*SERVED, *WITH_DATABASE, listening(WEB.replace("0.0.0.0:", "10.0.1.1:"), DATABASE), firewall(policy="accept")], "web listens on 10.0.1.1:80", "only if no client connects"),
     "only IPv4 for an IPv6 address": ([*SERVED, *IPV6], "web listens on 0.0.0.0:80, but not on fd00::5", "--restart"),
     "two services for one address": ([*LOOSE, *APART, cib("resources", primitive("db", "systemd:mariadb")), started("db", 2), listening(WEB, DATABASE, node="node02")], "vip runs on another node than web and db (unconfirmed)", "is for one of web and db"),
+    "a server on the node's address behind an unknown listener": ([*SERVED, listening(ADMIN_ON_NODE, OTHER_FRONT)], "only if no client connects"),
+    "the same beside a service without a socket": ([*SERVED, *beside("vpn", "systemd:wg-quick@wg0"), listening(ADMIN_ON_NODE)], "only if no client connects"),
+    "the same with a high port of UDP": ([*SERVED, listening(ADMIN_ON_NODE, HIGH_UDP)], "only if no client connects"),
+    "the same on a router": ([*SERVED, listening(ADMIN_ON_NODE), add("node01/firewall.txt", MASQUERADE)], "only if no client connects"),
+    "a closed port behind a listener, and a peer without rules": ([*SERVED, listening(ADMIN, OTHER_FRONT), firewall("tcp dport 1521 accept"), OPEN_PEER], "does not admit port 7500/tcp"),
+    "a closed port beside a high port of UDP": ([*SERVED, listening(ADMIN, HIGH_UDP), firewall("udp dport 51820 accept")], "blocks port 7500/tcp of web (unconfirmed)"),
+    "a closed port that the kernel chose": ([*SERVED, bound_to("0.0.0.0:41873")], "blocks port 41873/tcp of web (unconfirmed)"),
+    "a port that is open on one address of two": ([*SERVED, *second_address(), *(firewall("ip daddr 10.0.1.5 tcp dport 80 accept", node=node) for node in ("node01", "node02"))], "blocks port 80/tcp of web (unconfirmed)"),
+    "a lone address and a port that the kernel chose": ([*LOOSE, *APART, listening(WEB.replace(":80", ":41873"), node="node02")], "run on different nodes (unconfirmed)"),
     "a cloned address without a link": ([*SERVED, wrapped("clone", "vips", "vip"), started("vip", 2), TWICE, no_carrier()], "may not be reachable there", "Restore the link"),
 }  # fmt: skip
 LOOK_ALIKES = {
@@ -134,6 +160,11 @@ LOOK_ALIKES = {
     "a backend on the node's address behind it": [*SERVED, *beside("proxy", "systemd:nginx"), listening(WEB.replace("0.0.0.0:80", "10.0.1.1:8080"), NGINX), firewall("tcp dport 443 accept")],
     "a backend behind a listener outside the cluster": [*SERVED, listening(BACKEND, NGINX)],
     "a backend behind an unknown listener": [*SERVED, listening(BACKEND, "tcp 0.0.0.0:7000 pid=9 program=front")],
+    "a filter behind a mail server outside": [*SERVED, listening(BACKEND, "tcp 0.0.0.0:25 pid=9 program=master unit=postfix.service")],
+    "a backend beside sshd on the address": [*SERVED, listening(BACKEND, "tcp 10.0.1.5:22 pid=9 program=sshd unit=sftp.service")],
+    "a worker with a local port that the kernel chose": [*SERVED, bound_to("127.0.0.1:41873")],
+    "a director with a closed port": [*SERVED, *beside("lvs", "ocf:heartbeat:ldirectord"), listening(ADMIN)],
+    "an address that came after its node was seen": [*SERVED, FLUSHED, listening(), status(time="09:59:45"), status(node="node02"), LATE_START],
     "a backend behind the kernel": [*SERVED, listening(BACKEND, "tcp 0.0.0.0:2049")],
     "a backend whose listener is stopped": [*SERVED, cib("resources", primitive("proxy", "systemd:nginx")), together("proxy"), listening(BACKEND)],
     "a backend behind another address": [*SERVED, *second_address(), *beside("proxy", "systemd:nginx"), listening(BACKEND, NGINX.replace("0.0.0.0:", "10.0.1.6:")), firewall(policy="accept")],
@@ -207,6 +238,19 @@ def test_an_address_on_two_nodes_is_in_doubt_and_is_announced_again(tmp_path):
     assert state is PluginStatus.WARNING
     assert screen.startswith("Running, but may not work: vip on node01")
     assert screen.index("ip addr del 10.0.1.5/24 dev eth0") < screen.index("arping -U -c 3 -I eth0 10.0.1.5")
+
+
+def test_an_address_on_two_nodes_is_no_fault_if_a_second_sample_did_not_show_that(tmp_path):
+    note = add(f"node01/{ADDRESS_LOOK_FILE}", unconfirmed_note(["vip"]).decode())
+    state, screen = shown(tmp_path, *SERVED, TWICE, note)
+    assert state is PluginStatus.OK
+    assert "ip addr del" not in screen
+
+
+@pytest.mark.parametrize(("seen", "is_told"), [("09:59:45", False), ("09:59:58", True)])
+def test_an_address_that_moved_between_the_looks_at_two_nodes_is_not_held_twice(seen, is_told, tmp_path):
+    _, screen = shown(tmp_path, *SERVED, TWICE, status(), status(time=seen, node="node02"), LATE_START)
+    assert screen.startswith("Running, but may not work") == is_told
 
 
 def test_an_address_that_left_with_its_service_may_have_moved_after_the_status(tmp_path):
@@ -309,6 +353,13 @@ def test_a_proof_is_a_fact_and_counts_as_downtime(changes, how, why, tmp_path):
         ("vip", True, None),
         ("web", True, None),
     }
+
+
+def test_a_port_that_the_cluster_blocks_on_a_spare_is_no_fault(tmp_path):
+    unblock = beside("unblock", "ocf:heartbeat:portblock", protocol="tcp", portno="80", action="unblock")
+    blocked = firewall("tcp dport 80 drop", "tcp dport 80 accept", node="node02")
+    with data_with(tmp_path, *SERVED, *unblock, blocked) as (data, _):
+        assert [spare.faults for path in present_paths(data) for spare in spare_paths(data, path)] == [()]
 
 
 def test_audit_tells_a_fault_of_a_spare_once_also_while_that_is_in_standby(tmp_path):
