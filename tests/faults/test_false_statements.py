@@ -1,5 +1,6 @@
 """Sentences that a report once got wrong, or left out."""
 
+import json
 import re
 from pathlib import Path
 
@@ -27,6 +28,7 @@ def small(*row):
         small("cut-crm-mon-nothing-is-down", "show -b crm_mon.txt", "state not known", "(?m)^Nothing is down"),
         small("firewall-allow-list-blamed", "show in", "node02", "A firewall rule on|Remove that rule"),
         small("from-in-other-zone-than-shown", "list in --from 2026-12-30T08:55", r"\+09|UTC", "no incident in these"),
+        small("hana-automatic-register-no-cleanup", "show -a in", r"\$ .*(cleanup|refresh)", "nothing to do"),
         small("manual-confirmation", "show messages", "(?i)confirm|by hand", " a fenced it"),
         small("pacemaker-env-quoted-as-log", "show -b in", "(?m)^Down now: shop", "(log says|said): .?#"),
         small("path-cut-at-space", "show -a nginx", "nginx", "[ \"']/nginx.conf"),
@@ -72,6 +74,12 @@ def test_an_error_of_a_daemon_that_names_its_cause_is_explained_and_not_only_quo
     screen = output_of("show", written("one.log", f"Nov 23 02:01:30 node01 {line}\n"))
     assert "unconfirmed" not in screen
     assert re.search(r"(?m)^ *1\. ", screen)
+
+
+def test_the_failed_operations_of_pacemaker_1_0_are_in_the_json(given):
+    given("failures-missing-from-json")
+    result_of("analyze", "in", "-o", "report")
+    assert len(json.loads(Path("report/report.json").read_text())["failed_operations"]) == 2
 
 
 def test_a_site_s_symptom_may_use_the_commands_of_an_early_release(given):

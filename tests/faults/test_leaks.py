@@ -160,6 +160,34 @@ def test_people_and_clients_in_the_embedded_logs_are_replaced(given):
     assert_gone(names, "journal.log", text_in("report/index.html"))
 
 
+def test_the_login_in_the_source_of_a_recorded_mount_is_replaced(given):
+    given("anonymize-keeps-mount-login")
+    run("analyze", "--anonymize", "in", "-o", "report")
+    assert "fuse.sshfs" in text_in("report/report.md")
+    assert_gone("ktanaka", "in", text_in("report"))
+
+
+def test_a_statement_in_a_trace_that_the_page_does_not_print_is_not_hidden_in_its_data():
+    results = [("00:10", "start", "ok"), ("10:00", "monitor", "error"), ("10:04", "stop", "ok")]
+    written("in/cib.txt", "node 1: node01\nprimitive hana ocf:suse:SAPHana params SID=HA1 InstanceNumber=00\n")
+    written(
+        "in/node01/messages",
+        "".join(
+            f"2026-11-23T00:{time}+00:00 node01 pacemaker-controld[3]:  notice: "
+            f"Result of {operation} operation for hana on node01: {result}\n"
+            for time, operation, result in results
+        ),
+    )
+    written(
+        "in/node01/vendor_traces.txt",
+        "# ha-report: vendor-traces\n==> /usr/sap/HA1/HDB00/node01/trace/indexserver_node01.30003.000.trc\n"
+        "[1]{2}[3/-1] 2026-11-23 00:09:50.000000 i SQL  a.cc(1) : UPDATE PAY SET SUM=91000 WHERE NAME='Zqstaff'\n"
+        "[1]{2}[3/-1] 2026-11-23 00:09:51.000000 e SQL  a.cc(1) : failed: cannot commit\n",
+    )
+    run("analyze", "--logs", "none", "in", "-o", "report")
+    assert_gone("Zqstaff", "report/report.json", text_in("report/index.html"))
+
+
 def test_the_card_number_in_an_unrelated_program_s_line_is_not_in_the_page(given):
     given("analyze-silent-on-embedded-logs")
     run("analyze", "--anonymize", "journal.log", "-o", "report")
