@@ -82,7 +82,6 @@ class Step:
     is_outline: bool = field(default=False, repr=False)  # it has data replaced by hand, so no command shows the risk
     quoted: QuotedMessage | None = field(default=None, repr=False, compare=False)
     name: tuple[str, ...] = field(default=(), repr=False)  # see `named`
-    needs_context: bool = field(default=False, repr=False, compare=False)  # its sentence refers to other steps
 
     @classmethod
     def run(cls, sentence: str, *commands: Command | None) -> Step:

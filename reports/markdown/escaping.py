@@ -88,7 +88,8 @@ def _escaped_words(text: str) -> Iterator[str]:
             yield word
         elif word:
             if _NEEDS_CODE_SPAN.search(word):
-                yield code(word)
+                name = word.rstrip(".")  # a full stop belongs to the sentence
+                yield code(name) + word[len(name) :]
             else:
                 yield _SPECIAL.sub(r"\\\g<0>", word)
 

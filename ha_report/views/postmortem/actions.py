@@ -2,17 +2,19 @@
 
 from collections.abc import Sequence
 
+from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.model.changes import COMMAND, FILE, NODE_KINDS, Change, describe_change
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.facts.specifics import Operation
 from ha_report.incidents.account.commands import is_clean_up_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
 from ha_report.views.postmortem.blocks import retold_clause
 from ha_report.views.postmortem.review import Review
 
-_LONGEST_COMMAND = 56  # characters; of a longer one, the summary names only the program
+_LONGEST_COMMAND = 56  # characters; a longer one is left to the timeline
 
 
 def change_in(review: Review, link: AccountLink) -> Change | None:
@@ -33,11 +35,21 @@ def is_work(review: Review, link: AccountLink | None) -> bool:
 
 
 def is_node_request(review: Review, link: AccountLink) -> bool:
-    """Say whether a link takes a node out of service, or away from one service."""
+    """Say whether a link takes a node out of service, or moves one service away from it."""
     change = change_in(review, link)
     if change is None:
         return link.kind in (FactKind.STANDBY, FactKind.ABSENT)
+    if change.subject.startswith("cli-prefer-"):  # a move matters only if it is its stop or its start that failed
+        faults = (fact for fault in review.links(LinkRole.FAULT)[:1] for fact in review.facts(fault))
+        return any(
+            fact.operation in (Operation.START, Operation.STOP) and _is_moved_by(review, change, fact.resource)
+            for fact in faults
+        )
     return change.name == "attributes standby" or change.subject.startswith("cli-ban-")
+
+
+def _is_moved_by(review: Review, change: Change, resource: str | None) -> bool:
+    return resource in primitives_in(review.data, change.subject.removeprefix("cli-prefer-"))
 
 
 def main_trigger(review: Review) -> AccountLink | None:
@@ -114,5 +126,4 @@ def _command_clause(change: Change, nodes: str) -> str:
     command, words = change.command_text, {"user": change.user, "nodes": nodes}
     if len(command) <= _LONGEST_COMMAND and "..." not in command:
         return Phrase('{user|someone} ran "{command}" on {nodes|a node}', command=command, **words)
-    program = command.partition(" ")[0].rpartition("/")[2]
-    return Phrase("{user|someone} ran a command ({program}) on {nodes|a node}", program=program, **words)
+    return Phrase("{user|someone} ran a command on {nodes|a node}", **words)

@@ -7,7 +7,7 @@ from ha_report.cluster.model.core import Source
 from ha_report.common.phrases import abbreviated_list, alternatives
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
-from ha_report.facts.specifics import HoldCause
+from ha_report.facts.specifics import HoldCause, Operation, StopCause
 from ha_report.history.model import BanCause
 from ha_report.incidents.account.model import LinkRole
 from ha_report.results.finding import Aspect, Basis, Finding, Part, Topic
@@ -22,6 +22,7 @@ from ha_report.views.postmortem.blocks import (
     retold,
     retold_clause,
 )
+from ha_report.views.postmortem.for_managers import is_technical, needs_author, summary_words
 from ha_report.views.postmortem.own_words import has_place_for, own_words, quotes_a_line, tells_cause
 from ha_report.views.postmortem.review import Review, is_explained
 from ha_report.wording.statements import Statement
@@ -41,7 +42,29 @@ def cause_sentence(review: Review) -> SummarySentence:
         clause = trigger_clause(review, trigger)
         if len(clause) + len(text) <= _LONGEST_SENTENCE:
             text = Phrase("After {action}, {what}", action=clause, what=_with_sequel(review, retold_clause(fault)))
+    if side_effect := _side_effect_of_fencing(review):
+        text = Phrase("{first}; {later}", first=text, later=side_effect)
     return SummarySentence(text, _open_question(review))
+
+
+def _side_effect_of_fencing(review: Review) -> str | None:
+    """Return which other services went down with a node that was fenced after a failed stop."""
+    stops = {fact.node: fact for fact in review.incident_facts(FactKind.FAILED) if fact.operation is Operation.STOP}
+    fencing = next((fact for fact in review.incident_facts(FactKind.FENCED) if fact.node in stops), None)
+    if fencing is None or (review.fault and review.fault.claim.topic is Topic.LOST_NODE):
+        return None
+    stop = stops[fencing.node]
+
+    def went_with_node(fact: Fact) -> bool:
+        is_later = (fact.time_us or 0) >= (stop.time_us or 0)
+        return is_later and fact.stop_cause is StopCause.LOST_NODE and fact.node == stop.node
+
+    own = {outage.service for outage in review.outages if any(fact.resource == stop.resource for fact in outage.facts)}
+    hit = [outage.service for outage in review.outages if outage.service not in own and went_with_node(outage.facts[0])]
+    if not hit:
+        return None
+    services = abbreviated_list(list(dict.fromkeys(hit)))
+    return Phrase("the cluster then fenced {node}, which also took down {services}", node=stop.node, services=services)
 
 
 def _fault_text(review: Review) -> str:
@@ -49,7 +72,7 @@ def _fault_text(review: Review) -> str:
         later = sequel(review)
         has_later_cause = later is not None and review.entry is not None and later.headline in words
         if review.has_cause or not has_later_cause:  # a cause is told once, with the failure that it explains
-            return _with_doubt(words, review.fault)
+            return _summary_clause(review.fault)
     if review.entry is None and review.fault:
         return Phrase("A program on {node|a node} reported a problem", node=review.fault.node)
     if review.entry is None:
@@ -63,6 +86,11 @@ def _had_nowhere_to_run(review: Review) -> bool:
     if review.entry is None or review.fault:
         return False
     return review.links(LinkRole.FAULT)[0].is_outage and bool(review.entry.course.obstacles)
+
+
+def _summary_clause(finding: Finding) -> str:
+    words = summary_words(finding) or finding.title
+    return words if needs_author(finding) else _with_doubt(words, finding)
 
 
 def _with_doubt(text: str, finding: Finding) -> str:
@@ -83,8 +111,8 @@ def sequel(review: Review) -> Finding | None:
 
 
 def _with_sequel(review: Review, text: str) -> str:
-    if (later := sequel(review)) and (words := own_words(later)):
-        return Phrase("{first}; then {later}", first=text, later=retold_clause(_with_doubt(words, later)))
+    if later := sequel(review):
+        return Phrase("{first}; then {later}", first=text, later=retold_clause(_summary_clause(later)))
     if delay := _main_delay(review):
         return Phrase("{first}; {later}", first=text, later=retold_clause(delay.text))
     return text
@@ -110,6 +138,14 @@ def _names_an_occasion(review: Review, fault: str) -> bool:
 
 def _open_question(review: Review) -> str:
     later = sequel(review)
+    question = _question_on_unknown_cause(review, later)
+    if not any(needs_author(finding) for finding in (review.fault, later) if finding):
+        return question
+    request = Phrase("What was the reason, in plain words? The technical one is under Cause.")
+    return Phrase.joined([question, request]) if question else request
+
+
+def _question_on_unknown_cause(review: Review, later: Finding | None) -> str:
     if (review.has_cause and review.fault and tells_cause(review.fault)) or _had_nowhere_to_run(review):
         return Phrase("What caused the second fault?") if later and not is_explained(later) else ""
     if review.fault and review.fault.claim.topic is Topic.LOST_NODE:
@@ -131,6 +167,8 @@ def cause_section(review: Review) -> Blocks:
 
 def _detail_items(review: Review, finding: Finding) -> Iterator[ListItem]:
     """Yield the evidence for a cause that is certain or likely, what it means, and the message that it rests on."""
+    if is_technical(finding) and (technical := own_words(finding)):
+        yield ListItem(labelled(Phrase("In detail"), retold_clause(_with_doubt(technical, finding))))
     details = [part for part in finding.parts if _is_detail(part, finding)] if is_explained(finding) else []
     changed = (link for link in review.account if link.role is LinkRole.TRIGGER or link.kind is FactKind.CHANGED)
     in_timeline = {source for link in changed for source in link.statement.sources}
@@ -139,7 +177,7 @@ def _detail_items(review: Review, finding: Finding) -> Iterator[ListItem]:
         yield ListItem(labelled(Phrase("From the records"), retold(Phrase.joined(evidence))))
     background = [part.sentence for part in details if not part.proof][:_MAX_DETAILS]
     if background and not (evidence and finding.symptom):  # beside evidence, a symptom's general words add little
-        yield ListItem(labelled(Phrase("Background"), Phrase.joined(background)))
+        yield ListItem(labelled(Phrase("Explanation"), Phrase.joined(background)))
     changes = [part for part in finding.parts if part.aspect is Aspect.CHANGED and part.proof]
     changes = [
         part for part in changes if (part.is_trigger or is_explained(finding)) and not _is_among(part, in_timeline)

@@ -16,6 +16,7 @@ from ha_report.wording.times import when_phrase
 from reports.summary.answer_data import StateLine
 
 _OF_WHOLE_CLUSTER = (FENCING_AT_RISK, QUORUM_AT_RISK, STILL_REPORTING)
+_PUT_RIGHT = Phrase("When and how was this put right?")
 _WHEN_AND_HOW = Phrase("When did the service return, how long was it down in all, and what ended the outage?")
 
 
@@ -25,7 +26,7 @@ def ending_sentence(review: Review) -> SummarySentence:
     if review.outage is None or entry is None:
         return _end_of_trouble(review)
     if back is None:
-        return SummarySentence(question=_WHEN_AND_HOW)
+        return SummarySentence(question=_PUT_RIGHT if review.was_found_down else _WHEN_AND_HOW)
     when = when_phrase(back, review.clock)
     returned = Phrase("Service returned {when|}", when=when)
     if entry.recovery and not entry.recovery.is_by_hand and entry.response:
@@ -48,7 +49,7 @@ def _end_of_trouble(review: Review) -> SummarySentence:
     """Return the end of a trouble that took no service down."""
     over_us = review.fault.claim.over_us if review.fault else review.entry and review.entry.end_us
     if not over_us or (review.entry and review.entry.lasts):
-        return SummarySentence(question=Phrase("When and how was this put right?"))
+        return SummarySentence(question=_PUT_RIGHT)
     text = Phrase("The problem was over by {time}", time=review.clock(over_us))
     repairs = [link for link in repairs_before(review, over_us) if not is_clean_up(review, link)]
     if repairs:

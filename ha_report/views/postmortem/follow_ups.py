@@ -10,17 +10,22 @@ from ha_report.facts.specifics import HoldCause, Operation
 from ha_report.history.model import BanCause
 from ha_report.incidents.account.commands import constraint_of
 from ha_report.incidents.account.model import LinkRole
+from ha_report.knowledge.cause_kinds import CLUSTER_SETTINGS
 from ha_report.results.finding import Finding, Topic
 from ha_report.results.step import Purpose, Step, StepKind
 from ha_report.views.postmortem.actions import change_in, is_node_request, is_start_or_stop, main_trigger
 from ha_report.views.postmortem.blocks import Blocks, ListItem, bullets, gap, labelled
+from ha_report.views.postmortem.for_managers import kind_of_cause
 from ha_report.views.postmortem.impact import services_without_replica
-from ha_report.views.postmortem.own_words import quotes_a_line
 from ha_report.views.postmortem.review import Review, is_explained
 
 _MAX_PROPOSALS = 5
 # By parts of the id of a symptom; the first that fits counts.
 SAFEGUARDS = (
+    (
+        "no-program no-config no-file no-log no-library no-account",
+        Phrase("Install the same software, files and accounts on every node, and compare the nodes regularly"),
+    ),
     ("no-space disk-full area-full", Phrase("Raise an alert well before this disk fills up")),
     (
         "key-mismatch tls-file cannot-decrypt",
@@ -46,11 +51,10 @@ SAFEGUARDS = (
 
 def follow_up_section(review: Review) -> Blocks:
     """Return the proposals, and the gap for the decision on them."""
-    safeguards = list(_against_the_cause(review))
-    proposals = [*safeguards, *_against_a_long_outage(review), *_for_what_is_left(review)]
+    proposals = [*_against_the_cause(review), *_against_a_long_outage(review), *_for_what_is_left(review)]
+    if not proposals and any(is_explained(each) for each in (review.fault, *review.setbacks) if each):
+        proposals.append(Phrase("Check on every node that the cause is gone, and raise an alert if it returns"))
     shown = [labelled(Phrase("Proposed"), text) for text in dict.fromkeys(proposals)][:_MAX_PROPOSALS]
-    if repair := None if safeguards and review.is_still_down else _open_repair(review):
-        shown.insert(0, labelled(Phrase("Proposed, unless already done"), repair))
     if not shown:
         return gap(Phrase("What will be done to prevent a repeat, by whom, and by when?"))
     return (
@@ -59,32 +63,13 @@ def follow_up_section(review: Review) -> Blocks:
     )
 
 
-def _open_repair(review: Review) -> str | None:
-    """Return the repair of the cause, if no record shows that it was made."""
-    entry, findings = review.entry, [each for each in (review.fault, *review.setbacks) if each]
-    finding = next((each for each in findings if is_explained(each)), None if review.is_still_down else review.fault)
-    was_repaired = entry is not None and entry.recovery is not None and entry.recovery.is_by_hand
-    is_guess = finding is not None and finding.basis.names_cause and not is_explained(finding)
-    if finding is None or is_guess or was_repaired or not review.is_about_present:
-        return None
-    if review.outage and services_without_replica(review):
-        return None  # the first step is about saving the former primary's data
-    if finding.claim.topic is Topic.LOST_NODE or _safeguard(finding) or any(map(_is_prevention, finding.steps)):
-        return None
-    step = next(iter(finding.steps), None)
-    if step is None or (step.purpose, step.kind) != (Purpose.REPAIR, StepKind.TASK):
-        return None
-    is_for_screen = step.is_clean_up or step.quoted or step.needs_context
-    return None if is_for_screen or quotes_a_line(step.sentence) else _without_commands(step)
-
-
 def _against_the_cause(review: Review) -> Iterator[str]:
     findings = [each for each in (review.fault, *review.setbacks) if each and is_explained(each)]
     steps = [step for finding in findings for step in finding.steps if _is_prevention(step)]
     specific = [*map(_without_commands, steps), *filter(None, map(_safeguard, findings))]
     if review.has_cause and not specific:
         specific += _against_such_changes(review)
-    yield from specific
+    yield from specific or (kind.safeguard for kind in map(kind_of_cause, findings) if kind)
     fault = review.fault
     if fault and fault.claim.topic is Topic.LOST_NODE and not review.has_cause and fault.node:
         yield Phrase("Check the power, hardware and network of {node}, and correct what failed", node=fault.node)
@@ -134,7 +119,7 @@ def _against_such_changes(review: Review) -> Iterator[str]:
     elif is_start_or_stop(change):
         yield Phrase("Before a restart, check what has changed since the service last started")
     elif change.kind in CONFIGURATION_KINDS:
-        yield Phrase("Have changes to the cluster's configuration reviewed, and check them against each node first")
+        yield CLUSTER_SETTINGS.safeguard
     elif change.user and (change.kind in (FILE, PACKAGE) or _has_failed_start(review)):
         yield Phrase("Try such changes on a test system or a single node first, and keep a way to undo them")
 
@@ -155,7 +140,10 @@ def _against_a_long_outage(review: Review) -> Iterator[str]:
     service = review.outage.service
     has_left_a_node = any(is_node_request(review, link) for link in review.links(LinkRole.TRIGGER))
     has_lost_a_node = review.fault is not None and review.fault.claim.topic is Topic.LOST_NODE
-    if _has_failed_start(review) and (has_left_a_node or has_lost_a_node):
+    could_not_leave = has_left_a_node and any(
+        fact.operation is Operation.STOP for fact in review.incident_facts(FactKind.FAILED)
+    )
+    if could_not_leave or (_has_failed_start(review) and (has_left_a_node or has_lost_a_node)):
         yield Phrase(
             "Test regularly, and before planned work, that {service} can move to another node", service=service
         )

@@ -11,6 +11,7 @@ from ha_report.answer.outage_names import service_name
 from ha_report.answer.remaining_risks import NO_REPLICA
 from ha_report.cluster.config.lookups import is_promotable, primitives_in
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.common.phrases import abbreviated_list
 from ha_report.common.times import SECOND, instant
 from ha_report.common.translation import Phrase
@@ -50,7 +51,19 @@ def impact_sentence(review: Review) -> SummarySentence:
         text = _clause_without_downtime(review)
     if danger := _danger_to_data(review):
         text = Phrase("{first}; {later}", first=text, later=danger)
-    return SummarySentence(text)
+    return SummarySentence(text, _question_on_downtime(review))
+
+
+def _question_on_downtime(review: Review) -> str:
+    if review.entry is None or not review.entry.downtimes:
+        return ""
+    if review.was_found_down:
+        return Phrase("Had it been running before, and if so, when did it go down?")
+    least_us, most_us = review.entry.downtimes[0].length
+    is_wide = most_us is None or most_us - (least_us or 0) > max(APPROXIMATE_TIME, (least_us or 0) // 2)
+    if is_wide and not review.is_still_down:
+        return Phrase("The records give no exact figure. How long was it down according to your monitoring?")
+    return ""
 
 
 def _on_day(review: Review, time_us: int | None) -> str:
@@ -77,19 +90,24 @@ def _outage_clause(review: Review, entry: IncidentEntry) -> str:
         text = Phrase("The service {service} was down {length|} {day|}", length=for_how_long(length), **words)
         return Phrase("{what}, in {count} interruptions", what=text, count=f"{count:,}") if count > 1 else text
     words["service"] = _stopped_part(review, outage)
+    so_far = _at_least(entry.so_far)
+    if review.was_found_down:
+        words["day"] = _on_day(review, review.end_us or begin.time_us)
+        text = Phrase("The service {service} was not running when the records were taken {day|}", **words)
+        return Phrase("{what}, and had been down for {length}", what=text, length=so_far) if so_far else text
     text = Phrase("The service {service} went down {when|} {day|}", when=when, **words)
-    so_far = entry.so_far if entry.so_far and (entry.so_far.earliest_us or 0) >= SECOND else None
     if so_far is None:
         return Phrase("{what}, and was still down when the records were taken", what=text)
     if count > 1:
         return Phrase(
-            "{what}, and had been down for {length} in all when the records were taken",
-            what=text,
-            length=length_text(so_far),
+            "{what}, and had been down for {length} in all when the records were taken", what=text, length=so_far
         )
-    return Phrase(
-        "{what}, and was still down {length} later, when the records were taken", what=text, length=length_text(so_far)
-    )
+    return Phrase("{what}, and had been down for {length} when the records were taken", what=text, length=so_far)
+
+
+def _at_least(so_far: Bounds | None) -> str | None:
+    """Return the length of an outage that is not over, for which only a lower bound holds."""
+    return length_text(Bounds(so_far.earliest_us, None)) if so_far and (so_far.earliest_us or 0) >= SECOND else None
 
 
 def _stopped_part(review: Review, outage: ServiceOutage) -> str:
@@ -209,12 +227,12 @@ def _downtime_cell(
     if review.incident is None or review.end_us is None or all(outage.end is not None for outage in outages):
         return length_text(length)
     if service == entry.downtimes[0].service:
-        so_far = entry.so_far if entry.so_far and any(entry.so_far) and for_how_long(entry.so_far) else None
+        so_far = _at_least(entry.so_far)
     else:
-        so_far = review.incident._replace(outages=tuple(outages)).downtime_so_far(service)
+        so_far = _at_least(review.incident._replace(outages=tuple(outages)).downtime_so_far(service))
     if so_far is None:
-        return length_text(length)
-    return Phrase("{length}, counted up to {time}", length=length_text(so_far), time=review.clock(review.end_us))
+        return Phrase("not known")
+    return Phrase("{length}, counted up to {time}", length=so_far, time=review.clock(review.end_us))
 
 
 def _planned_stop_items(review: Review) -> Iterator[ListItem]:

@@ -62,6 +62,12 @@ class Review(NamedTuple):
         return any(each.end is None for each in self.interruptions)
 
     @property
+    def was_found_down(self) -> bool:
+        """Whether that service is down at the end, and the files do not show it running before."""
+        first = next(iter(self.interruptions), None)
+        return first is not None and first.end is None and not (first.begin.earliest_us or first.facts[0].node)
+
+    @property
     def return_time(self) -> Bounds | None:
         """When that service was back; None unless the files show it."""
         ends = [each.end for each in self.interruptions if each.end and each.end.latest_us]
@@ -167,6 +173,7 @@ def review_of(data: ClusterData, report: Report) -> Review:
         fault = by_number.get(first.claim) if first.claim is not None else None
     setbacks = [finding for finding in later if finding.claim.outages]
     setbacks += _past_setbacks(entry, by_number) if entry else ()
+    setbacks = [finding for finding in setbacks if not _only_restates_outage(finding)]
     is_fencing_first = fault is not None and fault.claim.topic is Topic.FENCING
     if fault is not None and is_fencing_first and setbacks and setbacks[0].claim.topic is Topic.LOST_NODE:
         fault, setbacks[0] = setbacks[0], fault  # a broken fence device matters only once a node is lost
@@ -181,6 +188,11 @@ def review_of(data: ClusterData, report: Report) -> Review:
         aftermath=_other_than([fault, *setbacks], aftermath),
         findings_by_number=by_number,
     )
+
+
+def _only_restates_outage(finding: Finding) -> bool:
+    """Say whether a finding has neither a failure nor a cause, but only that something is not running."""
+    return finding.claim.topic is Topic.HELD_BACK and not finding.basis.names_cause
 
 
 def _outage_just_before(report: Report, trouble: Finding) -> IncidentEntry | None:

@@ -15,6 +15,10 @@ TERMS = (
     ("quorum", Phrase("Quorum is the majority of votes that nodes need in order to run services.")),
     ("promoted promotion", Phrase("To promote a copy of a service is to make it the primary.")),
     ("agent", Phrase("An agent is the script with which the cluster starts, stops and checks a service.")),
+    ("probe probed", Phrase("A probe checks whether a service is already running on a node.")),
+    ("constraint", Phrase("A constraint is a rule on where, or in which order, services run.")),
+    ("partition", Phrase("A partition is a group of nodes that can reach each other.")),
+    ("sbd watchdog", Phrase("A watchdog, often run by the program sbd, restarts a node that is not healthy.")),
     ("brain", Phrase("In a split brain, nodes that have lost contact each carry on alone.")),
 )
 _WORD = lazy_compile(r"[a-z_]+")

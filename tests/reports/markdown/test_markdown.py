@@ -134,6 +134,7 @@ def test_plain_text_is_no_markup():
 )
 def test_text_that_github_would_alter_is_in_code_spans(word):
     assert escaped(f"see ({word}), please") == f"see (`{word}`), please"
+    assert escaped(f"see {word}.") == f"see `{word}`."
 
 
 def test_times_and_sizes_are_no_emoji():

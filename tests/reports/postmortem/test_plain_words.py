@@ -75,6 +75,7 @@ def test_the_months_are_in_order():
 def test_only_the_terms_that_occur_are_explained():
     assert explanations_for("web was down") == []
     text = "Split brain: node01 was fenced, in standby, banned and unmanaged; its agent promoted db without quorum"
+    text += ", and a constraint had it probed in a partition with a watchdog"
     assert " ".join(explanations_for(text)) == " ".join(str(explanation) for _, explanation in TERMS)
 
 

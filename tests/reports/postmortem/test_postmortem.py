@@ -90,6 +90,8 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
     found = sections((*FAILOVER[:2], fenced, *FAILOVER[2:]))
     assert found["Summary"].strip() == (
         "**The service web was down for 2 s to 10.1 min on 23 November 2026.** "
+        r"**\[To be completed\]** *The records give no exact figure. "
+        "How long was it down according to your monitoring?* "
         "node02 lost contact with node01 at or before 02:10:00. "
         r"**\[To be completed\]** *What exactly happened to node01?* "
         "Service returned at 02:10:04, after the cluster fenced node01 and moved web to node02."
@@ -131,7 +133,7 @@ def test_what_a_later_incident_keeps_down_is_not_in_the_summary_of_an_earlier_on
     assert "web may have gone down" in str(later["Summary"])
     assert "Service returned at 02:01:02" in str(earlier["Summary"])
     assert "02:30:0" not in str([blocks for heading, blocks in earlier.items() if heading != "About this report"])
-    assert "only number 1 is described here" in str(earlier["About this report"])
+    assert "2 incidents; this report covers one of them" in str(earlier["About this report"])
 
 
 NO_PROGRAM = [re.sub("depth=0.*", "Setup problem: couldn't find command: fuser", text) for text in EXPIRED]

@@ -55,7 +55,7 @@ def differences(impact, ending, entry):
     if entry.so_far and ending:
         yield f"the list has the service still down: {ending}"
     is_measured = "may have gone down" not in impact and (not entry.so_far or (entry.so_far.earliest_us or 0) >= 1e6)
-    figure = length_text(entry.so_far) if entry.so_far else for_how_long(length)
+    figure = length_text(entry.so_far._replace(latest_us=None)) if entry.so_far else for_how_long(length)
     if is_measured and figure not in impact:
         yield f"the list has {figure}: {impact}"
 

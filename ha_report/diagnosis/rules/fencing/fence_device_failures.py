@@ -4,7 +4,6 @@ Also extracts a device's error message, and provides the steps to repair it.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
-from dataclasses import replace
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -369,9 +368,7 @@ def device_frame(
 ) -> FindingFrame:
     """Return the frame of a finding on a device's error. `after` are the steps that follow the repair."""
     identify_step = Phrase("Find out which device it is, and replace DEVICE below with its name:")
-    before = (
-        () if trouble.resource else (replace(Step.run(identify_step, fence_devices_now(data)), needs_context=True),)
-    )
+    before = () if trouble.resource else (Step.run(identify_step, fence_devices_now(data)),)
     return FindingFrame(title_for, before, tuple(after))
 
 

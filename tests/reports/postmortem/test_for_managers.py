@@ -1,0 +1,170 @@
+"""What keeps a summary fit for a manager: plain causes, no invented onset, and the side effects of fencing."""
+
+import pytest
+
+from ha_report.common.translation import Phrase
+from ha_report.facts.model import FactKind
+from ha_report.history.time_bounds import at
+from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.knowledge.cause_kinds import KINDS, PLAIN_ID_PARTS, TECHNICAL_RULES
+from ha_report.results.finding import Claim, Finding, Gist, Topic
+from ha_report.views.build_report import build_report
+from ha_report.views.postmortem.for_managers import summary_words
+from ha_report.views.postmortem.review import review_of
+from ha_report.views.postmortem.timeline import _in_plain_words
+from ha_report.wording.statements import statement_of
+from reports.postmortem.as_markdown import render
+from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
+from tests.reports.sample_data import NO_ROUTE, VERSION, quiet
+from tests.support.cluster_data import data_of
+from tests.support.outputs import section
+from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.bulk
+
+FAILURE, DETAIL = "web could not start", "web could not start: its frob was 7"
+STATUS = """\
+Last updated: Mon Nov 23 02:12:00 2026
+Current DC: node01 - partition with quorum
+2 nodes configured
+1 resource configured
+
+{nodes}
+
+ web\t(ocf::heartbeat:Dummy):\tStopped
+"""
+
+
+def finding_on(symptom, failure=FAILURE, **fields):
+    gist = Gist(DETAIL, failure=failure)
+    return NO_ROUTE._replace(rule="start-failed", title=DETAIL, symptom=symptom, gist=gist)._replace(**fields)
+
+
+def postmortem_on(folder, lines, configuration=CONFIGURATION):
+    (folder / "messages").write_text("".join(lines))
+    (folder / "crm_configure.txt").write_text(configuration)
+    return render(report_of(folder))
+
+
+@pytest.mark.parametrize(
+    ("finding", "words"),
+    [
+        (finding_on("lvm-in-use"), f"{FAILURE}, because of a problem with the storage or its settings"),
+        (finding_on("corosync-mtu", None), "A problem arose with the network or its settings"),
+        (finding_on("sap-instance-name"), FAILURE),
+        (finding_on("sap-instance-name", None), "A technical fault occurred"),
+        (
+            finding_on(None, rule="node-rebooted", node="node01", claim=Claim(Topic.LOST_NODE)),
+            "node01 dropped out of the cluster",
+        ),
+        (finding_on("agent-no-space"), DETAIL),
+    ],
+)
+def test_only_an_everyday_cause_keeps_its_own_words(finding, words):
+    assert summary_words(finding) == words
+
+
+def test_a_setting_that_holds_a_service_back_is_not_spelled_out():
+    why = Phrase("{setting} is 1", setting="clone-max")
+    finding = Finding(title=Phrase("{title}: {why}", title="web is not started", why=why), claim=Claim(Topic.HELD_BACK))
+    assert summary_words(finding) == "web is not started, because of a problem with the cluster's settings"
+
+
+@pytest.mark.parametrize(
+    ("symptom", "has_gap", "proposal"),
+    [("lvm-in-use", False, "Monitor the storage"), ("sap-instance-name", True, "that the cause is gone")],
+)
+def test_a_technical_cause_moves_to_its_section_and_gets_a_follow_up(symptom, has_gap, proposal):
+    text = render(build_report(quiet(), [finding_on(symptom, confidence="certain")], version=VERSION))
+    assert "frob" not in section(text, "Summary")
+    assert ("in plain words?" in section(text, "Summary")) is has_gap
+    assert f"In detail: {DETAIL}" in section(text, "Cause")
+    assert proposal in section(text, "Follow-up actions")
+
+
+def test_each_kind_is_for_symptoms_and_rules_that_exist():
+    ids = [f"-{name}-" for name in (ROOT / "tests/data/released_ids.txt").read_text().split()]
+    parts = " ".join([*(kind.id_parts for kind in KINDS), PLAIN_ID_PARTS, *TECHNICAL_RULES]).split()
+    assert [part for part in parts if not any(f"-{part}-" in name for name in ids)] == []
+    assert len({(str(kind.subject), str(kind.safeguard)) for kind in KINDS}) == len(KINDS)
+
+
+def test_a_service_that_was_never_seen_running_did_not_go_down(tmp_path):
+    (tmp_path / "crm_mon.txt").write_text(STATUS.format(nodes="Online: [ node01 node02 ]"))
+    probes = [result("09:59", "probe", node, "not running") for node in ("node01", "node02")]
+    failure = [result("10:00", "start", "node01", "error"), result("10:01", "stop", "node01")]
+    text = postmortem_on(tmp_path, [*probes, *failure])
+    assert "web was not running when the records were taken on 23 November 2026" in section(text, "Summary")
+    assert "and had been down for at least" in section(text, "Summary")
+    assert "Had it been running before" in section(text, "Summary")
+    assert "web was not running when the records were taken" in section(text, "Timeline")
+    assert [words for words in ("went down", "began", "service return") if words in text] == []
+
+
+@pytest.mark.parametrize(("node", "words"), [("node01", "back, but without the other nodes"), ("node02", "rejoined")])
+def test_a_node_that_returns_to_no_other_has_not_rejoined(tmp_path, node, words):
+    (tmp_path / "crm_mon.txt").write_text(STATUS.format(nodes="Online: [ node01 ]\nOFFLINE: [ node02 ]"))
+    (tmp_path / "messages").write_text(line("10:00", "node01", "Node node02 state is now lost"))
+    with data_of(tmp_path) as data:
+        review = review_of(data, build_report(data, [], version=VERSION))
+        rejoined = statement_of(Phrase("{node} rejoined", node=node), ())
+        link = AccountLink(LinkRole.RESPONSE, at(review.end_us), rejoined, FactKind.ABSENT, node, is_about_end=True)
+        assert words in _in_plain_words(review, link).statement.text
+
+
+def test_fencing_after_a_failed_stop_names_the_other_services_that_it_took_down(tmp_path):
+    def for_both(clock, node):
+        return [result(clock, "start", node), result(clock, "start", node).replace("web", "mail")]
+
+    lines = [
+        *for_both("00:00", "node01"),
+        result("10:00", "stop", "node01", "error"),
+        line("10:02", "node02", "Peer node01 was terminated (reboot) by node02 on behalf of pacemaker-controld.9: OK"),
+        line("10:02", "node02", "Node node01 state is now lost"),
+        *for_both("10:05", "node02"),
+    ]
+    text = postmortem_on(tmp_path, lines, CONFIGURATION + "primitive mail ocf:heartbeat:Dummy\n")
+    assert "the cluster then fenced node01, which also took down mail." in section(text, "Summary")
+
+
+def test_the_move_whose_start_failed_is_in_the_summary(tmp_path):
+    move = '<rsc_location id="cli-prefer-web" rsc="web" role="Started" node="node02" score="INFINITY"/>'
+    diff = (
+        "Diff: --- 0.5.0 2",
+        "Diff: +++ 0.6.0 (null)",
+        "+  /cib:  @epoch=6, @num_updates=0",
+        f"++ /cib/configuration/constraints:  {move}",
+    )
+    applied = (
+        "Completed cib_apply_diff operation for section 'all': OK (rc=0, origin=node01/crm_resource/2, version=0.6.0)"
+    )
+    lines = [
+        result("00:00", "start", "node01"),
+        result("00:00", "probe", "node02", "not running"),
+        *(logged("10:00", "node01", "pacemaker-based", f" info: {text}") for text in (*diff, applied)),
+        line("10:00", "node01", "Actions: Move       web   ( node01 -> node02 )", "schedulerd"),
+        result("10:01", "stop", "node01"),
+        result("10:02", "start", "node02", "error"),
+        result("10:03", "stop", "node02"),
+        result("10:05", "start", "node01"),
+    ]
+    text = postmortem_on(tmp_path, lines)
+    summary = section(text, "Summary")
+    assert "| 02:10:01 | The outage of web began. |" in section(text, "Timeline")
+    assert "that web can move to another node" in section(text, "Follow-up actions")
+    assert "After " in summary
+    assert "move web to node02" in summary
+
+
+def test_a_long_command_is_left_to_the_timeline(tmp_path):
+    command = "/usr/bin/pkill --signal TERM --pidfile /run/a-folder-with-a-long-name/web.pid web"
+    lines = [
+        result("00:00", "start", "node01"),
+        logged("00:58", "node01", "sudo", f"mira : PWD=/ ; USER=root ; COMMAND={command}"),
+        result("01:00", "monitor", "node01", "not running"),
+        result("01:01", "stop", "node01"),
+        result("01:02", "start", "node01"),
+    ]
+    text = postmortem_on(tmp_path, lines)
+    assert "an administrator ran a command on node01" in section(text, "Summary")
+    assert "pkill" in section(text, "Timeline")
