@@ -27,6 +27,8 @@ from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
 
 _TIMED_OUT = lazy_compile(r"(?i)timed? ?out|timer expired")
+# A fencer that has restarted fails the pending requests of its predecessor (fenced_history.c).
+_ORPHANED_REQUEST = "Initiated by earlier fencer process"
 # Messages of the fencer that say no more than that the fencing failed.
 _GENERIC_RESULTS = (
     "done",
@@ -48,6 +50,14 @@ class DeviceAttempt(NamedTuple):
     failures: tuple[Failure, ...]  # failed starts and monitors of the device itself
     trouble: Trouble
     timed_out: bool
+
+    @property
+    def was_orphaned(self) -> bool:
+        """Whether no device reported a failure, and the request only expired with the fencer that had made it."""
+        results = self.fencing.results
+        if self.answers or self.timed_out or self.fencing.no_device or self.fencing.failed_tries > 1:
+            return False
+        return any(_ORPHANED_REQUEST in f"{result.text} {result.reason}" for result in results)
 
     @property
     def earlier_failure(self) -> Failure | None:
@@ -140,6 +150,8 @@ def give_up_events(data: ClusterData, fencing: Fencing) -> list[Event]:
 
 def stated_reason(data: ClusterData, attempt: DeviceAttempt) -> str | None:
     """Return the reason that the cluster and the device give; None if there is none."""
+    if attempt.was_orphaned:
+        return Phrase("the node that had requested it, or its fencer, restarted before the result came")
     device, fencing, reason = attempt.device, attempt.fencing, device_error(attempt.trouble)
     if reason is not None:
         return _quote_device(device, reason)

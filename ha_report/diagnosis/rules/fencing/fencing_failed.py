@@ -210,17 +210,20 @@ def _device_finding(data: ClusterData, attempt: DeviceAttempt, heading: Phrase) 
     device, trouble, why = attempt.device, attempt.trouble, stated_reason(data, attempt)
     is_for_tests = not has_device_error(data, trouble) and test_only_agent_type(data, device)
     after = tuple(_longer_timeout_steps(data, attempt))
-    if why is None or device is None:
+    if why is None or device is None or attempt.was_orphaned:
         confidence = LIKELY
     elif is_for_tests:
         confidence = CERTAIN
     else:
         confidence = CAUSE_UNKNOWN
-    if is_for_tests:
+    if attempt.was_orphaned:
+        repair: Steps = ()
+    elif is_for_tests:
         repair = tuple(add_fence_devices(data))
     else:
         repair = tuple(device_repair_steps(data, device, attempt.fencing.node))
-    question = WHAT_LED_TO_IT if attempt.fencing.no_device else Phrase("why the device failed is not known")
+    is_device_blamed = not (attempt.fencing.no_device or attempt.was_orphaned)
+    question = Phrase("why the device failed is not known") if is_device_blamed else WHAT_LED_TO_IT
     offer = Cause(
         kind=CauseKind.STATE if device == CMAN_RELAY_AGENT else CauseKind.RULE,
         basis=Basis.STATED if why and confidence != CAUSE_UNKNOWN else Basis.NONE,
@@ -294,7 +297,9 @@ def _attributed_to(part: Part, device: str | None) -> Part:
 
 
 def _remedy_naming_device(device_finding: Finding) -> Steps:
-    first = next(step for step in device_finding.steps if step.purpose is not Purpose.PROTECT)
+    first = next((step for step in device_finding.steps if step.purpose is not Purpose.PROTECT), None)
+    if first is None:
+        return device_finding.steps
     sentence = Phrase("Repair {device}. {step}", device=device_finding.resource, step=first.sentence)
     return tuple(replace(step, sentence=sentence) if step is first else step for step in device_finding.steps)
 
