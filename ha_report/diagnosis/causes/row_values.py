@@ -14,6 +14,7 @@ from ha_report.common.translation import Phrase, words_in
 from ha_report.copies.agent_tables import TABLES
 from ha_report.diagnosis.advice.database_clients import with_client_values
 from ha_report.diagnosis.advice.real_paths import real_paths
+from ha_report.diagnosis.probes.httpd_config import local_status_url
 from ha_report.diagnosis.probes.identical_files import nodes_with_same_file
 from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.diagnosis.probes.service_config import service_lines
@@ -50,6 +51,8 @@ def placeholder_values(
         logged = in_own_logs(data, trouble, trouble.node, TimeRange(trouble.time_us - TROUBLE_ONSET, trouble.time_us))
         if logged and logged[-1].origin:
             names["server_log"] = logged[-1].origin
+    if trouble.agent_type == "apache" and trouble.node:
+        names |= _httpd_values(Inquiry(data, trouble, trouble.node))
     if "InstanceName" in names:
         from ha_report.evidence.vendors.instances import sap_names  # noqa: PLC0415 - only for SAP
 
@@ -67,6 +70,11 @@ def placeholder_values(
     if is_path_of_any_program and subject and not subject.startswith("/"):
         names["full_path"] = Blank("FULL_PATH")  # only the program knows its working directory
     return {**names, "subject": subject} if subject else names
+
+
+def _httpd_values(inquiry: Inquiry) -> dict[str, str]:
+    url = local_status_url(service_lines(inquiry))
+    return {"local_status_url": url} if url else {}
 
 
 def resource_values(data: ClusterData, trouble: Trouble, nodes: str | None) -> dict[str, str]:

@@ -16,6 +16,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.probes.file_repairs import commands_to_replace_value, is_cured_by_copy, step_to_replace_file
+from ha_report.diagnosis.probes.httpd_config import local_status_url, rules_against_agent
 from ha_report.diagnosis.probes.identical_files import has_file_that_failed
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.symptom_match import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
@@ -51,7 +52,7 @@ def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
             for path, number in _positions(message, lines):
                 if has_file_that_failed(inquiry, path):
                     yield _rejected_line_fault(inquiry, message, path, number)
-    yield _mentioned_lines_fault(inquiry, lines)
+    yield _denied_page_fault(inquiry, lines) or _mentioned_lines_fault(inquiry, lines)
 
 
 @per_inquiry
@@ -303,6 +304,21 @@ def _has_worked(inquiry: Inquiry, line: ConfigLine) -> bool:
         if file and is_proven and any(other.text == line.text for other in file.lines):
             return True
     return False
+
+
+def _denied_page_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
+    """Report the access rule by which httpd denies the agent its status page."""
+    if inquiry.trouble.agent_type != "apache":
+        return None
+    url = inquiry.parameters.get("statusurl") or local_status_url(lines) or ""
+    rules = rules_against_agent(url, (message.words for message in inquiry.messages), lines)
+    if not rules:
+        return None
+    words = {"node": inquiry.node, **_line_placeholders(rules[-1])}
+    title = Phrase('httpd denies the agent its status page: {path} has "{text}"', **words)
+    step = Step(Phrase('Add "Require local" after line {line} of {path} on {node}.', **words))
+    parts = tuple(part for rule in rules[-_MAX_LINES:] for part in config_line_parts(inquiry, rule))
+    return Fault(LIKELY, rules[-1].path, title, parts, (step,))
 
 
 def _mentioned_lines_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
