@@ -234,8 +234,7 @@ def _disabled_finding(data: ClusterData, name: str, setting: ManualSetting, edge
         "maintenance"
     }  # the maintenance finding matters more
     if not setting.is_disabled or (service_names <= set(present_state(data).stopped) and not is_all_in_maintenance):
-        cause = Phrase("Somebody set this.")
-        return not_started_finding(data, names, setting.why, cause, evidence, setting.remedy)
+        return not_started_finding(data, names, setting.why, "", evidence, setting.remedy)
     trouble = trouble_of_refusal(data, names)
     offer = state_cause(
         Phrase("{state} because {why}", state=stopped_clause(data, names), why=setting.why),

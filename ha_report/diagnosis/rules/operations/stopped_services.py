@@ -29,6 +29,9 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.on_trouble import evidence_on, evidence_on_failure
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import HoldCause
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.operations.address_failures import is_address, monitor_found_stopped, preceding_address_stop
 from ha_report.history.operations.folded_failures import failures_at
@@ -51,6 +54,7 @@ _NETWORK = lazy_compile(
     r"|kernel: .*(?:link is (?:not ready|down)|Link is Down)|(?:network|networking)\.service|ifdown|ntpd.*Deleting interface"
     r"|systemd-networkd.*(?:Lost carrier|Removing)"
 )
+_NETWORK_STOPPED = lazy_compile(r"Stopp(?:ing|ed) network(?:ing)?\.service")
 
 _STOP_COMMAND = lazy_compile(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
 _ADDRESS_REMOVAL = lazy_compile(r"ip (?:-\w+ )*a\w* d\w* (?:dev \S+ )?(?:local )?(?P<address>[^\s/]+)")
@@ -136,17 +140,7 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         clause=Phrase("{address} was gone", address=subject),
         details=Phrase.joined([no_stop_sentence(last) if last else "", removed, *doubts, *quotations]),
         evidence=(*quotes(data, [last, preceding_address_stop(data, first)]), *lines),
-        fix=(
-            Step.run(
-                Phrase(
-                    "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
-                    " or a restart of the network. If another address of the interface was removed first, make the kernel"
-                    " keep secondary addresses:",
-                    node=node,
-                ),
-                networking.KEEP_SECONDARIES,
-            ).with_purpose(Purpose.PREVENT),
-        ),
+        fix=(_keep_address_step(node, lines).with_purpose(Purpose.PREVENT),),
         verify=(
             Step.run(
                 Phrase("On the node that runs {resource}, this must show the address:", resource=first.resource),
@@ -154,6 +148,26 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
             ),
         ),
         references=("IPaddr2: monitor answers 7 when the address is on no interface",),
+    )
+
+
+def _keep_address_step(node: str, network_lines: list[Evidence]) -> Step:
+    """Return how to keep an address.  No setting of the kernel saves it when the whole interface is taken down."""
+    if any(_NETWORK_STOPPED.search(line.text) for line in network_lines):
+        return Step(
+            Phrase(
+                "Put {node} in standby before you restart its network, which removes the cluster's addresses.",
+                node=node,
+            )
+        )
+    return Step.run(
+        Phrase(
+            "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
+            " or a restart of the network. If another address of the interface was removed first, make the kernel"
+            " keep secondary addresses:",
+            node=node,
+        ),
+        networking.KEEP_SECONDARIES,
     )
 
 
@@ -284,13 +298,30 @@ def _find_cause_steps(data: ClusterData, failures: list[Failure]) -> Iterator[St
     )
 
 
-def _manual_stop_steps(_data: ClusterData, failures: list[Failure]) -> Iterator[Step]:
-    yield Step(
-        Phrase(
-            "Stop and start {resource} only through the cluster, or put it into maintenance first.",
-            resource=failures[0].resource,
+def _manual_stop_steps(data: ClusterData, failures: list[Failure]) -> Iterator[Step]:
+    resource = failures[0].resource
+    if _was_unmanaged(data, failures[0]):
+        sentence = Phrase(
+            "After work on {resource}, start it again, and then let the cluster manage it.", resource=resource
         )
-    ).with_purpose(Purpose.PREVENT)
+    else:
+        sentence = Phrase(
+            "Stop and start {resource} only through the cluster, or put it into maintenance first.", resource=resource
+        )
+    yield Step(sentence).with_purpose(Purpose.PREVENT)
+
+
+def _was_unmanaged(data: ClusterData, failure: Failure) -> bool:
+    """Say whether a resource was unmanaged or in maintenance when it was stopped, or else when that was noticed."""
+    command = _stop_command(data, from_failures.trouble_of_failure(data, failure))
+    time_us = command.time_us if command else failure.time_us
+    if time_us is None:
+        return False
+    holds = facts_during(data, (time_us, time_us), FactKind.HELD)
+    if any(hold.resource == failure.resource and hold.specifics is HoldCause.UNMANAGED for hold in holds):
+        return True
+    maintenances = facts_during(data, (time_us, time_us), FactKind.MAINTENANCE)
+    return any(maintenance.node in (None, failure.node) for maintenance in maintenances)
 
 
 def _find_requester_steps(data: ClusterData, failures: list[Failure]) -> Iterator[Step]:
