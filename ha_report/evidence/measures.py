@@ -15,6 +15,7 @@ from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.facts.all_facts import fact_with_id
 from ha_report.results.trouble_evidence import Clue
 from ha_report.wording.measures import measure_name, value_text
 from ha_report.wording.times import time_formatter
@@ -46,6 +47,14 @@ class Comparison(NamedTuple):
         if MEASURES[self.peak.measure].unit == "%" and self.peak.value >= self.usual + _FAR_PERCENTAGE_POINTS:
             return True
         return self.peak.value >= self.usual * _FAR_FACTOR
+
+    def had_passed(self, time_us: int) -> bool:
+        """Say whether a share of the time had been back to normal for more than a moment by then, and stayed so."""
+        measure = MEASURES[self.peak.measure]
+        if measure.unit != "%" or not measure.is_mean:  # a lack of memory or a lost packet can have a later effect
+            return False
+        later = [sample.value for sample in self.during if sample.end_us > time_us - LONGEST_BLIP]
+        return bool(later) and max(later) <= max(self.usual or 0, measure.notable)
 
     def _is_blip(self) -> bool:
         """Say whether a mean was only moderately high, and only for a few seconds."""
@@ -92,6 +101,8 @@ def measure_clues(data: ClusterData, trouble: Trouble, first_rank: int = 0) -> t
     if not (trouble.node and trouble.period and is_stall(trouble)):
         return ()
     compared = [each for each in comparisons(data, trouble.node, trouble.period) if each.usual is not None]
+    if heard_us := _last_heard_us(data, trouble):
+        compared = [each for each in compared if not (each.is_unusual and each.had_passed(heard_us))]
     if unusual := [comparison for comparison in compared if comparison.is_unusual]:
         return tuple(
             Clue(
@@ -103,6 +114,13 @@ def measure_clues(data: ClusterData, trouble: Trouble, first_rank: int = 0) -> t
         during = compared[0].during
         return (Clue(_usual_sentence(data, during), _proof(data, during[0]), rank=first_rank, is_minor=True),)
     return ()
+
+
+def _last_heard_us(data: ClusterData, trouble: Trouble) -> int | None:
+    """Return until when a lost node is known to have answered."""
+    if trouble.kind is not TroubleKind.LOST_NODE or not trouble.facts:
+        return None
+    return fact_with_id(data, trouble.facts[0]).begin.earliest_us
 
 
 def _proof(data: ClusterData, sample: Metric) -> tuple[Evidence, ...]:

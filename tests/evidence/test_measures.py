@@ -8,7 +8,10 @@ import pytest
 from click.testing import CliRunner
 
 import ha_report
+from ha_report.cluster.model.metrics import Metric
 from ha_report.commands.main import main
+from ha_report.common.times import SECOND
+from ha_report.evidence.measures import Comparison
 
 TIMEOUT = (
     "2026-05-04T10:55:00+09:00 red pacemaker-controld[9]:  error: Result of monitor operation for db on red:"
@@ -90,3 +93,14 @@ def test_the_samples_of_the_recorder_are_charted_but_a_blip_is_no_clue(tmp_path)
     CliRunner().invoke(main, ["analyze", str(sample), "-o", str(tmp_path / "out")], catch_exceptions=False)
     assert "CPU steal<br>" in (tmp_path / "out/index.html").read_text()
     assert "CPU steal" not in (tmp_path / "out/report.json").read_text()
+
+
+@pytest.mark.parametrize(("last_busy", "is_clue"), [(40, False), (58, True)])
+def test_a_strain_that_had_passed_while_the_node_still_answered_is_no_clue(last_busy, is_clue):
+    samples = [
+        Metric("red", "cpu_pressure", None, (end - 2) * SECOND, end * SECOND, 100 if end <= last_busy else 10, "f", end)
+        for end in range(30, 62, 2)
+    ]
+    comparison = Comparison(samples, samples, samples[0], usual=20)
+    assert comparison.is_unusual
+    assert comparison.had_passed(56 * SECOND) is not is_clue
