@@ -6,6 +6,7 @@ from operator import itemgetter
 from ha_report.answer.headline import finding_on_fault, headline_on
 from ha_report.answer.subject import Choice
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.model import order_of
@@ -135,6 +136,19 @@ def _had_recovered(incident: Incident) -> bool:
     return bool(facts) and all(facts[0].span[1] < order_of(fact) for fact in facts if fact.lasts)
 
 
+def _had_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
+    """Say whether another resource only failed a monitor, and ran again before the obstacle arose."""
+    failures, blocking = explained_failures(data, finding), explained_failures(data, obstacle)
+    is_linked = finding.resource == obstacle.resource or obstacle.claim.links.caused_by == finding.number
+    if is_linked or finding.claim.outages:
+        return False
+    if not blocking or {each.operation for each in failures} != {"monitor"}:
+        return False
+    failed_us = last_of(*(microseconds(last) for each in failures if (last := each.operations[-1].time)))
+    starts = (run.begin_us for run in run_intervals_of(data, failures[0].resource))
+    return any(is_later(begin_us, failed_us) and is_later(blocking[0].time_us, begin_us) for begin_us in starts)
+
+
 def led_by_obstacle(data: ClusterData, choice: Choice, answer: Answer) -> Answer:
     """Make an obstacle the headline of an answer, and tell the first fault below it."""
     obstacle, incident = present_obstacle(data, choice), choice.subject.incident
@@ -144,9 +158,12 @@ def led_by_obstacle(data: ClusterData, choice: Choice, answer: Answer) -> Answer
     is_past = _had_recovered(incident) if incident.lasts else not _keeps_replica_out(data, obstacle)
     label = Phrase("Earlier") if is_past else Phrase("How it began")
     beginning = [RelatedTrouble(label, fault)] if fault else []  # or else the events tell it
+    later = [each for each in answer.related_troubles if each.finding is not obstacle]
+    if is_past and obstacle.basis.names_cause:
+        later = [each for each in later if not _had_passed(data, each.finding, obstacle)]
     return answer._replace(
         headline=headline_on(obstacle),
         first_fault=answer.headline,
-        related_troubles=(*beginning, *(each for each in answer.related_troubles if each.finding is not obstacle)),
+        related_troubles=(*beginning, *later),
         other_troubles=tuple(each for each in answer.other_troubles if each is not obstacle),
     )

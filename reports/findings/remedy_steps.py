@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from itertools import groupby
+from itertools import groupby, takewhile
 from typing import NamedTuple
 
 from ha_report.common.translation import Phrase
@@ -39,6 +39,7 @@ HEADINGS = {
     Purpose.VERIFY: Phrase("Verify"),
 }
 FURTHER_STEPS_HEADING = Phrase("Further steps")
+_CLEAN_UP_HEADING = Phrase("To clean up")
 
 
 class StepCommand(NamedTuple):
@@ -132,13 +133,14 @@ def numbered(steps: Iterable[Step]) -> list[RemedyStep]:
     """Lay out steps in their order."""
     steps = list(without_void(steps))
     headings = HEADINGS | {Purpose.REPAIR: _repair_heading(steps)}
+    apart = _clean_ups_after_search(steps)
     return [
         RemedyStep(
             sentence=step.full_sentence,
             commands=labelled_commands(step),
             purpose=step.purpose,
             number=number,
-            heading=_heading_of(step, headings),
+            heading=_CLEAN_UP_HEADING if number in apart else _heading_of(step, headings),
             alternatives=tuple(
                 StepAlternative(other.as_alternative, labelled_commands(other)) for other in step.alternatives
             ),
@@ -223,8 +225,22 @@ def _repair_heading(steps: Sequence[Step]) -> Phrase:
     """Promise no fix where the steps only look for the cause, or clear failures and moves."""
     kinds = {step.kind for step in steps if step.purpose is Purpose.REPAIR and not _only_clears(step)}
     if not kinds:
-        return Phrase("To clean up")
+        return _CLEAN_UP_HEADING
     return Phrase("To find the cause") if kinds == {StepKind.SEARCH} else HEADINGS[Purpose.REPAIR]
+
+
+def _clean_ups_after_search(steps: Sequence[Step]) -> set[int]:
+    """Return the numbers of the last repairs, if they only clean up, and those before them examine something else."""
+    repairs = {number: step for number, step in enumerate(steps, 1) if step.purpose is Purpose.REPAIR}
+    others = [step for step in repairs.values() if not _only_clears(step)]
+    if any(step.kind is not StepKind.SEARCH for step in others):
+        return set()
+    examined = {step.subject for step in others}
+    return set(
+        takewhile(
+            lambda number: _only_clears(repairs[number]) and repairs[number].subject not in examined, reversed(repairs)
+        )
+    )
 
 
 def _only_clears(step: Step) -> bool:

@@ -184,6 +184,9 @@ def _obstacle_links(
         link = link_of(LinkRole.OBSTACLE, time, statement, [fact])
         if fact.kind in OUTAGES or fact.kind is FactKind.CHANGED:
             link = link._replace(node=None)
+        is_change_after_fault = fact.kind is FactKind.CHANGED and is_later(fact.time_us, fault_us)
+        if holds and is_change_after_fault:  # it is an event of the incident, and not only a state at its end
+            link = link._replace(time=fact.begin, row_text=describe_start([fact], None).text)
         if not holds:
             link = _without_repeated_time(_past_obstacle_link(data, link, fact, fault_us), fact)
             if incident.troubles and _is_earlier_constraint(fact, link):

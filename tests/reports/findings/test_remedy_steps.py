@@ -146,3 +146,11 @@ def test_the_heading_promises_a_fix_only_if_a_step_is_one(kinds, heading):
 def test_lifting_a_ban_is_a_fix():
     [step] = numbered([Step.run("Lift the ban:", advice.clear_bans(nic_none(), "r_ip"))])
     assert step.heading == "To fix the cause"
+
+
+@pytest.mark.parametrize(("examined", "heading"), [("node02", "To clean up"), ("r_ip", "To find the cause")])
+def test_a_clean_up_is_no_part_of_the_search_for_another_cause(examined, heading):
+    search = replace(Step.search("Look:", LOOK), purpose=Purpose.REPAIR, subject=examined)
+    clean_up = advice.clean_up_step(advice.cleanup(nic_none(), "r_ip", "node02"))
+    steps = numbered([search, replace(clean_up, purpose=Purpose.REPAIR, subject="r_ip")])
+    assert [step.heading for step in steps] == ["To find the cause", heading]
