@@ -187,6 +187,8 @@ def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
             yield holders[failure.id], position
         elif first.follows is None and (repaired := _failure_under_repair(data, first)) in holders:
             yield holders[repaired], position
+        elif _still_lacks_primary(first) and first.follows in holders:
+            yield holders[first.follows], position
         for fact in piece.outage.facts:
             if fact.stop_cause is StopCause.NO_QUORUM and fact.follows:
                 yield holders.setdefault(fact.follows, position), position
@@ -194,6 +196,11 @@ def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
                 decision = decision_to_strand(data, fact)
                 if decision and decision.aborts:
                     yield holders.setdefault(decision.aborts[0], position), position
+
+
+def _still_lacks_primary(outage: Fact) -> bool:
+    """Return whether a clone has no promoted instance at the end: a gap in the logs then begins no new incident."""
+    return outage.kind is FactKind.NOT_PROMOTED and outage.lasts
 
 
 def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
