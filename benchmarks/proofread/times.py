@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.answer.state_lines import LABELS
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.common.times import SECOND, TimeWord, instant, microseconds
@@ -12,8 +11,6 @@ from ha_report.common.translation import words_in
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.history.coverage.spans import SpanUs, subtract_spans
 from ha_report.incidents.client_services import service_of, services_of
-from ha_report.incidents.segments.model import clipped
-from ha_report.incidents.segments.of_services import service_segments
 from ha_report.wording.times import for_how_long
 from reports.content.report_data import Bar, Report
 from reports.incident_list.model import ServiceAvailability
@@ -56,24 +53,12 @@ def _beginnings(data: ClusterData, report: Report) -> Iterator[str]:
         onsets = [
             (onset[0], END_OF_TIME) if any(_is_in(each, [onset]) for each in demoted_us) else onset for onset in onsets
         ]
-        # An address may also stop because of a failure of one of several primaries, which is in no line of the state.
-        stopped = {fact_with_id(data, fact).resource for fact in line.facts}
-        if not stopped.issuperset(_parts_down_at(data, names, onsets)):
-            onsets = [(onset[0], END_OF_TIME) for onset in onsets]
         # The state is that at the end of the files, also if `share` has cut the logs before.
         times_us = [time_us for time_us in _times_in(line) if time_us <= last_us + _SLACK_US]
         # Services that went down at nearly the same time share one.
         slack_us = APPROXIMATE_TIME if len(line.names) > 1 else _SLACK_US
         if onsets and not all(_is_in(max(time_us, first_us), onsets, slack_us) for time_us in times_us):
             yield f"{line.full_text}; in the list, since {', '.join(_clock(onset[0]) for onset in onsets)}"
-
-
-def _parts_down_at(data: ClusterData, names: Sequence[str], onsets: Sequence[SpanUs]) -> Iterator[str | None]:
-    """Yield the clones whose failure made some services certainly down."""
-    for service in (service for service in services_of(data) if service.name in names):
-        for _, time_us in onsets:
-            segments = clipped(service_segments(data, service), (time_us, time_us + 1))
-            yield from (each.resource for each in segments if each.resource in multi_node_resources(data))
 
 
 def _is_in(time_us: int, spans: Iterable[SpanUs], slack_us: int = _SLACK_US) -> bool:
