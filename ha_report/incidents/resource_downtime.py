@@ -1,4 +1,4 @@
-"""Gives the outage facts single times, for the JSON, the tables and the timeline."""
+"""Gives the outages in the segments single times, for the JSON, the tables and the timeline."""
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
@@ -8,19 +8,22 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import base_name
 from ha_report.common.times import SECOND
-from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
-from ha_report.facts.corrected_runs import corrected_run_intervals
+from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
-from ha_report.history.run_intervals import RunInterval
-from ha_report.history.time_bounds import Bounds, last_of
+from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import last_of
 from ha_report.incidents.segments.counted_outages import since_failed_check
+from ha_report.incidents.segments.model import Segment, Served
+from ha_report.incidents.segments.of_resources import STOPS, run_segments
+from ha_report.incidents.segments.stays import stays_of
 from ha_report.results.downtime_row import DowntimeRow
 
 
 class OutagePeriod(NamedTuple):
-    """A DOWN or UNSEEN fact, with one time from each of its bounds."""
+    """A DOWN or UNSEEN fact, with one time for each end of its segments."""
 
     fact: Fact
     begin_us: int
@@ -38,16 +41,20 @@ class OutagePeriod(NamedTuple):
         return self.has_run and self.fact.kind is FactKind.DOWN and not self.fact.is_intended
 
 
+class _Outage(NamedTuple):
+    """A DOWN or UNSEEN fact, and the segments that rest on it."""
+
+    fact: Fact
+    segments: list[Segment]
+
+
 @per_cluster
 def outage_periods(data: ClusterData) -> dict[str, list[OutagePeriod]]:
     """Return for each resource of a service when it ran nowhere or is not known to have run, in order."""
-    runs = grouped(corrected_run_intervals(data), lambda run: run.resource)
-    outages = sorted(facts_of(data, FactKind.DOWN, FactKind.UNSEEN), key=order_of)
-    return {
-        name: list(_periods_of(data, name, facts, runs.get(name, ())))
-        for name, facts in grouped(outages, lambda fact: fact.resource).items()
-        if name and is_user_service(data, name)
-    }
+    names = dict.fromkeys([*history_of(data).periods, *(base_name(row.id) for row in data.resources)])
+    outages = {name: own for name in names if is_user_service(data, name) and (own := _outages_of(data, name))}
+    ordered = sorted(outages, key=lambda name: _order(outages[name][0]))
+    return {name: list(_periods_of(data, name, outages[name])) for name in ordered}
 
 
 def downtime_rows(data: ClusterData) -> list[DowntimeRow]:
@@ -62,43 +69,50 @@ def downtime_rows(data: ClusterData) -> list[DowntimeRow]:
     return sorted(rows, key=lambda row: row.begin_us)
 
 
-def _periods_of(
-    data: ClusterData, name: str, outages: Sequence[Fact], runs: Sequence[RunInterval]
-) -> Iterator[OutagePeriod]:
+def _outages_of(data: ClusterData, name: str) -> list[_Outage]:
+    """Return the segments in which a resource ran nowhere or is not known to have run, by their fact and in order."""
+    stopped = (segment for segment in run_segments(data, name) if segment.fact and segment.fact.kind in STOPS)
+    by_id = grouped(stopped, lambda segment: segment.fact and segment.fact.id)
+    outages = (_Outage(fact_with_id(data, str(fact_id)), segments) for fact_id, segments in by_id.items())
+    # A part that failed but was never stopped has the fact of another part.
+    return sorted((outage for outage in outages if outage.fact.resource == name), key=_order)
+
+
+def _order(outage: _Outage) -> tuple[int, bool]:
+    return order_of(outage.fact), outage.fact.kind is FactKind.UNSEEN
+
+
+def _periods_of(data: ClusterData, name: str, outages: Sequence[_Outage]) -> Iterator[OutagePeriod]:
     """Yield periods that end when a start succeeded, or else when the resource was last known to be down."""
-    run_ends = sorted(run.end_us for run in runs if run.end_us is not None)
+    stay_ends = sorted(stay.end_us for stay in stays_of(data).get(name, ()) if stay.end_us != END_OF_TIME)
     starts = {run.begin for run in facts_of_resource(data, name, FactKind.RAN) if run.was_started}
     last_end_us = None
-    for outage in outages:
-        begin = since_failed_check(data, outage).begin
-        if outage.kind is FactKind.UNSEEN and begin.latest_us is None:
-            begin = Bounds(begin.earliest_us, outage.span[1])
-        begin_us = _begin_us(begin, run_ends)
+    for outage, segments in outages:
+        begin_us = _begin_us(data, outage, segments, stay_ends)
         if begin_us is None or begin_us == END_OF_TIME:
             continue
-        if outage.kind is FactKind.UNSEEN and outage.follows:
-            cause = fact_with_id(data, outage.follows)
-            # The doubt reaches back to the last good check, but a run lasts until the one that failed.
-            if cause.operation is Operation.MONITOR:
-                begin_us = last_of(begin_us, cause.time_us)
-        begin_us = last_of(begin_us, last_end_us)  # the bounds of two outages in a row may overlap
-        has_run = outage.node is not None or bisect_right(run_ends, begin_us) > 0
+        begin_us = last_of(begin_us, last_end_us)  # the segments of two outages may alternate
+        has_run = outage.node is not None or bisect_right(stay_ends, begin_us) > 0
         if outage.end is None:
             yield OutagePeriod(outage, begin_us, None, has_run)
             continue
         end_us = outage.end.time_us if outage.end in starts else outage.end.earliest_us
-        if end_us is not None and end_us > begin_us:
+        if end_us is not None and (end_us := min(end_us, segments[-1].end_us)) > begin_us:
             last_end_us = end_us
             yield OutagePeriod(outage, begin_us, end_us, has_run)
 
 
-def _begin_us(begin: Bounds, run_ends: Sequence[int]) -> int | None:
-    """Return the end of the last run within the bounds, so that the row adjoins the placement; else the upper bound."""
-    if begin.latest_us is None:
+def _begin_us(data: ClusterData, outage: Fact, segments: Sequence[Segment], stay_ends: Sequence[int]) -> int | None:
+    """Return the end of the last stay within the bounds, so that the row adjoins the placement; else the upper bound."""
+    down_us = next((segment.begin_us for segment in segments if segment.served is Served.NO), None)
+    latest_us = down_us or since_failed_check(data, outage).begin.latest_us
+    if latest_us is None and outage.kind is FactKind.UNSEEN:
+        latest_us = outage.span[1]
+    if latest_us is None:
         return None
-    count = bisect_right(run_ends, begin.latest_us)
-    if count == 0:
-        return begin.latest_us
-    last_run_end_us = run_ends[count - 1]
-    is_within_bounds = begin.earliest_us is None or last_run_end_us >= begin.earliest_us
-    return last_run_end_us if is_within_bounds else begin.latest_us
+    earliest_us, count = segments[0].begin_us, bisect_right(stay_ends, latest_us)
+    has_left = count > 0 and stay_ends[count - 1] >= earliest_us
+    begin_us = stay_ends[count - 1] if has_left else max(latest_us, earliest_us)
+    cause = fact_with_id(data, outage.follows) if outage.kind is FactKind.UNSEEN and outage.follows else None
+    # The doubt reaches back to the last good check, but a run lasts until the one that failed.
+    return last_of(begin_us, cause.time_us) if cause and cause.operation is Operation.MONITOR else begin_us

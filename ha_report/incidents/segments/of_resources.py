@@ -24,9 +24,11 @@ from ha_report.incidents.client_services import service_of
 from ha_report.incidents.lapses import lapses_of
 from ha_report.incidents.model import is_deletion
 from ha_report.incidents.segments.doubts import configured_after_us
-from ha_report.incidents.segments.model import Segment, Served, Wanted, Why, certain_span, overlay, wanted_in
+from ha_report.incidents.segments.model import Segment, Served, Wanted, Why, certain_span, clipped, overlay, wanted_in
 from ha_report.incidents.service_downtime import service_outages
 from ha_report.incidents.side_resources import is_beside_service
+
+STOPS = (FactKind.DOWN, FactKind.UNSEEN)
 
 
 @per_cluster
@@ -35,12 +37,36 @@ def resource_segments(data: ClusterData, name: str) -> list[Segment]:
 
     A clone serves while any instance runs, or is promoted if it has that role.
     """
-    runs = _serving_runs(data, name)
-    outages = _outage_claims(data).get(name, [])
-    counted = {claim.fact.id for claim in outages if claim.fact}
-    stops = [fact for fact in facts_of_resource(data, name, *OUTAGES) if fact.id not in counted]
     lapses = [claim for lapse in _lapses(data).get(name, ()) for claim in _lapse_claims(data, lapse)]
-    rests = [claim for fact in stops for claim in _rest_claims(data, fact)]
+    return _segments(data, name, *_stop_claims(data, name, OUTAGES), lapses)
+
+
+def run_segments(data: ClusterData, name: str) -> list[Segment]:
+    """Return the segments of a primitive without its lapses and its waits for a promotion: whether it ran at all.
+
+    Unknown time has the fact that says most about it, where `resource_segments` has the one by which it is booked.
+    """
+    outages, rests = _stop_claims(data, name, STOPS)
+    segments = _segments(data, name, outages, rests, [])
+    unknown = [segment for segment in segments if segment.served is Served.UNKNOWN]
+    unseen = (claim for claim in outages if claim.fact and claim.fact.kind is FactKind.UNSEEN)
+    evidence = overlay([*(claim for claim in rests if claim.served is Served.NO), *unseen, *rests])
+    explained = (part._replace(fact=claim.fact) for claim in evidence for part in clipped(unknown, claim.span))
+    return overlay([*explained, *segments])
+
+
+def _stop_claims(data: ClusterData, name: str, kinds: tuple[FactKind, ...]) -> tuple[list[Segment], list[Segment]]:
+    """Return the claims of the facts of `kinds`: those that interrupt a service, and the others."""
+    outages = [claim for claim in _outage_claims(data).get(name, ()) if claim.fact and claim.fact.kind in kinds]
+    counted = {claim.fact.id for claim in outages if claim.fact}
+    stops = [fact for fact in facts_of_resource(data, name, *kinds) if fact.id not in counted]
+    return outages, [claim for fact in stops for claim in _rest_claims(data, fact)]
+
+
+def _segments(
+    data: ClusterData, name: str, outages: list[Segment], rests: list[Segment], lapses: list[Segment]
+) -> list[Segment]:
+    runs = _serving_runs(data, name)
 
     def claim(span: SpanUs, served: Served, why: Why, fact: Fact | None = None) -> Segment:
         return Segment(*span, served, why, name, fact=fact)

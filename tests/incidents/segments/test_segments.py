@@ -11,10 +11,10 @@ from ha_report.common.times import SECOND, microseconds
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.lapse import Lapse
 from ha_report.history.time_bounds import Bounds
-from ha_report.incidents import lapses
+from ha_report.incidents import lapses, resource_downtime
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.segments.model import Segment, Served, Why, clipped, downtime_of, overlay
-from ha_report.incidents.segments.of_resources import resource_segments
+from ha_report.incidents.segments.of_resources import resource_segments, run_segments
 from ha_report.reading.build import build
 from ha_report.views.incident_list.availability import availability_of
 from ha_report.views.incident_list.overview import overview_of
@@ -153,6 +153,22 @@ def refusals(tmp_path, monkeypatch):
     monkeypatch.setattr(lapses, "_FINDERS", (lambda _data: found,))
     with cluster(tmp_path, *recovery(300), idle(900)) as data:
         yield data
+
+
+def downtime_spans(data):
+    return [(row.begin_us, row.end_us) for row in resource_downtime.downtime_rows(data)]
+
+
+def test_the_downtime_table_leaves_out_what_the_cluster_did_not_notice(refusals):
+    assert downtime_spans(refusals) == [(at(300), at(302))]
+
+
+@pytest.mark.parametrize(("kept", "expected"), [((1, 900), [(600, 602)]), ((601, 900), [(601, 602)]), ((700, 900), [])])
+def test_the_downtime_table_has_only_what_the_segments_have(tmp_path, monkeypatch, kept, expected):
+    period = tuple(map(at, kept))
+    monkeypatch.setattr(resource_downtime, "run_segments", lambda *args: clipped(run_segments(*args), period))
+    with cluster(tmp_path, *recovery(600), idle(900)) as data:
+        assert downtime_spans(data) == [(at(begin), at(end)) for begin, end in expected]
 
 
 def test_an_outage_that_the_cluster_did_not_notice_has_a_row_and_counts_once(refusals, tmp_path):
