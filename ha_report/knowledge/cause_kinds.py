@@ -58,7 +58,9 @@ PLAIN_ID_PARTS = (
     " waits-for-replicas removed-outside lock-wait"
 )
 # Rules whose conclusions are technical, and of no single kind.
-TECHNICAL_RULES = ("node-rebooted", "operation-waits", "status-disagrees")
+TECHNICAL_RULES = ("cluster-network-setup", "node-rebooted", "operation-waits", "status-disagrees")
+STOPPED_SERVICE_RULE = "service-died"
+UNANSWERED_COMMANDS_RULE = "daemon-unanswering"
 
 
 def is_plain(name: str) -> bool:
@@ -68,6 +70,8 @@ def is_plain(name: str) -> bool:
 
 def kind_of(name: str) -> KindOfCause | None:
     """Return the kind of the symptom or rule with this id."""
+    if name in TECHNICAL_RULES:
+        return None
     return next((kind for kind in KINDS if _has_part(name, kind.id_parts)), None)
 
 

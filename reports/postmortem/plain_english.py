@@ -13,8 +13,12 @@ from reports.text.language import Language
 
 # Parts of templates, and what a postmortem says instead.
 PLAIN_WORDS = {
-    "{resources} is not started": "The cluster did not start {resources}",
-    "{resources} are not started": "The cluster did not start {resources}",
+    "{resources} is not started": "{resources} could not run",
+    "{resources} are not started": "{resources} could not run",
+    "No instance of {clone} is promoted": "{clone} had no primary",
+    "No instance of {clone} is shown as promoted": "The status showed no primary of {clone}",
+    "had no promoted instance": "had no primary",
+    "could not be promoted": "could not become the primary",
     "{resource} on {node} is not running, though the status shows it as started": (
         "{resource} had stopped on {node}, and the cluster did not restart it"
     ),

@@ -12,9 +12,8 @@ from ha_report.facts.specifics import Operation
 from ha_report.incidents.account.commands import is_clean_up_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
 from ha_report.views.postmortem.blocks import retold_clause
+from ha_report.views.postmortem.own_words import has_place_for
 from ha_report.views.postmortem.review import Review
-
-_LONGEST_COMMAND = 56  # characters; a longer one is left to the timeline
 
 
 def change_in(review: Review, link: AccountLink) -> Change | None:
@@ -26,6 +25,11 @@ def change_in(review: Review, link: AccountLink) -> Change | None:
 def is_start_or_stop(change: Change | None) -> bool:
     """Say whether a change tells the cluster to start or stop a resource."""
     return change is not None and change.name == "meta target-role"
+
+
+def is_stop_command(change: Change | None) -> bool:
+    """Say whether a change is a command, outside the cluster's configuration, that tells something to stop."""
+    return change is not None and change.kind == COMMAND and "stop" in change.command_text.split()
 
 
 def is_work(review: Review, link: AccountLink | None) -> bool:
@@ -101,29 +105,30 @@ def repairs_clause(review: Review, repairs: Sequence[AccountLink]) -> str:
     last = next((link for link in repairs if link.is_decisive), repairs[-1])
     changes = [link for link in repairs if link is not last and not is_clean_up(review, link)]
     chosen = [link for link in repairs if link is last or link in changes[-1:]]
-    return listed(_clause(review, link, repairs) for link in chosen)
+    return listed(dict.fromkeys(_clause(review, link, repairs) for link in chosen))
 
 
 def _clause(review: Review, link: AccountLink, others: Sequence[AccountLink]) -> str:
-    """Word a link, with all the nodes on which `others` do the same."""
+    """Word a link, with all the nodes on which `others` do the same.  Commands and values are left to the timeline."""
     if is_clean_up(review, link):
         return Phrase("the cluster was told to try again")
     if link.kind is FactKind.FENCING_CONFIRMED:
         return Phrase("an administrator confirmed that {node} was off", node=review.facts(link)[0].node)
     change = change_in(review, link)
+    if change and change.kind == COMMAND:  # it may also have run on nodes that the account leaves out
+        if is_stop_command(change):
+            return Phrase("{user|someone} ran a stop command", user=change.user)
+        return Phrase("{user|someone} ran a command", user=change.user)
+    if change and has_place_for(change.what, "setting") and has_place_for(link.statement.text, "setting"):
+        return Phrase(
+            "{user|someone} changed a setting of {subject|the cluster}",
+            user=change.user,
+            subject=change.subject or None,
+        )
     if change is None or change.kind not in NODE_KINDS:
         return retold_clause(link.statement.text)
     changes = filter(None, (change_in(review, each) for each in others))
     nodes = listed(sorted({each.node for each in changes if each.node and each.what == change.what}))
-    if change.kind == COMMAND:
-        return _command_clause(change, nodes)
     if change.kind == FILE:  # the same edit may have been made on nodes that the account leaves out
         return retold_clause(change.what)
     return retold_clause(describe_change(change, nodes) if nodes != change.subject else change.what)
-
-
-def _command_clause(change: Change, nodes: str) -> str:
-    command, words = change.command_text, {"user": change.user, "nodes": nodes}
-    if len(command) <= _LONGEST_COMMAND and "..." not in command:
-        return Phrase('{user|someone} ran "{command}" on {nodes|a node}', command=command, **words)
-    return Phrase("{user|someone} ran a command on {nodes|a node}", **words)

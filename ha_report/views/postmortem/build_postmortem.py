@@ -105,9 +105,5 @@ def _scope_sentences(review: Review) -> Iterator[str]:
     if review.end_us:
         words = {"name": report.cluster.name, "time": TimeWord(review.end_us, dated=True)}
         yield Phrase("This report rests on the records of the cluster {name|} up to {time}.", **words)
-    if review.entry and report.incident_count > 1:
-        yield Phrase(
-            "The records show {all} incidents; this report covers one of them.", all=f"{report.incident_count:,}"
-        )
     if review.onset_us:
         yield Phrase("All times are in {zone}.", zone=report.zone.tzname(None))

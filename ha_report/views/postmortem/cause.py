@@ -9,9 +9,11 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import HoldCause, Operation, StopCause
 from ha_report.history.model import BanCause
+from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import LinkRole
+from ha_report.knowledge.cause_kinds import STOPPED_SERVICE_RULE
 from ha_report.results.finding import Aspect, Basis, Finding, Part, Topic
-from ha_report.views.postmortem.actions import change_in, is_work, main_trigger, trigger_clause
+from ha_report.views.postmortem.actions import change_in, is_stop_command, is_work, main_trigger, trigger_clause
 from ha_report.views.postmortem.blocks import (
     Blocks,
     ListItem,
@@ -22,28 +24,31 @@ from ha_report.views.postmortem.blocks import (
     retold,
     retold_clause,
 )
-from ha_report.views.postmortem.for_managers import is_technical, needs_author, summary_words
+from ha_report.views.postmortem.for_managers import needs_author, summary_words
+from ha_report.views.postmortem.maintenance import time_in_maintenance
 from ha_report.views.postmortem.own_words import has_place_for, own_words, quotes_a_line, tells_cause
 from ha_report.views.postmortem.review import Review, is_explained
 from ha_report.wording.statements import Statement
+from ha_report.wording.times import length_text
 from reports.incident_list.entry_texts import WHY_IT_LASTED
 
 _LONGEST_SENTENCE = 260  # characters; beyond them, the trigger is left to the timeline
 _MAX_DETAILS = 3  # of each finding
 _LONGEST_QUOTATION = 100  # characters of a message that only supports a cause
+_INFERRED_CAUSES = (Topic.LOST_NODE, Topic.SPLIT, Topic.NETWORK)  # records seldom state them, so reasoning counts
 
 
 def cause_sentence(review: Review) -> SummarySentence:
     """Return what failed and why, after which action, and what then kept the service down."""
     fault = _fault_text(review)
-    text = _with_sequel(review, retold(fault))
+    text = _with_sequel(review, fault and retold(fault))
     trigger = main_trigger(review)
-    if trigger and not _names_an_occasion(review, fault):
+    if fault and trigger and not _names_an_occasion(review, fault):
         clause = trigger_clause(review, trigger)
         if len(clause) + len(text) <= _LONGEST_SENTENCE:
             text = Phrase("After {action}, {what}", action=clause, what=_with_sequel(review, retold_clause(fault)))
     if side_effect := _side_effect_of_fencing(review):
-        text = Phrase("{first}; {later}", first=text, later=side_effect)
+        text = Phrase("{first}; {later}", first=text, later=side_effect) if text else side_effect
     return SummarySentence(text, _open_question(review))
 
 
@@ -72,13 +77,28 @@ def _fault_text(review: Review) -> str:
         later = sequel(review)
         has_later_cause = later is not None and review.entry is not None and later.headline in words
         if review.has_cause or not has_later_cause:  # a cause is told once, with the failure that it explains
-            return _summary_clause(review.fault)
+            return _plain_stop(review) or _summary_clause(review.fault) or _first_event(review)
     if review.entry is None and review.fault:
         return Phrase("A program on {node|a node} reported a problem", node=review.fault.node)
     if review.entry is None:
         return review.report.headline.sentence
     first = review.links(LinkRole.FAULT)[0]
     return review.entry.full_title if _had_nowhere_to_run(review) else first.row_text or first.statement.text
+
+
+def _plain_stop(review: Review) -> str | None:
+    """Return only that a service stopped, if a stop command came first.  Its failed health check is then no news."""
+    fault, trigger = review.fault, main_trigger(review)
+    if fault is None or trigger is None or not is_stop_command(change_in(review, trigger)):
+        return None
+    if fault.rule != STOPPED_SERVICE_RULE or fault.symptom or not (review.has_cause and fault.resource):
+        return None
+    return Phrase("{resource} stopped running on {node|its node}", resource=fault.resource, node=fault.node)
+
+
+def _first_event(review: Review) -> str:
+    """Return the first fault as the timeline has it, unless that is the finding's technical text."""
+    return next((link.statement.text for link in review.links(LinkRole.FAULT)[:1] if link.kind), "")
 
 
 def _had_nowhere_to_run(review: Review) -> bool:
@@ -89,7 +109,7 @@ def _had_nowhere_to_run(review: Review) -> bool:
 
 
 def _summary_clause(finding: Finding) -> str:
-    words = summary_words(finding) or finding.title
+    words = summary_words(finding) or ""
     return words if needs_author(finding) else _with_doubt(words, finding)
 
 
@@ -110,12 +130,30 @@ def sequel(review: Review) -> Finding | None:
     return None if is_same_obstacle or has_several_sentences else later
 
 
+def _is_for_summary(later: Finding) -> bool:
+    """Say whether a later trouble can be told in one plain clause."""
+    words = summary_words(later)
+    return words is not None and "; " not in words and not needs_author(later)
+
+
 def _with_sequel(review: Review, text: str) -> str:
-    if later := sequel(review):
-        return Phrase("{first}; then {later}", first=text, later=retold_clause(_summary_clause(later)))
-    if delay := _main_delay(review):
-        return Phrase("{first}; {later}", first=text, later=retold_clause(delay.text))
+    later = sequel(review)
+    if later and _is_for_summary(later):
+        clause = _summary_clause(later)
+        return Phrase("{first}; then {later}", first=text, later=retold_clause(clause)) if text else retold(clause)
+    delay = _main_delay(review)
+    if wait := delay.text if delay else _maintenance_clause(review):
+        return Phrase("{first}; {later}", first=text, later=retold_clause(wait)) if text else retold(wait)
     return text
+
+
+def _maintenance_clause(review: Review) -> str | None:
+    if (length_us := time_in_maintenance(review)) is None:
+        return None
+    return Phrase(
+        "The cluster did not step in for {length}, as the service was in maintenance or unmanaged",
+        length=length_text(Bounds(length_us, length_us)),
+    )
 
 
 def _main_delay(review: Review) -> Statement | None:
@@ -139,10 +177,12 @@ def _names_an_occasion(review: Review, fault: str) -> bool:
 def _open_question(review: Review) -> str:
     later = sequel(review)
     question = _question_on_unknown_cause(review, later)
-    if not any(needs_author(finding) for finding in (review.fault, later) if finding):
-        return question
-    request = Phrase("What was the reason, in plain words? The technical one is under Cause.")
-    return Phrase.joined([question, request]) if question else request
+    questions = [question]
+    if review.fault and needs_author(review.fault):
+        questions.append(Phrase("What was the reason, in plain words? The technical one is under Cause."))
+    if later and not _is_for_summary(later):
+        questions.append(Phrase("What else went wrong, in plain words? The details are under Cause."))
+    return Phrase.joined(filter(None, questions)) if any(questions) else ""
 
 
 def _question_on_unknown_cause(review: Review, later: Finding | None) -> str:
@@ -166,8 +206,11 @@ def cause_section(review: Review) -> Blocks:
 
 
 def _detail_items(review: Review, finding: Finding) -> Iterator[ListItem]:
-    """Yield the evidence for a cause that is certain or likely, what it means, and the message that it rests on."""
-    if is_technical(finding) and (technical := own_words(finding)):
+    """Yield what the summary leaves out of a finding, the evidence for a cause, and the message that it rests on."""
+    technical = own_words(finding)
+    if technical and finding is not review.fault and not _is_for_summary(finding):
+        yield ListItem(labelled(Phrase("Also in the way"), retold_clause(_with_doubt(technical, finding))))
+    elif technical and (summary_words(finding) != technical or (finding is review.fault and _plain_stop(review))):
         yield ListItem(labelled(Phrase("In detail"), retold_clause(_with_doubt(technical, finding))))
     details = [part for part in finding.parts if _is_detail(part, finding)] if is_explained(finding) else []
     changed = (link for link in review.account if link.role is LinkRole.TRIGGER or link.kind is FactKind.CHANGED)
@@ -175,9 +218,9 @@ def _detail_items(review: Review, finding: Finding) -> Iterator[ListItem]:
     proven = [part for part in details if part.proof and not _is_among(part, in_timeline)]
     if evidence := [part.sentence for part in proven][:_MAX_DETAILS]:
         yield ListItem(labelled(Phrase("From the records"), retold(Phrase.joined(evidence))))
-    background = [part.sentence for part in details if not part.proof][:_MAX_DETAILS]
-    if background and not (evidence and finding.symptom):  # beside evidence, a symptom's general words add little
-        yield ListItem(labelled(Phrase("Explanation"), Phrase.joined(background)))
+    reasoning = [part.sentence for part in details if not part.proof][:_MAX_DETAILS]
+    if reasoning and finding is review.fault and finding.claim.topic in _INFERRED_CAUSES:
+        yield ListItem(labelled(Phrase("Explanation"), Phrase.joined(reasoning)))
     changes = [part for part in finding.parts if part.aspect is Aspect.CHANGED and part.proof]
     changes = [
         part for part in changes if (part.is_trigger or is_explained(finding)) and not _is_among(part, in_timeline)

@@ -6,6 +6,7 @@ from ha_report.answer.remaining_risks import FENCING_AT_RISK, QUORUM_AT_RISK
 from ha_report.answer.state_lines import DEGRADED, STILL_REPORTING
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
+from ha_report.knowledge.cause_kinds import UNANSWERED_COMMANDS_RULE
 from ha_report.results.finding import Topic
 from ha_report.views.postmortem.actions import is_clean_up, repairs_before, repairs_clause
 from ha_report.views.postmortem.blocks import ListItem, SummarySentence, labelled, retold, retold_clause
@@ -62,7 +63,10 @@ def open_items(review: Review) -> Iterator[ListItem]:
     in_timeline = {link.claim for link in review.account if link.time.time_us and link.claim is not None}
     for finding in review.aftermath:
         is_event = finding.claim.topic is Topic.FENCING or (finding.number in in_timeline and not finding.resource)
-        if not is_event:
+        if finding.rule == UNANSWERED_COMMANDS_RULE:
+            text = Phrase("The cluster software on {node|a node} did not answer in time", node=finding.node)
+            yield ListItem(text)
+        elif not is_event:
             yield ListItem(retold(own_words(finding) or finding.title))
     if not review.is_about_present:
         return

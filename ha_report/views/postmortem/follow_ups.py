@@ -17,6 +17,7 @@ from ha_report.views.postmortem.actions import change_in, is_node_request, is_st
 from ha_report.views.postmortem.blocks import Blocks, ListItem, bullets, gap, labelled
 from ha_report.views.postmortem.for_managers import kind_of_cause
 from ha_report.views.postmortem.impact import services_without_replica
+from ha_report.views.postmortem.maintenance import time_in_maintenance
 from ha_report.views.postmortem.review import Review, is_explained
 
 _MAX_PROPOSALS = 5
@@ -52,8 +53,6 @@ SAFEGUARDS = (
 def follow_up_section(review: Review) -> Blocks:
     """Return the proposals, and the gap for the decision on them."""
     proposals = [*_against_the_cause(review), *_against_a_long_outage(review), *_for_what_is_left(review)]
-    if not proposals and any(is_explained(each) for each in (review.fault, *review.setbacks) if each):
-        proposals.append(Phrase("Check on every node that the cause is gone, and raise an alert if it returns"))
     shown = [labelled(Phrase("Proposed"), text) for text in dict.fromkeys(proposals)][:_MAX_PROPOSALS]
     if not shown:
         return gap(Phrase("What will be done to prevent a repeat, by whom, and by when?"))
@@ -155,7 +154,7 @@ def _against_a_long_outage(review: Review) -> Iterator[str]:
     held = (fact.hold_cause for fact in review.incident_facts(FactKind.HELD))
     changes = filter(None, (change_in(review, link) for link in review.links(LinkRole.TRIGGER)))
     was_unwatched = HoldCause.UNMANAGED in held or any("maintenance" in change.name_text for change in changes)
-    if was_unwatched or review.incident_facts(FactKind.MAINTENANCE):
+    if was_unwatched or review.incident_facts(FactKind.MAINTENANCE) or time_in_maintenance(review):
         yield Phrase("Raise an alert when a service is left unmanaged or in maintenance mode for longer than planned")
     if review.incident_facts(FactKind.PING_LOST):
         yield Phrase("Give the connectivity check several targets, so that one silent host cannot stop the service")

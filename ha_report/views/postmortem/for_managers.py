@@ -6,6 +6,7 @@ from ha_report.results.finding import Finding, Topic
 from ha_report.views.postmortem.own_words import has_place_for, own_words, tells_cause
 
 _SETTINGS = ("setting", "constraints", "id", "ticket", "role")  # placeholders for the cluster's configuration
+_CODES = ("answer", "status")  # placeholders for an agent's return code and a program's exit status
 
 
 def kind_of_cause(finding: Finding) -> KindOfCause | None:
@@ -35,15 +36,24 @@ def needs_author(finding: Finding) -> bool:
 
 
 def summary_words(finding: Finding) -> str | None:
-    """Return what failed and, as far as plain words can say it, why."""
+    """Return what failed and, as far as plain words can say it, why; None if they can say neither."""
     if not is_technical(finding):
-        return own_words(finding)
+        return _without_code(finding)
     failure, kind = _failure(finding), kind_of_cause(finding)
     if kind is None:
-        return failure or Phrase("A technical fault occurred")
+        return failure
     if failure is None:
         return Phrase("A problem arose with {subject}", subject=kind.subject)
     return Phrase("{failure}, because of a problem with {subject}", failure=failure, subject=kind.subject)
+
+
+def _without_code(finding: Finding) -> str | None:
+    """Return the words of a finding, or only what failed if it has a code in place of a cause."""
+    words = own_words(finding)
+    if tells_cause(finding) or not isinstance(words, Phrase):
+        return words
+    has_code = any(has_place_for(words.words.get("why", ""), name) for name in _CODES)
+    return words.words.get("title", words) if has_code else words
 
 
 def _failure(finding: Finding) -> str | None:

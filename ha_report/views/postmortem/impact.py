@@ -16,7 +16,8 @@ from ha_report.common.phrases import abbreviated_list
 from ha_report.common.times import SECOND, instant
 from ha_report.common.translation import Phrase
 from ha_report.copies.data_warnings import DataRisk, data_warnings
-from ha_report.facts.model import FactKind, ids_of
+from ha_report.facts.model import Fact, FactKind, ids_of
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.service_downtime import with_planned_stop
@@ -145,12 +146,21 @@ def _clause_without_downtime(review: Review) -> str:
     failing += (each.resource for each in state.ailing if each.stops_clients and review.is_about_present)
     if failing:
         return Phrase("The service {service} kept running {day|} but failed its users", service=failing[0], day=day)
+    if losses := _lasting_quorum_losses(review):
+        nodes = abbreviated_list(sorted({node for fact in losses for node in fact.others}))
+        return Phrase("{nodes|The cluster} had no quorum {day|}, and so could not start services", nodes=nodes, day=day)
     text = Phrase("The cluster recorded no outage in this incident {day|}", day=day)
     if risk := next(_risks(review), None):
         return Phrase("{what}, but {risk}", what=text, risk=risk)
     if has_logs(review.data):
         return text
     return Phrase("The records do not show whether a service was interrupted {day|}", day=day)
+
+
+def _lasting_quorum_losses(review: Review) -> list[Fact]:
+    """Return the facts on nodes that the incident has left without a quorum that they need."""
+    losses = [fact for fact in review.incident_facts(FactKind.NO_QUORUM) if fact.lasts]
+    return losses if losses and is_blocked_by_lost_quorum(review.data) else []
 
 
 def _risks(review: Review) -> Iterator[str]:

@@ -2,13 +2,25 @@
 
 import pytest
 
+from ha_report.cluster.model.changes import CHANGED, SETTING, Change
+from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
-from ha_report.facts.model import FactKind
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import HoldCause
 from ha_report.history.time_bounds import at
 from ha_report.incidents.account.model import AccountLink, LinkRole
-from ha_report.knowledge.cause_kinds import KINDS, PLAIN_ID_PARTS, TECHNICAL_RULES
+from ha_report.knowledge.cause_kinds import (
+    KINDS,
+    PLAIN_ID_PARTS,
+    STOPPED_SERVICE_RULE,
+    TECHNICAL_RULES,
+    UNANSWERED_COMMANDS_RULE,
+)
 from ha_report.results.finding import Claim, Finding, Gist, Topic
 from ha_report.views.build_report import build_report
+from ha_report.views.postmortem import actions, maintenance
+from ha_report.views.postmortem.cause import cause_section, cause_sentence
+from ha_report.views.postmortem.ending import open_items
 from ha_report.views.postmortem.for_managers import summary_words
 from ha_report.views.postmortem.review import review_of
 from ha_report.views.postmortem.timeline import _in_plain_words
@@ -52,7 +64,8 @@ def postmortem_on(folder, lines, configuration=CONFIGURATION):
         (finding_on("lvm-in-use"), f"{FAILURE}, because of a problem with the storage or its settings"),
         (finding_on("corosync-mtu", None), "A problem arose with the network or its settings"),
         (finding_on("sap-instance-name"), FAILURE),
-        (finding_on("sap-instance-name", None), "A technical fault occurred"),
+        (finding_on("sap-instance-name", None), None),
+        (finding_on(None, None, rule="cluster-network-setup"), None),
         (
             finding_on(None, rule="node-rebooted", node="node01", claim=Claim(Topic.LOST_NODE)),
             "node01 dropped out of the cluster",
@@ -72,9 +85,12 @@ def test_a_setting_that_holds_a_service_back_is_not_spelled_out():
 
 @pytest.mark.parametrize(
     ("symptom", "has_gap", "proposal"),
-    [("lvm-in-use", False, "Monitor the storage"), ("sap-instance-name", True, "that the cause is gone")],
+    [
+        ("lvm-in-use", False, "Monitor the storage"),
+        ("sap-instance-name", True, "What will be done to prevent a repeat"),
+    ],
 )
-def test_a_technical_cause_moves_to_its_section_and_gets_a_follow_up(symptom, has_gap, proposal):
+def test_a_technical_cause_moves_to_its_section_and_gets_a_follow_up_or_a_gap(symptom, has_gap, proposal):
     text = render(build_report(quiet(), [finding_on(symptom, confidence="certain")], version=VERSION))
     assert "frob" not in section(text, "Summary")
     assert ("in plain words?" in section(text, "Summary")) is has_gap
@@ -85,6 +101,7 @@ def test_a_technical_cause_moves_to_its_section_and_gets_a_follow_up(symptom, ha
 def test_each_kind_is_for_symptoms_and_rules_that_exist():
     ids = [f"-{name}-" for name in (ROOT / "tests/data/released_ids.txt").read_text().split()]
     parts = " ".join([*(kind.id_parts for kind in KINDS), PLAIN_ID_PARTS, *TECHNICAL_RULES]).split()
+    parts += STOPPED_SERVICE_RULE, UNANSWERED_COMMANDS_RULE
     assert [part for part in parts if not any(f"-{part}-" in name for name in ids)] == []
     assert len({(str(kind.subject), str(kind.safeguard)) for kind in KINDS}) == len(KINDS)
 
@@ -156,8 +173,14 @@ def test_the_move_whose_start_failed_is_in_the_summary(tmp_path):
     assert "move web to node02" in summary
 
 
-def test_a_long_command_is_left_to_the_timeline(tmp_path):
-    command = "/usr/bin/pkill --signal TERM --pidfile /run/a-folder-with-a-long-name/web.pid web"
+@pytest.mark.parametrize(
+    ("command", "words"),
+    [
+        ("/usr/bin/pkill web", "After an administrator ran a command, web"),
+        ("/usr/bin/systemctl stop web", "After an administrator ran a stop command, web stopped running on node01."),
+    ],
+)
+def test_a_command_is_left_to_the_timeline(tmp_path, command, words):
     lines = [
         result("00:00", "start", "node01"),
         logged("00:58", "node01", "sudo", f"mira : PWD=/ ; USER=root ; COMMAND={command}"),
@@ -166,5 +189,69 @@ def test_a_long_command_is_left_to_the_timeline(tmp_path):
         result("01:02", "start", "node01"),
     ]
     text = postmortem_on(tmp_path, lines)
-    assert "an administrator ran a command on node01" in section(text, "Summary")
-    assert "pkill" in section(text, "Timeline")
+    assert words in section(text, "Summary")
+    assert command.removeprefix("/usr/bin/") in section(text, "Timeline")
+    assert "ha-report found" not in text
+
+
+def test_the_value_of_a_setting_is_left_to_the_timeline(review, monkeypatch):
+    change = Change(1, SETTING, CHANGED, "web", "utilization memory", "8", "120", user="mira")
+    monkeypatch.setattr(actions, "change_in", lambda *_: change)
+    link = AccountLink(LinkRole.TRIGGER, at(1), statement_of(change.what, ()), FactKind.CHANGED)
+    assert actions.trigger_clause(review, link) == "mira changed a setting of web"
+
+
+def test_a_return_code_is_under_cause(tmp_path):
+    text = postmortem_on(tmp_path, [result("10:02", "start", "node01", "error"), result("10:03", "stop", "node01")])
+    assert "web could not start on node01." in section(text, "Summary")
+    assert "its agent returned 1" in section(text, "Cause")
+
+
+@pytest.mark.parametrize(("resource", "seconds", "is_told"), [("web", 90, True), ("web", 5, False), ("db", 90, False)])
+def test_maintenance_that_explains_most_of_an_outage_is_in_the_summary(
+    tmp_path, monkeypatch, resource, seconds, is_told
+):
+    def holds(_data, span, *_kinds):
+        begin, end = at(span[0] - 10 * SECOND), at(span[0] + seconds * SECOND)
+        return [Fact(FactKind.HELD, begin, end, resource, specifics=HoldCause.UNMANAGED)]
+
+    monkeypatch.setattr(maintenance, "facts_during", holds)
+    lines = [
+        result("00:00", "start", "node01"),
+        result("00:00", "probe", "node02", "not running"),
+        result("10:00", "monitor", "node01", "not running"),
+        result("11:31", "stop", "node01"),
+        result("11:32", "start", "node01"),
+    ]
+    text = postmortem_on(tmp_path, lines)
+    assert ("the cluster did not step in for " in section(text, "Summary")) is is_told
+    assert ("for 90 s, as the service was in maintenance" in text) is is_told
+    assert ("left unmanaged" in section(text, "Follow-up actions")) is is_told
+
+
+def test_a_cluster_without_quorum_is_not_said_to_have_had_no_outage(tmp_path):
+    status = STATUS.format(nodes="Online: [ node01 ]\nOFFLINE: [ node02 ]").replace("with quorum", "WITHOUT quorum")
+    (tmp_path / "crm_mon.txt").write_text(status.replace("1 resource", "0 resources").partition(" web")[0])
+    text = postmortem_on(tmp_path, [line("10:00", "node01", "Node node02 state is now lost")], "")
+    assert "had no quorum on 23 November 2026, and so could not start services" in section(text, "Summary")
+
+
+@pytest.fixture
+def review():
+    return review_of(quiet(), build_report(quiet(), [finding_on("agent-no-space")], version=VERSION))
+
+
+def test_a_later_trouble_without_plain_words_is_a_gap_and_its_detail_is_under_cause(review):
+    later = finding_on("sap-instance-name", None, title="the frob is locked", gist=Gist("the frob is locked"))
+    review = review._replace(setbacks=(later,))
+    text, question = cause_sentence(review)
+    assert "then" not in text
+    assert "What else went wrong, in plain words?" in question
+    assert "Also in the way: the frob is locked" in str(cause_section(review))
+
+
+def test_commands_that_timed_out_are_told_without_the_names_of_daemons(review):
+    hung = Finding(rule=UNANSWERED_COMMANDS_RULE, title="pacemaker-based is not responding", node="node02")
+    assert next(open_items(review._replace(aftermath=(hung,)))).text == (
+        "The cluster software on node02 did not answer in time"
+    )

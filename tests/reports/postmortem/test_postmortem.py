@@ -133,7 +133,6 @@ def test_what_a_later_incident_keeps_down_is_not_in_the_summary_of_an_earlier_on
     assert "web may have gone down" in str(later["Summary"])
     assert "Service returned at 02:01:02" in str(earlier["Summary"])
     assert "02:30:0" not in str([blocks for heading, blocks in earlier.items() if heading != "About this report"])
-    assert "2 incidents; this report covers one of them" in str(earlier["About this report"])
 
 
 NO_PROGRAM = [re.sub("depth=0.*", "Setup problem: couldn't find command: fuser", text) for text in EXPIRED]
@@ -198,11 +197,12 @@ def test_the_summary_has_the_error_from_which_the_headline_followed():
     ("confidence", "doubt", "is_explained"),
     [("certain", "", True), ("likely", " (the likely cause)", True), ("possible", " (a possible cause)", False)],
 )
-def test_a_cause_says_how_sure_it_is_and_a_guess_is_not_explained(confidence, doubt, is_explained):
+def test_a_cause_says_how_sure_it_is_and_a_guess_leaves_a_gap(confidence, doubt, is_explained):
     finding = NO_ROUTE._replace(confidence=confidence, parts=(Part(Aspect.CAUSE, "The route is gone."),))
     text = render(build_report(quiet(), [finding], version=VERSION))
     assert f"{finding.title}{doubt}." in text
-    assert ("The route is gone." in text, "What was the underlying cause?" in text) == (is_explained, not is_explained)
+    assert ("What was the underlying cause?" in text) is not is_explained
+    assert "The route is gone." not in text  # reasoning that no record proves
 
 
 def test_a_symptom_that_only_restates_the_failure_is_not_given_as_the_cause():

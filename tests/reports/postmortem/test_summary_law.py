@@ -22,8 +22,8 @@ def flaws(report):
     if summary.kind != "summary":  # nothing went wrong
         assert report.main_incident is None
         return
-    (impact, _, _), (cause, _, _), (ending, _, question) = summary.rows
-    if not (impact and cause and (ending or question)):
+    (impact, _, _), (cause, _, cause_question), (ending, _, question) = summary.rows
+    if not (impact and (cause or cause_question) and (ending or question)):
         yield f"a sentence is missing: {summary.rows}"
     messages = {part.words for finding in report.findings for part in finding.parts if part.words}
     for sentence in filter(None, (impact, cause, ending)):
