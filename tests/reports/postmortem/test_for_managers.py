@@ -16,7 +16,7 @@ from ha_report.knowledge.cause_kinds import (
     TECHNICAL_RULES,
     UNANSWERED_COMMANDS_RULE,
 )
-from ha_report.results.finding import Claim, Finding, Gist, Topic
+from ha_report.results.finding import Claim, Finding, Gist, StateAtEnd, Topic
 from ha_report.views.build_report import build_report
 from ha_report.views.postmortem import actions, maintenance
 from ha_report.views.postmortem.cause import cause_section, cause_sentence
@@ -248,6 +248,11 @@ def test_a_later_trouble_without_plain_words_is_a_gap_and_its_detail_is_under_ca
     assert "then" not in text
     assert "What else went wrong, in plain words?" in question
     assert "Also in the way: the frob is locked" in str(cause_section(review))
+
+
+def test_a_warning_that_lasts_qualifies_the_lack_of_an_outage():
+    finding = NO_ROUTE._replace(claim=Claim(at_end=StateAtEnd(is_live_warning=True)))
+    assert "but a service was not working properly" in render(build_report(quiet(), [finding], version=VERSION))
 
 
 def test_commands_that_timed_out_are_told_without_the_names_of_daemons(review):

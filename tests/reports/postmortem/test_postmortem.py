@@ -360,6 +360,7 @@ def test_an_outage_that_the_cluster_did_not_notice_is_the_impact(monkeypatch, is
             {"ailing": (AilingInstance("r_ip", "node02", stops_clients=False),)},
             "r_ip may not have been working on node02",
         ),
+        ({"outages": (Outage("r_ip", "not monitored"),)}, "it was not monitoring r_ip"),
         ({}, "The records do not show whether a service was interrupted"),
     ],
 )
