@@ -29,7 +29,7 @@ def has_running_address(data: ClusterData) -> bool:
 
 def nodes_on_paths(data: ClusterData) -> list[str]:
     """Return the nodes that hold the cluster's addresses, or may hold them wrongly.  Containers have no login."""
-    if not has_running_address(data):
+    if not address_resources(data):
         return []
     busy = {row.node for row in data.resources if row.runs}
     online = (node for node in data.nodes if node.is_active and "guest" not in node.roles)

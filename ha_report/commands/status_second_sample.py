@@ -8,6 +8,7 @@ from pathlib import Path
 
 from collectors import live_status
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.ip_addresses import address_resources
 from ha_report.commands.login_options import Login
 from ha_report.commands.status_queries import LiveState, NodeFiles, live_state, output_of
 from ha_report.commands.status_samples import look_at, only_files, with_files
@@ -16,6 +17,7 @@ from ha_report.files import bundle_format
 from ha_report.files.bundle_format import ADDRESS_LOOK_FILE, DATABASES_FILE
 from ha_report.files.destination import write_private
 from ha_report.history.client_path.model import Question, Verdict
+from ha_report.history.client_path.network import check_alone
 from ha_report.history.client_path.paths import present_paths
 from ha_report.history.nodes.address_look import unconfirmed_note
 from ha_report.history.pending_operations import OPERATIONS_BY_ROLE
@@ -29,8 +31,15 @@ _CONTROLLER_STATE = re.compile(rb"\bS_[A-Z_]+\b")
 
 
 def path_faults(data: ClusterData) -> frozenset[Fault]:
-    """Return what is wrong with the paths of the running addresses."""
-    return frozenset(key for path in present_paths(data) for key in path.fault_keys)
+    """Return what is wrong with the paths of the running addresses, and any address that several nodes have.
+
+    An address in the middle of its move has no path, but may be seen first on one node and then on the next.
+    """
+    faults = {key for path in present_paths(data) for key in path.fault_keys}
+    for resource, address in address_resources(data):
+        if (check := check_alone(data, resource.id, address)).is_fault:
+            faults.add((resource.id, min(check.nodes), check.question, check.verdict))
+    return frozenset(faults)
 
 
 def is_changing(data: ClusterData) -> bool:

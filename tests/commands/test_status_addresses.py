@@ -301,3 +301,27 @@ def test_options_that_exclude_the_tries_are_refused(run, arguments):
     result = run(*arguments.split(), "--try-addresses")
     assert result.exit_code == 2
     assert "--try-addresses" in result.stderr
+
+
+TWICE = SOUND | {"blue": node("192.0.2.2", ADDRESS)}
+
+
+@pytest.mark.parametrize(("later", "is_told"), [(SOUND, False), (TWICE, True)], ids=["moved", "lasts"])
+def test_an_address_that_is_started_nowhere_needs_a_second_sample_to_be_held_twice(
+    run, nodes, monkeypatch, later, is_told
+):
+    monkeypatch.setattr(fake_node_module, "CIB", CIB.replace('operation="start"', 'operation="stop"'))
+    collect_from(monkeypatch, TWICE)
+    nodes.samples = [later]
+    assert ("at once" in unwrapped(run("status", "--all").stdout)) is is_told
+
+
+def test_an_address_is_not_held_twice_while_its_service_is_being_started(tmp_path):
+    finished = START.replace("NAME", "web")
+    pending = finished.replace('call-id="5" rc-code="0" op-status="0"', 'call-id="-1" rc-code="193" op-status="-1"')
+    for name, files in TWICE.items():
+        (tmp_path / name).mkdir()
+        (tmp_path / name / "ip_addr.txt").write_text(files["ip_addr.txt"])
+    for operation, is_told in ((finished, True), (pending, False)):
+        (tmp_path / "cib.xml").write_text(CIB.replace(finished, operation).format(time=1800000000))
+        assert ("at once" in unwrapped(printed("show", "--all", tmp_path))) is is_told

@@ -16,7 +16,7 @@ from ha_report.cluster.nodes.node_network import (
     network_at,
 )
 from ha_report.history.client_path.model import Check, Question, Verdict
-from ha_report.history.client_path.node_look import sampled_status, was_started_after
+from ha_report.history.client_path.node_look import has_pending_operation, sampled_status, was_started_after
 from ha_report.history.client_path.ties import tie_of
 from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.nodes.address_look import unconfirmed_addresses
@@ -82,9 +82,9 @@ def check_alone(data: ClusterData, resource: str, address: str) -> Check:
     if not is_one_moment or partitions(data) or separated_nodes(data) is not None:
         return Check(Question.ALONE)
     first_seen = min((network for network, _ in holders), key=lambda network: network.time_us or END_OF_TIME)
-    if resource in unconfirmed_addresses(data) or any(
-        was_started_after(data, resource, node, first_seen) for node in nodes
-    ):
+    has_arrived = any(was_started_after(data, resource, node, first_seen) for node in nodes)
+    is_moving = has_arrived or has_pending_operation(data, tie_of(data, resource).members)
+    if is_moving or resource in unconfirmed_addresses(data):
         return Check(Question.ALONE)  # it may have moved between the looks at two nodes
     return Check(Question.ALONE, Verdict.BROKEN, sources, nodes=nodes)
 

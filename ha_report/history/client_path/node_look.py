@@ -14,6 +14,7 @@ from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.common.times import SECOND
 from ha_report.history.final_status import last_status
 from ha_report.history.nodes.last_look import is_current
+from ha_report.history.pending_operations import OPERATIONS_BY_ROLE
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import is_later
 
@@ -44,6 +45,12 @@ def was_started_after(data: ClusterData, resource: str, node: str, network: Node
     """Say whether a resource came to a node after a network was seen.  The nodes' outputs can be many seconds apart."""
     run = history_of(data).last(resource).get(node)
     return bool(run and run.is_exact and network.time_us and is_later(run.begin_us, network.time_us + SECOND))
+
+
+@per_cluster
+def has_pending_operation(data: ClusterData, resources: tuple[str, ...]) -> bool:
+    """Return whether the cluster is starting, stopping or promoting any of some resources."""
+    return any(row.role in OPERATIONS_BY_ROLE for name in resources for row in rows_by_resource(data).get(name, ()))
 
 
 @per_cluster

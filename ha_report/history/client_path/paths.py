@@ -19,6 +19,7 @@ from ha_report.history.client_path.network import (
     interface_named,
 )
 from ha_report.history.client_path.node_look import (
+    has_pending_operation,
     network_now,
     resources_on,
     rows_by_resource,
@@ -30,7 +31,6 @@ from ha_report.history.client_path.ties import Tie, tie_of
 from ha_report.history.client_path.together import check_kept_together, check_together
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.nodes.address_look import unconfirmed_addresses
-from ha_report.history.pending_operations import OPERATIONS_BY_ROLE
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import is_later
 
@@ -96,7 +96,7 @@ def _time_of(data: ClusterData, network: NodeNetwork) -> int | None:
 
 def _is_changing(data: ClusterData, tie: Tie, resource: str, network: NodeNetwork) -> bool:
     """Say whether the cluster was at work on the service, so that the node may have been seen in another state."""
-    if _has_pending_operation(data, tie) or was_started_after(data, resource, network.node, network):
+    if has_pending_operation(data, tie.members) or was_started_after(data, resource, network.node, network):
         return True
     run = history_of(data).last(resource).get(network.node)
     if run and run.is_exact and is_later(run.begin_us, _time_of(data, network) or END_OF_TIME):
@@ -104,11 +104,6 @@ def _is_changing(data: ClusterData, tie: Tie, resource: str, network: NodeNetwor
     is_managed = all(row.managed is not False for row in rows_by_resource(data)[resource])
     is_leaving = any(node.name == network.node and node.lowercase_state.startswith("standby") for node in data.nodes)
     return is_managed and (is_leaving or is_disabled(data, resource))
-
-
-@per_cluster
-def _has_pending_operation(data: ClusterData, tie: Tie) -> bool:
-    return any(row.role in OPERATIONS_BY_ROLE for name in tie.members for row in rows_by_resource(data).get(name, ()))
 
 
 def _allowing_for_move(data: ClusterData, held: Check, tie: Tie, node: str) -> Check:
