@@ -17,11 +17,18 @@ from ha_report.facts.specifics import (
     StallSign,
     StopCause,
 )
+from ha_report.history.client_path.model import Question
 from ha_report.history.model import PeriodCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import at
 
-SAMPLES = {"mode": FailureMode.ERROR, "onset": Onset.LOST, "sign": StallSign.PAUSED, "seconds": 1.0}
+SAMPLES = {
+    "mode": FailureMode.ERROR,
+    "onset": Onset.LOST,
+    "sign": StallSign.PAUSED,
+    "seconds": 1.0,
+    "question": Question.HELD,
+}
 
 
 def fact_with(kind, its_specifics):

@@ -299,12 +299,11 @@ def test_a_refused_takeover_does_not_pass_for_the_reason_why_the_primary_was_los
     files["crm_mon.txt"] = [status.replace("DC: node01", "DC: node02")]
     with data_of(write(tmp_path, files)) as data:
         text = render(build_report(data, findings_of(data), version="1"))
-    fault, obstacle = text.partition("## Summary\n\n")[2].split("\n\n")[:2]
-    assert "lost contact with node01" in fault
-    assert "(cause not known" in fault
-    assert "out of sync" not in fault
-    assert obstacle.startswith("- Also blocking")
-    assert "out of sync" in obstacle
+    summary, _, rest = text.partition("## Impact")
+    assert "lost contact with node01" in summary
+    assert "What exactly happened to node01?" in summary
+    assert "out of sync" not in summary
+    assert "hana had no primary: node02 was out of sync" in rest
 
 
 def test_a_hook_that_the_polling_contradicts_is_no_all_clear(tmp_path):

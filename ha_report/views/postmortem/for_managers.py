@@ -43,7 +43,7 @@ def summary_words(finding: Finding) -> str | None:
     if kind is None:
         return failure
     if failure is None:
-        return Phrase("A problem arose with {subject}", subject=kind.subject)
+        return Phrase("There was a problem with {subject}", subject=kind.subject)
     return Phrase("{failure}, because of a problem with {subject}", failure=failure, subject=kind.subject)
 
 

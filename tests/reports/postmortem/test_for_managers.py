@@ -62,7 +62,7 @@ def postmortem_on(folder, lines, configuration=CONFIGURATION):
     ("finding", "words"),
     [
         (finding_on("lvm-in-use"), f"{FAILURE}, because of a problem with the storage or its settings"),
-        (finding_on("corosync-mtu", None), "A problem arose with the network or its settings"),
+        (finding_on("corosync-mtu", None), "There was a problem with the network or its settings"),
         (finding_on("sap-instance-name"), FAILURE),
         (finding_on("sap-instance-name", None), None),
         (finding_on(None, None, rule="cluster-network-setup"), None),
