@@ -49,10 +49,17 @@ def run_segments(data: ClusterData, name: str) -> list[Segment]:
     outages, rests = _stop_claims(data, name, STOPS)
     segments = _segments(data, name, outages, rests, [])
     unknown = [segment for segment in segments if segment.served is Served.UNKNOWN]
-    unseen = (claim for claim in outages if claim.fact and claim.fact.kind is FactKind.UNSEEN)
+    unseen = (part for claim in outages for part in _dated_doubt(claim))
     evidence = overlay([*(claim for claim in rests if claim.served is Served.NO), *unseen, *rests])
     explained = (part._replace(fact=claim.fact) for claim in evidence for part in clipped(unknown, claim.span))
     return overlay([*explained, *segments])
+
+
+def _dated_doubt(claim: Segment) -> list[Segment]:
+    """Return the claim of an UNSEEN fact from its first known time on: before that, another fact may say more."""
+    if claim.fact is None or claim.fact.kind is not FactKind.UNSEEN:
+        return []
+    return clipped([claim], (first_of(*claim.fact.begin) or START_OF_TIME, END_OF_TIME))
 
 
 def _stop_claims(data: ClusterData, name: str, kinds: tuple[FactKind, ...]) -> tuple[list[Segment], list[Segment]]:
