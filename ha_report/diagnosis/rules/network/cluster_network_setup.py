@@ -39,9 +39,10 @@ from ha_report.diagnosis.rules.network.links_check import links_check
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.conflicting_memberships import separated_nodes
-from ha_report.history.nodes.node_views import last_views, nodes_with_contact
+from ha_report.history.nodes.node_views import View, last_views, nodes_with_contact
 from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.history.nodes.partitions import partitions
+from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
 from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.results.step import Step, Steps
@@ -61,7 +62,7 @@ def cluster_network_setup(data: ClusterData) -> Iterator[Finding]:
 @per_window
 def setup_findings(data: ClusterData) -> list[Finding]:
     """Return the findings of the rule.  The first has the steps of all, as an outage is linked to only one cause."""
-    own_views = (view.snapshot.nodes for view in last_views(data))
+    own_views = (view.snapshot.nodes for view in last_views(data) if not _has_joined_since(data, view))
     lacks_node = any(node.is_offline for nodes in (data.nodes, *own_views) for node in nodes)
     if not (lacks_node or has_unjoined_view(data) or separated_nodes(data)):
         return []
@@ -74,6 +75,14 @@ def setup_findings(data: ClusterData) -> list[Finding]:
     if findings:
         findings[0] = findings[0]._replace(steps=tuple(step for each in findings for step in each.steps))
     return findings
+
+
+def _has_joined_since(data: ClusterData, view: View) -> bool:
+    """Return whether the later status of another node shows a node online, which outdates that node's own."""
+    if (seen_us := view.snapshot.time_us) is None:
+        return False
+    later = (other.snapshot for other in last_views(data) if is_later(other.snapshot.time_us, seen_us))
+    return any(node.name == view.node and node.is_active for snapshot in later for node in snapshot.nodes)
 
 
 def _finding(
