@@ -219,7 +219,10 @@ def _detail_items(review: Review, finding: Finding) -> Iterator[ListItem]:
     if evidence := [part.sentence for part in proven][:_MAX_DETAILS]:
         yield ListItem(labelled(Phrase("From the records"), retold(Phrase.joined(evidence))))
     reasoning = [part.sentence for part in details if not part.proof][:_MAX_DETAILS]
-    if reasoning and finding is review.fault and finding.claim.topic in _INFERRED_CAUSES:
+    is_ailing = finding.claim.topic is Topic.FAULT and finding.severity == "warning"
+    is_unnoticed = is_ailing and review.incident is None  # no outage shows what it meant for clients
+    needs_reasoning = is_unnoticed or finding.claim.topic in _INFERRED_CAUSES
+    if reasoning and finding is review.fault and needs_reasoning:
         yield ListItem(labelled(Phrase("Explanation"), Phrase.joined(reasoning)))
     changes = [part for part in finding.parts if part.aspect is Aspect.CHANGED and part.proof]
     changes = [
