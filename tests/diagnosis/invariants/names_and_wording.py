@@ -20,6 +20,7 @@ from tests.diagnosis.invariants.differences import differences
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES
 from tests.support.all_cases import Diagnosed
 from tests.support.cluster_data import set_date, unpack_archives
+from tests.support.paths import ROOT
 
 # Words of our own sentences, which a decision by wording would find there.
 RESOURCES = (
@@ -30,7 +31,8 @@ NODES = "again always because both every here most never same since still than".
 ROLES = "primary source standby target their under until where while whole without".split()
 # Other names, such as apache or db, are also those of programs and paths.
 MADE_UP = re.compile(r"[a-z]+_\w+|node0\d")
-HELPERS = str(Path(translation.__file__).parent)
+# Frames that only pass a sentence on; in a complete run, the check of emitted sentences adds one.
+HELPERS = (str(Path(translation.__file__).parent), str(ROOT / "tests/sentences"))
 BUNDLE_FOLDER = re.compile(r"\bbundle(?:\.tar\.xz|/bundle)/")  # a copy is unpacked before its names are replaced
 
 
