@@ -45,7 +45,8 @@ KINDS = (
         Phrase("Test a failover after every update of the cluster software, and after each change to its set-up"),
     ),
     KindOfCause(
-        "config-error syntax-error unknown-option setting-missing setting-unknown setting-value configuration",
+        "config-error syntax-error unknown-option setting-missing setting-unknown setting-value configuration"
+        " environment-file unit-wrong access-file standby-settings provider-option",
         Phrase("the service's configuration"),
         Phrase("Test the service's configuration after every change or release, before it is restarted"),
     ),
@@ -55,7 +56,7 @@ PLAIN_ID_PARTS = (
     "no-space disk-full area-full no-memory read-only no-program no-config no-file no-log no-library no-account"
     " permission not-writable port-taken port-in-use duplicate-address certificate certificate-expired key-mismatch"
     " login login-rejected status-refused name-not-resolved connection-refused damaged killed job-failed service-down"
-    " waits-for-replicas removed-outside lock-wait"
+    " waits-for-replicas removed-outside lock-wait no-directory no-folder not-installed module-not-loaded"
 )
 # Rules whose conclusions are technical, and of no single kind.
 TECHNICAL_RULES = ("cluster-network-setup", "node-rebooted", "operation-waits", "status-disagrees")

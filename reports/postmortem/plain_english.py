@@ -13,8 +13,8 @@ from reports.text.language import Language
 
 # Parts of templates, and what a postmortem says instead.
 PLAIN_WORDS = {
-    "{resources} is not started": "{resources} could not run",
-    "{resources} are not started": "{resources} could not run",
+    "{resources} is not started": "{resources} stayed down",
+    "{resources} are not started": "{resources} stayed down",
     "No instance of {clone} is promoted": "{clone} had no primary",
     "No instance of {clone} is shown as promoted": "The status showed no primary of {clone}",
     "had no promoted instance": "had no primary",

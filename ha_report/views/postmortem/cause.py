@@ -75,7 +75,7 @@ def _side_effect_of_fencing(review: Review) -> str | None:
 def _fault_text(review: Review) -> str:
     if review.fault and (words := own_words(review.fault)):
         later = sequel(review)
-        has_later_cause = later is not None and review.entry is not None and later.headline in words
+        has_later_cause = bool(later and review.entry and later.headline.casefold() in words.casefold())
         if review.has_cause or not has_later_cause:  # a cause is told once, with the failure that it explains
             return _plain_stop(review) or _summary_clause(review.fault) or _first_event(review)
     if review.entry is None and review.fault:
@@ -152,7 +152,7 @@ def _maintenance_clause(review: Review) -> str | None:
         return None
     return Phrase(
         "The cluster did not step in for {length}, as the service was in maintenance or unmanaged",
-        length=length_text(Bounds(length_us, length_us)),
+        length=length_text(Bounds(length_us, None)),
     )
 
 

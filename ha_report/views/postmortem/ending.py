@@ -64,7 +64,7 @@ def open_items(review: Review) -> Iterator[ListItem]:
     for finding in review.aftermath:
         is_event = finding.claim.topic is Topic.FENCING or (finding.number in in_timeline and not finding.resource)
         if finding.rule == UNANSWERED_COMMANDS_RULE:
-            text = Phrase("The cluster software on {node|a node} did not answer in time", node=finding.node)
+            text = Phrase("The cluster software on {node|a node} was not responding", node=finding.node)
             yield ListItem(text)
         elif not is_event:
             yield ListItem(retold(own_words(finding) or finding.title))

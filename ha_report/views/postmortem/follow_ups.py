@@ -24,8 +24,12 @@ _MAX_PROPOSALS = 5
 # By parts of the id of a symptom; the first that fits counts.
 SAFEGUARDS = (
     (
-        "no-program no-config no-file no-log no-library no-account",
+        "no-program no-config no-file no-log no-library no-account no-directory no-folder not-installed not-loaded",
         Phrase("Install the same software, files and accounts on every node, and compare the nodes regularly"),
+    ),
+    (
+        "permission not-writable directory-mode",
+        Phrase("Before owners or permissions are changed, check that the service's account keeps its access"),
     ),
     ("no-space disk-full area-full", Phrase("Raise an alert well before this disk fills up")),
     (

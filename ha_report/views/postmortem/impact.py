@@ -146,7 +146,8 @@ def _clause_without_downtime(review: Review) -> str:
     failing += (each.resource for each in state.ailing if each.stops_clients and review.is_about_present)
     if failing:
         return Phrase("The service {service} kept running {day|} but failed its users", service=failing[0], day=day)
-    if losses := _lasting_quorum_losses(review):
+    losses = _lasting_quorum_losses(review)
+    if losses and not any(row.runs for row in review.data.resources):
         nodes = abbreviated_list(sorted({node for fact in losses for node in fact.others}))
         return Phrase("{nodes|The cluster} had no quorum {day|}, and so could not start services", nodes=nodes, day=day)
     text = Phrase("The cluster recorded no outage in this incident {day|}", day=day)

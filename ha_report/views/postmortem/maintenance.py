@@ -10,7 +10,8 @@ from ha_report.views.postmortem.review import Review
 def time_in_maintenance(review: Review) -> int | None:
     """Return for how many microseconds, at least, the failed resource was both down and left alone.
 
-    None unless that is most of an outage that is over.  A finding tells of maintenance that lasts.
+    None unless that is most of an outage that is over, and the maintenance came first: one that begins later is part
+    of the repair.  A finding tells of maintenance that lasts.
     """
     outage = review.outage
     if outage is None or outage.end is None:
@@ -25,9 +26,9 @@ def time_in_maintenance(review: Review) -> int | None:
         return fact.hold_cause is HoldCause.UNMANAGED and fact.resource == first.resource
 
     def overlap_us(fact: Fact) -> int:
-        if not (fact.begin.latest_us and fact.end and fact.end.earliest_us):
+        if not (fact.begin.latest_us and fact.end and fact.end.earliest_us) or fact.begin.latest_us > begin_us:
             return 0
-        return min(end_us, fact.end.earliest_us) - max(begin_us, fact.begin.latest_us)
+        return min(end_us, fact.end.earliest_us) - begin_us
 
     periods = filter(applies, facts_during(review.data, (begin_us, end_us), FactKind.HELD, FactKind.MAINTENANCE))
     longest_us = max(map(overlap_us, periods), default=0)

@@ -16,7 +16,7 @@ from ha_report.knowledge.cause_kinds import (
     TECHNICAL_RULES,
     UNANSWERED_COMMANDS_RULE,
 )
-from ha_report.results.finding import Claim, Finding, Gist, StateAtEnd, Topic
+from ha_report.results.finding import Aspect, Claim, Finding, Gist, Part, StateAtEnd, Topic
 from ha_report.views.build_report import build_report
 from ha_report.views.postmortem import actions, maintenance
 from ha_report.views.postmortem.cause import cause_section, cause_sentence
@@ -28,6 +28,7 @@ from ha_report.wording.statements import statement_of
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
 from tests.reports.sample_data import NO_ROUTE, VERSION, quiet
+from tests.support.all_cases import each_case
 from tests.support.cluster_data import data_of
 from tests.support.outputs import section
 from tests.support.paths import ROOT
@@ -207,13 +208,25 @@ def test_a_return_code_is_under_cause(tmp_path):
     assert "its agent returned 1" in section(text, "Cause")
 
 
-@pytest.mark.parametrize(("resource", "seconds", "is_told"), [("web", 90, True), ("web", 5, False), ("db", 90, False)])
+@pytest.mark.parametrize(
+    ("subject", "seconds", "is_told"),
+    [
+        ("web", (-10, 90), True),
+        ("node01", (-10, 90), True),
+        ("web", (-10, 5), False),
+        ("web", (30, 90), False),
+        ("db", (-10, 90), False),
+        ("node02", (-10, 90), False),
+    ],
+)
 def test_maintenance_that_explains_most_of_an_outage_is_in_the_summary(
-    tmp_path, monkeypatch, resource, seconds, is_told
+    tmp_path, monkeypatch, subject, seconds, is_told
 ):
     def holds(_data, span, *_kinds):
-        begin, end = at(span[0] - 10 * SECOND), at(span[0] + seconds * SECOND)
-        return [Fact(FactKind.HELD, begin, end, resource, specifics=HoldCause.UNMANAGED)]
+        begin, end = (at(span[0] + each * SECOND) for each in seconds)
+        if subject.startswith("node"):
+            return [Fact(FactKind.MAINTENANCE, begin, end, node=subject)]
+        return [Fact(FactKind.HELD, begin, end, subject, specifics=HoldCause.UNMANAGED)]
 
     monkeypatch.setattr(maintenance, "facts_during", holds)
     lines = [
@@ -225,7 +238,7 @@ def test_maintenance_that_explains_most_of_an_outage_is_in_the_summary(
     ]
     text = postmortem_on(tmp_path, lines)
     assert ("the cluster did not step in for " in section(text, "Summary")) is is_told
-    assert ("for 90 s, as the service was in maintenance" in text) is is_told
+    assert ("for at least 90 s, as the service was in maintenance" in text) is is_told
     assert ("left unmanaged" in section(text, "Follow-up actions")) is is_told
 
 
@@ -234,6 +247,29 @@ def test_a_cluster_without_quorum_is_not_said_to_have_had_no_outage(tmp_path):
     (tmp_path / "crm_mon.txt").write_text(status.replace("1 resource", "0 resources").partition(" web")[0])
     text = postmortem_on(tmp_path, [line("10:00", "node01", "Node node02 state is now lost")], "")
     assert "had no quorum on 23 November 2026, and so could not start services" in section(text, "Summary")
+
+
+def test_a_service_that_runs_on_without_quorum_had_no_outage(tmp_path):
+    status = STATUS.format(nodes="Online: [ node01 ]\nOFFLINE: [ node02 ]").replace("with quorum", "WITHOUT quorum")
+    (tmp_path / "crm_mon.txt").write_text(status.replace("Stopped", "Started node01"))
+    lines = [result("00:00", "start", "node01"), line("10:00", "node01", "Node node02 state is now lost")]
+    text = postmortem_on(tmp_path, lines, CONFIGURATION.replace("cluster-name=shop", "no-quorum-policy=freeze"))
+    assert "recorded no outage" in section(text, "Summary")
+    assert "could not start services" not in text
+
+
+@each_case(["busy_night/07-two-faults"])
+def test_a_cause_that_two_failures_share_is_told_once_and_gets_its_safeguard(case):
+    text = render(case.report)
+    assert section(text, "Summary").count("denied intranet access") == 1
+    assert "the service's account keeps its access" in section(text, "Follow-up actions")
+
+
+@pytest.mark.parametrize(("severity", "is_explained"), [("warning", True), ("error", False)])
+def test_a_fault_that_no_outage_shows_has_its_meaning_explained(review, severity, is_explained):
+    meaning = Part(Aspect.CAUSE, "Clients in other networks get no answer.")
+    fault = review.fault._replace(severity=severity, parts=(meaning,), claim=Claim(Topic.FAULT))
+    assert (f"Explanation: {meaning.sentence}" in str(cause_section(review._replace(fault=fault)))) is is_explained
 
 
 @pytest.fixture
@@ -258,5 +294,5 @@ def test_a_warning_that_lasts_qualifies_the_lack_of_an_outage():
 def test_commands_that_timed_out_are_told_without_the_names_of_daemons(review):
     hung = Finding(rule=UNANSWERED_COMMANDS_RULE, title="pacemaker-based is not responding", node="node02")
     assert next(open_items(review._replace(aftermath=(hung,)))).text == (
-        "The cluster software on node02 did not answer in time"
+        "The cluster software on node02 was not responding"
     )
