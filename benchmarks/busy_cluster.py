@@ -15,6 +15,7 @@ from tests.lab.live import UNITLAB, Lab
 
 NODES = ("node01", "node02")
 ROUNDS = 3
+NO_LOOK = "--no-check-addresses"
 PCS = {"`pcs status --full`": "pcs status --full"}
 # Four causes keep six of the eight groups down.
 FAULTS = """
@@ -37,14 +38,19 @@ def print_rows(table: Table) -> None:
     """Measure with thirty resources, and `status` again with 200."""
     with _broken_cluster() as lab:
         programs = _install(lab, table)
-        status = {name: f"{program} status" for name, program in programs.items()}
+        status = {name: _status_without_look(lab, program) for name, program in programs.items()}
+        status["with the look at the addresses"] = f"{programs[HERE]} status"
         collect = {name: f"{program} collect --force /root/bundle" for name, program in programs.items()}
-        table.row(
-            "`status` on a busy cluster, by the clock", "0.85 × 93c11803", _measure(lab, status | PCS, table.seconds)
-        )
+        table.row("`status` on a busy cluster, by the clock", "1.05", _measure(lab, status | PCS, table.seconds))
         table.row("`collect` there, by the clock", "1.05", _measure(lab, collect, table.seconds))
         _add_services(lab)
         table.row("`status` with 200 resources, by the clock", "1.05", _measure(lab, status | PCS, table.seconds))
+
+
+def _status_without_look(lab: Lab, program: str) -> str:
+    """Return a `status` that does the same work in all releases.  look.py measures the look at the addresses."""
+    usage = lab("exec", NODES[0], "sh", "-c", f"{program} status --help")
+    return f"{program} status {NO_LOOK}" if NO_LOOK in usage else f"{program} status"
 
 
 @contextmanager
