@@ -36,11 +36,6 @@ def nodes_on_paths(data: ClusterData) -> list[str]:
     return [node.name for node in online if "remote" not in node.roles or node.name in busy]
 
 
-def nodes_with_databases(data: ClusterData) -> list[str]:
-    """Return the nodes that run a server which can be asked."""
-    return list(dict.fromkeys(node for _, node in database_instances(data)))
-
-
 def look_at(live: LiveState, *, addresses: bool, databases: bool, among: Collection[str] | None = None) -> NodeFiles:
     """Ask each node in one session.  A node that sends nothing gets a note that says so."""
     on_paths = [node for node in nodes_on_paths(live.data) if addresses and (among is None or node in among)]

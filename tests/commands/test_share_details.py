@@ -83,7 +83,7 @@ def test_tracing_a_monitor_with_crm_restarts_nothing():
 def test_a_missing_input_is_named_and_the_collected_cib_takes_its_place():
     _, text = shared({name: None for name in FILES if "pengine" in name})
     assert section(text, "Scheduler") == (
-        "The DC was host1. The archive lacks its first input after the fault, pe-input-2. To run the scheduler on the"
+        "The DC was host1. The archive lacks the scheduler's first input after the fault, pe-input-2. To run the scheduler on the"
         " CIB that was collected: tar xzf bug-report.tar.gz crm_simulate -S -x bug-report/host1/cib.xml"
     )
 

@@ -35,7 +35,7 @@ def services_naming(data: ClusterData, trouble: Trouble, directory: str) -> Iter
     ]  # fmt: skip
     for activity, path in running[-_MAX_SERVICES:]:
         sentence = Phrase(
-            "{unit}, which names {path}, started at {time}, and the log shows no end of it.",
+            "{unit}, which names {path}, started at {time}, and the log does not show it ending.",
             unit=activity.name,
             path=path,
             time=format_time(activity.begin_us),

@@ -183,7 +183,7 @@ def _step_to_hold(fault: _Fault) -> Step:
     sentence = Phrase("Let the cluster check {resource} again:", **fault.words)
     if any(row.managed is False for row in rows_by_resource(fault.data)[fault.path.resource]):
         sentence = Phrase(
-            "Let the cluster check {resource} again. It starts the address only once it manages it again:",
+            "Let the cluster check {resource} again. It will not start the address until it manages it again:",
             **fault.words,
         )
     return Step.run(sentence, reprobe_command(fault.data, fault.path.resource))
@@ -260,7 +260,7 @@ def _apart(fault: _Fault) -> Cause:
     data, path, check = fault.data, fault.path, fault.check
     title = Phrase("{resource} and {service} run on different nodes", **fault.words)
     if len(check.services) > 1:
-        title = Phrase("{resource} runs on another node than {service}", **fault.words)
+        title = Phrase("{resource} runs on a different node from {service}", **fault.words)
     details = Phrase.counted(
         "{address} is on {node}, but {service} listens on {others}.",
         "{address} is on {node}, but {service} listen on {others}.",
@@ -294,7 +294,7 @@ def _not_listening(fault: _Fault) -> Cause:
     )
     details = Phrase("Nothing on {node} passes the clients of {address} on to it.", **fault.words)
     if not check.cuts:
-        details = Phrase("That is in order only if no client connects to it through {address}.", **fault.words)
+        details = Phrase("That is fine only if no client connects to it through {address}.", **fault.words)
     steps = (step for service in check.services for step in listener_steps(data, path, check, service))
     verify = Step.run(
         Phrase("On the node that runs {service}, this must show it on {address} or on all addresses:", **fault.words),

@@ -161,7 +161,7 @@ def _leftover_address(inquiry: Inquiry, network: NodeNetwork) -> Iterator[Fault]
             "Unless {node} needs it, remove {address} there, and from its network configuration:", **words
         )
         remove = networking.REMOVE_ADDRESS.fill(ip=held.address, cidr_netmask=str(held.prefix), nic=nic)
-        fact = Phrase("The agent knows its address only with the prefix length that it would set.")
+        fact = Phrase("The agent recognises its address only with the prefix length that it would set.")
         yield Fault(
             CERTAIN,
             held.address,

@@ -80,7 +80,7 @@ def start_pending(data: ClusterData) -> Iterator[Finding]:
             offer = state_cause(
                 Phrase("{resource} has been starting on {node} for {length}, but its server is not running", **words),
                 CAUSE_UNKNOWN,
-                Phrase("The node has no process of the server, so that has exited or has not been launched."),
+                Phrase("The node has no process of the server, so the server has exited or has not been launched."),
             )._replace(evidence=(no_server,))
             stalled = serverless_start_finding(data, located, offer)
         else:
