@@ -47,6 +47,7 @@ def _beginnings(data: ClusterData, report: Report) -> Iterator[str]:
             if entry.lasts
             for name, _ in entry.downtimes
         }
+        listed |= {entry.service for entry in report.overview.unnoticed if entry.end is None}
         yield from (f"{name} is down now, but not in the list" for name in names if name not in listed)
         onsets = [onset for name in names if name in rows and (onset := _last_onset(rows[name]))]
         # An address stops after its primary has failed, and the line on that primary dates the outage.
