@@ -259,12 +259,20 @@ def _links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterato
 def _continues(data: ClusterData, piece: TroublePiece, end_us: int, *, is_trouble: bool, after_trouble: bool) -> bool:
     """Say whether a piece continues what ended at `end_us`.  Planned work that is complete, or new, stands apart."""
     if piece.begin_us < end_us:
-        return True
+        return after_trouble or not _failed_after_settling(piece, end_us)
     if piece.begin_us - end_us > SETTLED:
         return False
     if piece.outage and not is_trouble:
         return request_before(data, piece.outage.facts[0], end_us) is None
     return after_trouble
+
+
+def _failed_after_settling(piece: TroublePiece, end_us: int) -> bool:
+    """Return whether an outage reaches back to `end_us` only because its last good monitor was the one after a start."""
+    if piece.outage is None or end_us - piece.begin_us > SERVICE_STARTUP:
+        return False
+    facts = piece.outage.facts
+    return order_of(facts[0]) - end_us > SETTLED and any(fact.stop_cause is StopCause.FAILURE for fact in facts)
 
 
 def _is_new_fault(data: ClusterData, piece: TroublePiece, recovered_us: int, last_trouble: Fact | None) -> bool:
