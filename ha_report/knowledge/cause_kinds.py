@@ -59,7 +59,7 @@ PLAIN_ID_PARTS = (
     " waits-for-replicas removed-outside lock-wait no-directory no-folder not-installed module-not-loaded"
 )
 # Rules whose conclusions are technical, and of no single kind.
-TECHNICAL_RULES = ("cluster-network-setup", "node-rebooted", "operation-waits", "status-disagrees")
+TECHNICAL_RULES = ("cluster-network-setup", "network-link-lost", "node-rebooted", "operation-waits", "status-disagrees")
 STOPPED_SERVICE_RULE = "service-died"
 UNANSWERED_COMMANDS_RULE = "daemon-unanswering"
 

@@ -40,6 +40,9 @@ PLAIN_WORDS = {
     "wait for a synchronous standby": "waited for a synchronous standby",
     "may have changes that": "may have had changes that",
     "is now missing": "was missing",
+    "began to leave the cluster": "began to leave the cluster, as it had been told to",
+    "The rule of the constraint {subject} reached its end date ({after})": "The placement rule {subject} expired",
+    "a rule allows it only at other times ({times})": "no rule allowed the service to run at that time",
     " (constraint {constraint})": "",
     " (at that time)": "",
 }

@@ -67,6 +67,7 @@ def postmortem_on(folder, lines, configuration=CONFIGURATION):
         (finding_on("sap-instance-name"), FAILURE),
         (finding_on("sap-instance-name", None), None),
         (finding_on(None, None, rule="cluster-network-setup"), None),
+        (finding_on(None, None, rule="network-link-lost"), None),  # a frozen node loses contact, too
         (
             finding_on(None, rule="node-rebooted", node="node01", claim=Claim(Topic.LOST_NODE)),
             "node01 dropped out of the cluster",
