@@ -13,7 +13,7 @@ from collectors.redaction.detect import MASK, SecretFinder
 from collectors.redaction.digests import DigestReplacer
 from collectors.redaction.repeated_values import KnownSecrets, find_known
 from collectors.redaction.settings.sections import has_configuration
-from collectors.redaction.structure.whole_cib import parse_cib
+from collectors.redaction.structure.whole_cib import CibElement, parse_cib
 from ha_report.common.safe_regex import lazy_compile
 
 Parameters = list[tuple[str, str]]
@@ -41,7 +41,9 @@ class ExposingDigests:
         self._replacer = DigestReplacer()
         self._has_masked_setting = False
         self._unchecked_values: set[bytes] = set()  # of CIBs; another file may show one to be a secret
-        self._covered_values: defaultdict[bytes, set[str]] = defaultdict(set)
+        self._covered_values: defaultdict[bytes, set[str]] = defaultdict(set)  # all that a digest may cover
+        self._proved_values: dict[bytes, set[str]] = {}  # those from which it was computed again
+        self._tried: set[tuple[str, frozenset[tuple[str, str]]]] = set()
         self._kept: set[bytes] | None = None
 
     def learn_from(self, name: str, blocks: Iterable[bytes]) -> Iterator[bytes]:
@@ -70,11 +72,18 @@ class ExposingDigests:
         root = parse_cib(text) if b"digest" in text else None
         if root is None:
             return
+        doubted = set()
         for digest, parameters in _digests_in(root):
             key, values = digest.encode(), {value for _, value in parameters}
             if key not in self._covered_values or not values <= self._covered_values[key]:
                 self._covered_values[key] |= values
                 self._kept = None
+            if key not in self._proved_values and MASK.decode() in "\n".join(values):
+                doubted.add((digest, frozenset(parameters)))
+        if untried := doubted - self._tried:
+            self._tried |= untried
+            self._proved_values |= _values_that_give({digest for digest, _ in untried}, root)
+            self._kept = None
 
     def are_present(self) -> bool:
         """Return whether a setting of the cluster is masked, so that digests must be replaced."""
@@ -89,9 +98,10 @@ class ExposingDigests:
     def replace(self, text: bytes) -> bytes:
         """Replace the digests in whole lines, except for those that are known to cover no secret."""
         if self._kept is None:
-            values = set[str]().union(*self._covered_values.values())
+            values_of = self._covered_values | self._proved_values
+            values = set[str]().union(*values_of.values())
             secret = {value for value in values if self._has_secret(value.encode())}
-            self._kept = {digest for digest, covered in self._covered_values.items() if covered.isdisjoint(secret)}
+            self._kept = {digest for digest, covered in values_of.items() if covered.isdisjoint(secret)}
             self._kept.add(_DIGEST_OF_NO_PARAMETERS)
         if _SIGNATURE.fullmatch(text):
             return self._replaced(text, self._kept)
@@ -109,6 +119,24 @@ class ExposingDigests:
 def _has_printed_resource(text: bytes) -> bool:
     """Return whether a text has a resource's configuration as the crm shell or pcs prints it."""
     return text.startswith(b"primitive ") or b"\nprimitive " in text or b" (class=" in text
+
+
+def _values_that_give(digests: set[str], cib: CibElement) -> dict[bytes, set[str]]:
+    """Return the values of those digests that can be computed from a masked CIB.
+
+    That a secret is no parameter, but a meta attribute, is not enough: it may have been one when the digest was made.
+    """
+    from ha_report.placement.cib.digest_sums import recorded_digests  # noqa: PLC0415 - slow to import
+    from ha_report.placement.schedule import read_at_execution_date  # noqa: PLC0415 - slow to import
+
+    try:
+        return {
+            digest.value.encode(): {value for parameters in digest.covered() for value in parameters.values()}
+            for digest in recorded_digests(read_at_execution_date(cib, None))
+            if digest.value in digests and digest.value in digest.sums()
+        }
+    except RecursionError:  # no real CIB is nested so deeply
+        return {}
 
 
 def _digests_in(cib: Element) -> Iterator[tuple[str, Parameters]]:

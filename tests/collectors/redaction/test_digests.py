@@ -80,6 +80,18 @@ def test_a_masked_bundle_keeps_the_digests_that_crm_simulate_can_match(tmp_path)
     assert (result["other.xml"], result["boots"]) == (other, files["boots"])
 
 
+@pytest.mark.parametrize(
+    ("then", "now", "stays"),
+    [(PUBLIC, PUBLIC, True), (WITH_PASSWORD, PUBLIC, False), ({"note": "Summer2026x"}, None, False)],
+)
+def test_beside_a_secret_meta_attribute_a_digest_stays_only_if_the_public_values_give_it(tmp_path, then, now, stays):
+    meta = settings({"passwd": "Summer2026x"}, "meta_attributes")
+    text = failed_with(then, now).replace("</primitive>", f"{meta}</primitive>")
+    result = redacted(tmp_path, {"cib.xml": text})["cib.xml"]
+    assert "Summer2026x" not in result
+    assert (digest(then) in result) == stays
+
+
 def test_a_secure_digest_is_replaced_if_it_covers_a_masked_argument(tmp_path):
     parameters = {"cmdline_options": "--password Summer2026x"}
     more = f'op-secure-params=" user " op-secure-digest="{digest(parameters)}"'
@@ -143,6 +155,12 @@ def test_a_cib_with_endlessly_nested_rules_is_anonymised(tmp_path):
     text = failed_with(PUBLIC).replace("<nvpair", rules + "<nvpair", 1)
     result = redacted(tmp_path, {"cib.xml": text}, "--anonymize")["cib.xml"]
     assert (result.count("<rule "), result.count(digest(PUBLIC))) == (3000, 0)
+
+
+def test_a_cib_with_endlessly_nested_rules_is_masked(tmp_path):
+    rules = '<rule id="r" score="1">' * 3000 + "</rule>" * 3000
+    text = failed_with(WITH_PASSWORD).replace("<nvpair", rules + "<nvpair", 1)
+    assert digest(WITH_PASSWORD) not in redacted(tmp_path, {"cib.xml": text})["cib.xml"]
 
 
 def test_a_bundle_without_secrets_keeps_all_digests(tmp_path):

@@ -11,7 +11,8 @@ from click.testing import CliRunner
 from ha_report import demo
 from tests.commands.sharing import everything_public, members, run, written
 from tests.masking.replay import __main__ as command
-from tests.masking.replay.cibs import cib, digests, primitive, running
+from tests.masking.replay.cibs import cib, digests, primitive, result, running
+from tests.masking.replay.cibs import history as history_of
 from tests.masking.replay.judge import actions_on, difference, inputs_in, replays
 
 pytestmark = [pytest.mark.commands, pytest.mark.long]
@@ -75,6 +76,22 @@ def test_the_text_names_the_resources_whose_digests_an_earlier_masking_has_repla
     assert "it is unknown whether the parameters of app had changed" in " ".join(
         Path("bug-report.txt").read_text().split()
     )
+
+
+@pytest.mark.parametrize("has_failed", [False, True])
+def test_a_secret_in_a_meta_attribute_changes_no_decision_after_redact_and_then_share(tmp_path, has_failed):
+    app = primitive("app", meta={"snmp_community": "Kx7pQ2z9"}, host="db.acme-corp.com")
+    if has_failed:
+        failure = result("app", rc=1, more=f'op-digest="{digests(tmp_path, cib(app), "app")["all"]}"')
+        text = cib(app, history=history_of("app", failure), attributes={"fail-count-app#start_0": "INFINITY"})
+    else:
+        text = cib(app, history=running(tmp_path, cib(app), "app"))
+    run("redact", written("original/pe-input-1", text), "masked")
+    masked = next(Path().glob("masked/**/pe-input-1"), Path("masked")).read_text()
+    assert "Kx7pQ2z9" not in masked
+    assert difference(text.encode(), masked.encode()) is None
+    published(masked)
+    assert "already masked" not in everything_public()
 
 
 def test_a_node_is_not_unfenced_again(tmp_path):
