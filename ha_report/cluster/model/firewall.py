@@ -28,6 +28,13 @@ class PacketCondition(NamedTuple):
         return ranges
 
 
+class Destination(NamedTuple):
+    """Where a rule of DNAT or REDIRECT sends a packet."""
+
+    address: str | None  # None: the rule names only a port, so the packet stays on the node
+    port: int
+
+
 class FirewallRule(NamedTuple):
     """A rule that decides on a packet or passes it to another chain, or the policy of a chain."""
 
@@ -37,6 +44,7 @@ class FirewallRule(NamedTuple):
     source: Source
     target: str | None = None  # the chain of a jump or goto
     packets: int | None = None  # how many it has matched; None: not counted
+    destination: Destination | None = None  # if it sends the packet to one port; its verdict is then "unknown"
 
     def condition(self, field: str) -> PacketCondition | None:
         """Return the rule's first condition on a field."""

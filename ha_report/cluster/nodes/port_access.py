@@ -11,7 +11,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.model.core import EMPTY_FILE
-from ha_report.cluster.model.firewall import FirewallRule, PacketFilter
+from ha_report.cluster.model.firewall import Destination, FirewallRule, PacketFilter
 from ha_report.cluster.model.probe_state import ProbeState
 from ha_report.cluster.nodes.firewall import (
     STRANGER,
@@ -80,6 +80,26 @@ def port_access(data: ClusterData, node: str, protocol: str, port: int, address:
         rules = dict.fromkeys(each.accepted_by for each in admitted if each.accepted_by)
         return PortAccess(Access.RESTRICTED, tuple(rules))
     return PortAccess(Access.UNKNOWN)
+
+
+def diverting_rule(data: ClusterData, node: str, protocol: str, port: int, address: str) -> FirewallRule | None:
+    """Return the rule that sends all clients of a port to one destination, unless another rule leads to that port."""
+    packet = client_packet(data, node, protocol, port, address)._replace(sender=None)
+    filters = [each for each in filters_for(data, node, packet) if each.hook == "prerouting"]
+    rule = next(filter(None, (outcomes_in(each, packet).get("unknown") for each in filters)), None)
+    if rule is None or rule.destination is None or any(_leads_to_port(each, port) for each in filters):
+        return None
+    outcomes = [set(outcomes_in(_dropping_at(rule.destination, each), packet)) for each in filters]
+    return rule if {"drop"} in outcomes and not any("unknown" in each for each in outcomes) else None
+
+
+def _dropping_at(destination: Destination, packet_filter: PacketFilter) -> PacketFilter:
+    """Return a filter that drops what it would send to a destination, which tells that from all other rewriting."""
+    chains = {
+        name: [rule._replace(verdict="drop") if rule.destination == destination else rule for rule in rules]
+        for name, rules in packet_filter.chains.items()
+    }
+    return packet_filter._replace(chains=chains)
 
 
 def peer_openings(

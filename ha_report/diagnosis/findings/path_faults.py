@@ -303,8 +303,25 @@ def _not_listening(fault: _Fault) -> Cause:
     return state_cause(title, CERTAIN, details)._replace(fix=_restoring(*steps), verify=(verify,))
 
 
+def _redirected(fault: _Fault, new_port: int) -> Cause:
+    check, port = fault.check, fault.check.ports[0]
+    words = {"port": f"{port.number}/{port.protocol}", "new_port": str(new_port), **fault.words}
+    title = Phrase(
+        "The firewall of {node} redirects port {port} of {service} to port {new_port}, where nothing listens", **words
+    )
+    repair = Phrase(
+        "On {nodes}, remove the NAT rule that redirects port {port} of {address} to port {new_port}, also from the"
+        " saved rules. If the rule is intended, start what should listen there instead.",
+        nodes=listed([fault.path.node, *check.nodes]),
+        **words,
+    )
+    return state_cause(title, CERTAIN, "")._replace(fix=_restoring(Step(repair)))
+
+
 def _blocked(fault: _Fault) -> Cause:
     check = fault.check
+    if check.dead_end:
+        return _redirected(fault, check.dead_end.port)
     title = firewall_clause(fault.path, check)
     details = (
         Phrase("The firewall of {others} lets its clients through.", **fault.words)

@@ -4,9 +4,11 @@ from collections.abc import Iterable, Sequence
 from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.firewall import Destination
 from ha_report.cluster.model.node_system import Listener
-from ha_report.cluster.nodes.port_access import Access, peer_openings, port_access
+from ha_report.cluster.nodes.port_access import Access, diverting_rule, peer_openings, port_access
 from ha_report.history.client_path.model import Check, Port, Question, Verdict
+from ha_report.history.client_path.node_look import all_sockets_on, network_now
 from ha_report.history.client_path.sockets import (
     WEB_PORTS,
     Listening,
@@ -101,6 +103,44 @@ def check_firewall(
     elif dropped and is_shut and not has_other_use:
         return blocked if is_only_way and not firewall.admits_on_other_address(tie, blocked.ports) else doubted
     return _check_of_single_ports(firewall, {name: own[:_MAX_PORTS] for name, own in ports.items()}, peers)
+
+
+def check_present_firewall(
+    data: ClusterData, tie: Tie, listening: Listening, node: str, address: str, peers: Sequence[str]
+) -> Check:
+    """Like `check_firewall`, where the services run: there, the sockets also show if a redirection leads nowhere."""
+    check = check_firewall(data, tie, listening, node, address, peers)
+    if check.is_fault or tie.is_balanced:
+        return check
+    serving = listening.serving(address)
+    sockets = [each for own in serving.values() for each in own]
+    ports = ports_of(sockets)
+    for port in ports[:_MAX_PORTS]:
+        rule = diverting_rule(data, node, *port, address)
+        if rule and rule.destination and _is_dead_end(data, node, port.protocol, rule.destination):
+            of_peers = ((peer, diverting_rule(data, peer, *port, address)) for peer in peers)
+            alike = {peer: other.source for peer, other in of_peers if other and other.destination == rule.destination}
+            has_other_use = listening.likely_fronts or tie.may_serve_without_socket
+            is_for_clients = has_web_port(sockets) or not (listening.fronts or listening.may_serve_unseen)
+            is_only_way = ports == [port] and has_fixed_tcp_port(sockets) and is_for_clients and not has_other_use
+            return Check(
+                Question.FIREWALL,
+                Verdict.BROKEN if is_only_way else Verdict.DIFFERS,
+                (rule.source, *alike.values()),
+                services=tuple(name for name, own in serving.items() if port in ports_of(own)),
+                nodes=tuple(alike),
+                ports=(port,),
+                dead_end=rule.destination,
+            )
+    return check
+
+
+def _is_dead_end(data: ClusterData, node: str, protocol: str, destination: Destination) -> bool:
+    """Say whether a destination is on the node itself, and no socket there has its port, on any address."""
+    network = network_now(data, node)
+    if destination.address and not (network and network.find_address(destination.address)):
+        return False
+    return Port(protocol, destination.port) not in ports_of(all_sockets_on(data, node))
 
 
 def _check_of_single_ports(firewall: _Firewall, ports: dict[str, list[Port]], peers: Sequence[str]) -> Check:

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.configuration import Interface, Route
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.firewall import Destination
 from ha_report.cluster.model.node_system import Listener
 
 
@@ -47,6 +48,7 @@ class Check(NamedTuple):
     ports: tuple[Port, ...] = ()  # those that are blocked
     listeners: tuple[Listener, ...] = ()  # the sockets that do not take the address
     route: Route | None = None  # the default route of a peer
+    dead_end: Destination | None = None  # where the firewall sends the ports; `nodes` then have such a rule, too
 
     @property
     def is_fault(self) -> bool:

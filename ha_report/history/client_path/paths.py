@@ -8,7 +8,7 @@ from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import TRUE, base_name
 from ha_report.cluster.nodes.node_network import NodeNetwork, network_at
-from ha_report.history.client_path.firewall import check_firewall, ports_of
+from ha_report.history.client_path.firewall import check_firewall, check_present_firewall, ports_of
 from ha_report.history.client_path.model import Check, Path, Question, Verdict
 from ha_report.history.client_path.network import (
     check_alone,
@@ -80,7 +80,7 @@ def _present_path(data: ClusterData, resource: ConfiguredResource, address: str,
         check_route(data, network, address, peers),
         check_together(data, resource.id, node, address),
         check_listener(data, tie, node, address),
-        check_firewall(data, tie, listening, node, address, peers),
+        check_present_firewall(data, tie, listening, node, address, peers),
     ]
     if resource.id in multi_node_resources(data):  # another instance may serve
         checks = [check._replace(verdict=Verdict.DIFFERS) if check.cuts else check for check in checks]

@@ -6,7 +6,7 @@ Sources: nft(8), iptables(8), iptables-extensions(8).
 from collections.abc import Iterator, Mapping
 
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.model.firewall import FirewallRule, PacketCondition
+from ha_report.cluster.model.firewall import Destination, FirewallRule, PacketCondition
 from ha_report.common.safe_regex import lazy_compile
 
 PROTOCOL_NAMES = {"0": "all", "1": "icmp", "6": "tcp", "17": "udp", "58": "icmpv6", "ipv6-icmp": "icmpv6"}
@@ -67,6 +67,10 @@ _IPTABLES_NO_CONDITION = lazy_compile(
 _IPTABLES_TARGET = lazy_compile(r" -([jg]) (\S+)")
 _IPTABLES_VERDICTS = {"ACCEPT": "accept", "DROP": "drop", "REJECT": "drop", "RETURN": "return"}
 _TARGETS_THAT_DIVERT = ("DNAT", "REDIRECT", "TPROXY", "NOTRACK", "CT")
+_DESTINATION = lazy_compile(
+    r"(?:(?:dnat (?:ip6? )?to|redirect to|-j DNAT --to-destination) \[?(?P<address>[\d.]{7,15}|[0-9a-f:]{2,39}(?=\]))?\]?:"
+    r"|-j REDIRECT --to-ports )(?P<port>\d{1,5})$"
+)
 _TARGETS_WITHOUT_VERDICT = ("LOG", "NFLOG", "AUDIT", "TRACE", "MARK", "CONNMARK", "TCPMSS", "DSCP")
 
 
@@ -85,7 +89,13 @@ def nft_rules(text: str, source: Source, sets: Mapping[str, str]) -> Iterator[Fi
         words = _NFT_NO_CONDITION.sub("", statement).strip()
         if end := _NFT_VERDICT.search(words):
             verdict = "drop" if end["reject"] else end["verdict"] or end["call"] or "unknown"
-            yield FirewallRule(text, tuple(_nft_conditions(words[: end.start()])), verdict, source, end["target"])
+            conditions = tuple(_nft_conditions(words[: end.start()]))
+            yield FirewallRule(text, conditions, verdict, source, end["target"], destination=_destination(end[0]))
+
+
+def _destination(text: str) -> Destination | None:
+    match = _DESTINATION.search(text)
+    return Destination(match["address"], int(match["port"])) if match else None
 
 
 def _nft_conditions(text: str) -> Iterator[PacketCondition]:
@@ -127,7 +137,7 @@ def iptables_rules(text: str, source: Source) -> Iterator[FirewallRule]:
     if end[2] in _IPTABLES_VERDICTS:
         yield FirewallRule(text, tuple(conditions), _IPTABLES_VERDICTS[end[2]], source)
     elif end[2] in _TARGETS_THAT_DIVERT:
-        yield FirewallRule(text, tuple(conditions), "unknown", source)
+        yield FirewallRule(text, tuple(conditions), "unknown", source, destination=_destination(text))
     else:
         action = "goto" if end[1] == "g" else "jump"
         yield FirewallRule(text, tuple(conditions), action, source, end[2])

@@ -48,6 +48,7 @@ ETH1 = "3: eth1: <BROADCAST,UP,LOWER_UP> mtu 1500\n    inet 10.0.1.11/24 scope g
 IPV6 = [edit("cib.xml", "10.0.1.5", "fd00::5"), edit("node01/ip_addr.txt", VIP, "    inet6 fd00::5/64 scope global\n")]
 STANDBY = cib("node2", pairs("instance_attributes", standby="on"))
 REDIRECT = "table ip nat {\n chain pre {\n  type nat hook prerouting priority dstnat;\n  tcp dport 80 dnat to 10.0.1.1:8080\n }\n}\n"
+STALE = "ip daddr 10.0.1.5 tcp dport 80 dnat to 10.0.1.5:8443"
 MASQUERADE = (
     "table ip nat {\n chain post {\n  type nat hook postrouting priority srcnat;\n  oifname eth1 masquerade\n }\n}\n"
 )
@@ -69,6 +70,15 @@ def parameter(resource, name, value):
         rf'id="{resource}" .*?<instance_attributes>\n',
         rf'\g<0><nvpair name="{name}" value="{value}"/>\n',
     )
+
+
+def nat(*rules, node="node01"):
+    return add(f"{node}/firewall.txt", REDIRECT.replace("tcp dport 80 dnat to 10.0.1.1:8080", "\n".join(rules)))
+
+
+def legacy_nat(target):
+    rule = f"-A PREROUTING -p tcp -m tcp --dport 80 -j {target}"
+    return add("node01/firewall.txt", f"*nat\n:PREROUTING ACCEPT [0:0]\n:INPUT ACCEPT [0:0]\n{rule}\nCOMMIT\n")
 
 
 def second_address(number=6):
@@ -131,6 +141,10 @@ DOWN = {
     "any port that only the peer opens": ([*SERVED, listening(ADMIN, OTHER_FRONT), firewall("tcp dport 1521 accept"), firewall("tcp dport 7500 accept", node="node02")], "web", "blocks port 7500/tcp", "7500"),
     "any port that a rule singles out": ([*SERVED, listening(ADMIN, OTHER_FRONT), firewall("tcp dport 7500 drop", policy="accept"), OPEN_PEER], "web", "blocks port 7500/tcp", "7500"),
     "any server on the node's address": ([*SERVED, listening(ADMIN_ON_NODE)], "web", "listens on 10.0.1.1:7500", "--restart"),
+    "a port translated to one without a listener": ([*SERVED, nat(STALE), nat(STALE, node="node02")], "web", "redirects port 80/tcp of web to port 8443, where nothing listens", "On node01 and node02, remove the NAT rule"),
+    "a port redirected to one without a listener": ([*SERVED, nat("tcp dport 80 redirect to :8443")], "web", "to port 8443", "On node01, remove"),
+    "a port translated by iptables": ([*SERVED, legacy_nat("DNAT --to-destination 10.0.1.1:8443")], "web", "to port 8443", "NAT rule"),
+    "a port redirected by iptables": ([*SERVED, legacy_nat("REDIRECT --to-ports 8443")], "web", "to port 8443", "NAT rule"),
     "no constraint": ([*LOOSE, *APART], "vip and web", "vip and web run on different nodes (likely)", "colocation add web with vip"),
     "a weak colocation": ([*LOOSE, *APART, together("web", score="50")], "vip and web", "Their colocation does not keep", "colocation add web with vip"),
 }  # fmt: skip
@@ -138,6 +152,7 @@ WARNINGS = {
     "no default route": ([*SERVED, no_route()], "node01 has no default route, unlike node02", "ip route add default via 10.0.1.254 dev eth0"),
     "a gateway out of reach": ([*SERVED, no_route(), edit("node02/ip_route.txt", "10.0.1.254", "10.9.9.9")], "no default route", "Give node01 a default route, as node02 has"),
     "another link in the network": ([*SERVED, no_carrier(), edit("node01/ip_addr.txt", VIP, VIP + ETH1)], "10.0.1.5 may not be reachable there", "Restore the link"),
+    "one translated port of two": ([*SERVED, listening(WEB, ADMIN), nat(STALE)], "to port 8443, where nothing listens"),
     "one port of two": ([*SERVED, listening(WEB, WEB.replace(":80", ":8443")), firewall("tcp dport { 80, 8443 } accept", node="node02")], "does not admit port 8443/tcp of web as that of node02 does", "8443"),
     "a second server on the node's address": ([*SERVED, *WITH_DATABASE, listening(WEB.replace("0.0.0.0:", "10.0.1.1:"), DATABASE), firewall(policy="accept")], "web listens on 10.0.1.1:80", "only if no client connects"),
     "only IPv4 for an IPv6 address": ([*SERVED, *IPV6], "web listens on 0.0.0.0:80, but not on fd00::5", "--restart"),
@@ -169,6 +184,13 @@ LOOK_ALIKES = {
     "a backend whose listener is stopped": [*SERVED, cib("resources", primitive("proxy", "systemd:nginx")), together("proxy"), listening(BACKEND)],
     "a backend behind another address": [*SERVED, *second_address(), *beside("proxy", "systemd:nginx"), listening(BACKEND, NGINX.replace("0.0.0.0:", "10.0.1.6:")), firewall(policy="accept")],
     "a backend behind a translated port": [*SERVED, listening(BACKEND), add("node01/firewall.txt", REDIRECT)],
+    "a port translated to a listener": [*SERVED, listening(WEB, NGINX.replace(":443", ":8443")), nat(STALE)],
+    "a port translated to another host": [*SERVED, nat("tcp dport 80 dnat to 172.17.0.2:8443")],
+    "a port translated to a range": [*SERVED, nat(f"{STALE}-8450")],
+    "a port translated for some clients": [*SERVED, nat(f"ip saddr 192.0.2.0/24 {STALE}")],
+    "a port translated to another host for some": [*SERVED, nat("ip saddr 192.0.2.0/24 dnat to 172.17.0.2", STALE)],
+    "a translated port that another leads to": [*SERVED, nat(STALE, "tcp dport 81 redirect to :80")],
+    "a translated port of another address": [*SERVED, nat(STALE.replace(".5 ", ".6 "))],
     "a backend that the firewall hides": [*SERVED, *WITH_DATABASE, listening(WEB, DATABASE)],
     "the same, on one node only": [*SERVED, *WITH_DATABASE, listening(WEB, DATABASE), firewall(node="node02", policy="accept")],
     "a hidden backend of a listener outside": [*SERVED, listening(WEB.replace(":80", ":8080"), NGINX), firewall("tcp dport 443 accept")],
