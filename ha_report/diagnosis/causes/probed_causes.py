@@ -30,7 +30,7 @@ from ha_report.diagnosis.probes.inquiry import (
     best_faults,
 )
 from ha_report.diagnosis.probes.parameters import misspelt_parameter_faults, wrong_value_faults
-from ha_report.diagnosis.probes.service_config import setting_faults, stale_value_faults
+from ha_report.diagnosis.probes.service_config import carriage_return_faults, setting_faults, stale_value_faults
 from ha_report.diagnosis.probes.software import software_faults
 from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.evidence.troubles import from_failures
@@ -115,7 +115,7 @@ def _find_faults(inquiry: Inquiry) -> list[Fault]:
         of_agent = agent_file_faults(inquiry) if inquiry.has_valid_facts else ()
         return best_faults(chain(of_agent, address_setup_faults(inquiry)))
     if not (inquiry.has_valid_facts and inquiry.data.facts):
-        return best_faults(logged_faults(inquiry))
+        return best_faults(chain(logged_faults(inquiry), carriage_return_faults(inquiry)))
     from ha_report.diagnosis.probes.failed_tasks import traced_space_faults
     from ha_report.diagnosis.probes.path_faults import path_faults
     from ha_report.diagnosis.probes.ports import connection_faults, port_faults

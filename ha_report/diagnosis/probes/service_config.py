@@ -40,12 +40,18 @@ _QUOTED = lazy_compile(r"[\"'`]([\w./-]{3,80})[\"'`]")
 _LINE_NUMBER = lazy_compile(r"(?i)(?:\bline:? +|\"\]:)(\d{1,6})\b")
 _NAME_PART = lazy_compile(r"[A-Z]?[a-z]{4,}")  # of a name such as keystorePassword or huge_pages
 _OLD_VALUE = lazy_compile(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]+)+")  # a port, address, path or host
+# A carriage return as the collector, rsyslog and programs write it, unless it only ends a line of the message.
+_INNER_RETURN = lazy_compile(r"(?:␍|#015|\^M|\\r|\\x0[dD])(?!$|#012|\\n|;)")
+_RETURN_IN_FILE = "<U+000D>"
 _LONGEST_PAIR = 100  # characters of two versions of a line that a title shows
 
 
 def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what is wrong with the lines of the service's configuration."""
     lines = service_lines(inquiry)
+    if line_end_faults := list(_line_end_faults(inquiry, lines)) or list(carriage_return_faults(inquiry)):
+        yield from line_end_faults
+        return  # the line that a message names has only used the value
     yield from _peer_difference_faults(inquiry, {line.path for line in lines})
     for message in inquiry.messages:
         if Error.DENIED not in message.errors and not message.programs:
@@ -53,6 +59,41 @@ def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
                 if has_file_that_failed(inquiry, path):
                     yield _rejected_line_fault(inquiry, message, path, number)
     yield _denied_page_fault(inquiry, lines) or _mentioned_lines_fault(inquiry, lines)
+
+
+def carriage_return_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Report a missing path that has a carriage return in its name.  The message shows that even after a repair."""
+    if inquiry.node != inquiry.trouble.node:
+        return
+    for message in inquiry.messages:
+        for word in _words_before_returns(message):
+            if Error.MISSING in message.errors and word.startswith("/"):
+                words = {"path": word, "node": inquiry.node}
+                title = Phrase("a carriage return follows {path}, as in a file with Windows line endings", **words)
+                step = Step(
+                    Phrase("On {node}, remove the carriage return from the setting that names {path}.", **words)
+                )
+                yield Fault(CERTAIN, word, title, (), (step,))
+
+
+def _words_before_returns(message: Message) -> list[str]:
+    return [word for before in _INNER_RETURN.split(message.words)[:-1] for word in _WORD.findall(before)[-1:]]
+
+
+def _line_end_faults(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Iterator[Fault]:
+    """Report the lines with a Windows line ending whose last word a message repeats with the carriage return."""
+    values = {word for message in inquiry.messages for word in _words_before_returns(message)}
+    for line in lines:
+        text = line.text.removesuffix(_RETURN_IN_FILE)
+        if text != line.text and values.intersection(_WORD.findall(text)[-1:]):
+            words = {"node": inquiry.node, **_line_placeholders(line._replace(text=text))}
+            title = Phrase("{path} has Windows line endings", **words)
+            why = Phrase('Line {line}, "{text}", ends in a carriage return, which became part of the value.', **words)
+            step = Step.run(
+                Phrase("Remove the carriage returns from {path} on {node}, keeping a copy in /var/tmp:", **words),
+                repairs.EDIT_LINE.fill(script=r"s/\r*$//", path=line.path),
+            )
+            yield Fault(CERTAIN, line.path, title, (inquiry.fact(why, line.source),), inquiry.on_node(step))
 
 
 @per_inquiry

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.model.node_system import UnitSetting
+from ha_report.cluster.nodes.access_results import need_tests_on
 from ha_report.cluster.nodes.node_paths import cluster_links, is_below, is_volatile, status_of
 from ha_report.cluster.nodes.unit_setup import MANAGED_DIRECTORIES, paths_in
 from ha_report.common.times import SECOND
@@ -36,6 +37,9 @@ from ha_report.diagnosis.probes.units.unit_inquiry import (
     UnitInquiry,
 )
 from ha_report.diagnosis.symptom_match import classify_message
+from ha_report.evidence.activities import changes_on_node
+from ha_report.evidence.validity.changes import touches
+from ha_report.evidence.validity.node_facts import is_fresh
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.named_things import Error
@@ -348,7 +352,7 @@ def _exec_fault(service: UnitInquiry, program: str | None, error: str, line: Jou
     if Error.MISSING not in errors:
         return None
     status = status_of(inquiry.data, service.node, program)
-    if status is None or not status.exists or is_later(service.written_us(program), line.time_us + SECOND):
+    if status is None or not status.exists or _may_be_restored(service, program, line.time_us):
         return None
     words = {"path": program, "node": service.node}
     title = Phrase("the interpreter that {path} names is missing", **words)
@@ -361,3 +365,20 @@ def _exec_fault(service: UnitInquiry, program: str | None, error: str, line: Jou
     if other := probe_content(inquiry, program).fault:
         return other._replace(title=title, parts=(fact, *other.parts), kind=UNIT_RUN_FAULT)
     return Fault(CERTAIN, program, title, (fact,), fix, kind=UNIT_RUN_FAULT)
+
+
+def _may_be_restored(service: UnitInquiry, path: str, failed_us: int) -> bool:
+    """Say whether a file that exists now may have been absent at a failure.
+
+    Its own times do not show that a link to it was corrected, or that its directory was put back.
+    """
+    data, node = service.inquiry.data, service.node
+    return (
+        is_later(service.written_us(path), failed_us + SECOND)
+        or not is_fresh(data, service.inquiry.trouble)
+        or need_tests_on(data, node).real_path(path) != path
+        or any(
+            change.user and change.time_us > failed_us and touches(change, path)
+            for change in changes_on_node(data, node)
+        )
+    )
