@@ -120,3 +120,12 @@ def test_nodes_whose_commands_differ_share_one_step(tmp_path):
     finding = examiner(tmp_path)("/srv/a.db: database is locked", culprits=locks)
     assert finding.remedy[0].startswith("On node02 and node01, let export finish")
     assert [(*each.nodes, each.text[-2:]) for each in finding.steps[0].commands] == [("node02", "22"), ("node01", "11")]
+
+
+@pytest.mark.parametrize(
+    ("tests", "is_trigger"),
+    [("-name '*.tmp'", False), ("-name 'a*'", True), ("! -name '*.tmp'", True), ("-mtime +1", True)],
+)
+def test_a_sweep_is_blamed_only_for_names_that_it_selects(tmp_path, tests, is_trigger):
+    log = line(10, f"CRON[5]: (root) CMD (find /data/books {tests} -delete)") + exits(NO_FILE)
+    assert ("cron ran find" in first_of(opener(tmp_path)(log)).title) is is_trigger

@@ -17,6 +17,9 @@ from ha_report.logs.reader.jobs import CronJob
         ("command -v mysqldump && command mysqldump -pHunter2", "mysqldump"),
         ("cd /var/spool && (rotate -q)", "rotate"),
         ("nice /usr/local/bin/backup -q", "backup"),
+        ("find /srv/shop -name '*.tmp' -delete", "find"),
+        ("find /srv/shop -exec /opt/pack {} +", "pack"),
+        ("cd /srv/shop && ./tidy > /home/ann/log", "tidy"),
     ],
 )
 def test_the_name_of_a_job(command, name):

@@ -7,6 +7,7 @@ named.
 import posixpath
 import re
 from collections.abc import Iterator
+from fnmatch import fnmatchcase
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -44,6 +45,8 @@ _WRITES = lazy_compile(
     r"(?i)\b(?:rm|mv|cp|ln|sed|tee|dd|gzip|xz|ch(?:mod|own|grp|attr)|setfacl|u?mount|rsync|flock|fallocate|ip6?tables|nft|ip)\b"
     r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
 )
+_FIND_BY_NAME = lazy_compile(r"""\bfind /.{0,200}? -i?name ['"]?(?P<pattern>[^\s'")]+)""")
+_MAY_REACH_FURTHER = lazy_compile(r"[!$`]|&&|\|\||; *[\w/]| -(?:not|or?|prune) ")
 _HARMLESS_RUNS = 2  # a job that ran more often than this is not blamed for its timing alone
 _MAX_SEARCHES = 40  # only the latest failures, as the search reads the system log
 
@@ -191,11 +194,22 @@ def _is_about(text: str, subject: str) -> bool:
     """Say whether a text names an object. For a path, a parent or child counts too, unless it is a system directory."""
     if not subject.startswith("/"):
         return has_name(text, subject)
+    if _selects_other_files(text, subject):
+        return False
     paths = Message(text).paths
     others = (
         path for path in paths if not _SYSTEM_DIRECTORY.fullmatch(path) and not _SYSTEM_DIRECTORY.fullmatch(subject)
     )
     return subject in paths or any(is_below(subject, path) or is_below(path, subject) for path in others)
+
+
+def _selects_other_files(command: str, path: str) -> bool:
+    """Say whether a command is a `find` for names that neither a path nor its parents have."""
+    find = _FIND_BY_NAME.search(command)
+    if find is None or _MAY_REACH_FURTHER.search(command) or path in command[find.end() :]:
+        return False
+    pattern = find["pattern"].replace("\\", "").lower()
+    return not any(fnmatchcase(name, pattern) for name in path.lower().split("/"))
 
 
 def _find_mentions_of_subject(search: _Search) -> Iterator[Trigger]:
