@@ -47,6 +47,8 @@ _OWN_UNITS = ("user@", "user-runtime-dir@", "pacemaker", "corosync", "dbus", "ha
 _SUDO_SHELL = lazy_compile(
     r"(?P<user>\S+) : .*\bUSER=(?P<account>\S+) ; .*COMMAND=\S*/(?P<command>(?:su|\w{0,2}sh)(?: .*)?)$"
 )
+# How the collector becomes root with a password; redaction masks what it echoes.  Anybody may run a plain `sh -s`.
+_OWN_SHELL = lazy_compile(r"sh -c '?echo (?:ha-report-is-root >&2|\*{6}\S*); exec /bin/sh -s'?")
 
 
 def is_activity(message: LogMessage) -> bool:
@@ -187,7 +189,7 @@ def _sentence_of(message: LogMessage) -> Phrase | None:
     text = message.text[:MAX_QUOTE_LENGTH]
     if cron_job := cron_job_in(message):
         return cron_job_clause(cron_job)
-    if message.program == "sudo" and (shell := _SUDO_SHELL.match(text)):
+    if message.program == "sudo" and (shell := _SUDO_SHELL.match(text)) and not _OWN_SHELL.fullmatch(shell["command"]):
         return Phrase("{user} ran {command} as {account}", **shell.groupdict())
     job = unit_job_in(message)
     if job is None or job.unit.startswith(_OWN_UNITS):

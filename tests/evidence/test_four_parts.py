@@ -212,3 +212,9 @@ def test_every_failed_resource_has_its_evidence(tmp_path):
     with logs(tmp_path, {"node01/syslog": [line(second, text) for second, text in enumerate(results)]}) as data:
         findings = with_evidence(data, findings_of(data))
     assert len({finding.resource for finding in findings if finding.observed}) == 35
+
+
+@pytest.mark.parametrize(("echoed", "is_listed"), [("ha-report-is-root >&2", False), ("******", False), ("hi", True)])
+def test_the_login_of_the_collector_is_no_activity(tmp_path, echoed, is_listed):
+    login = sudo(3001, f"/bin/sh -c 'echo {echoed}; exec /bin/sh -s'")
+    assert bool(evidence(tmp_path, [*GOOD_RUN, *FAILED_START, login]).done) is is_listed
