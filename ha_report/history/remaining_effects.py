@@ -1,6 +1,6 @@
 """Finds what remains of a failure at the end of the files: whether it is over, and whether the cluster still records it."""
 
-from collections.abc import Sequence
+from collections.abc import Hashable, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -114,7 +114,8 @@ def _failures_in_last_status(data: ClusterData, node: str | None) -> tuple[int, 
 def end_of_failures(data: ClusterData, failures: Sequence[Failure]) -> int | None:
     """Return when failures were over: they are cleaned up, and their resource has started again.
 
-    After a failed monitor, a start on any node counts.  Other operations must have worked again on their own node.
+    After a failed monitor, a start on any node counts.  Other operations must have worked again on their own node,
+    unless new parameters have cured the same failed start on another.
     The failures of a resource that was deleted are over, too, unless it may have been left running.
     """
     history, name = history_of(data), failures[0].resource
@@ -146,7 +147,27 @@ def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
     if failure.operation == "monitor" and is_node_up(data, str(failure.node)) is not False:
         is_clone = failure.resource in multi_node_resources(data)
         return started_us if is_clone else first_of(started_us, recovered_us)
+    if started_us is None and failure.operation == "start" and was_reconfigured(data, failure):
+        cures = _starts_after_corrections(data, failure.resource).get(_circumstances(data, failure), ())
+        return first_of(*(cured_us for cured_us in cures if cured_us > failed_us))
     return started_us
+
+
+@per_cluster
+def _starts_after_corrections(data: ClusterData, resource: str) -> dict[Hashable, set[int]]:
+    """Return when a resource started with new parameters where it had failed to, by the circumstances of that failure."""
+    starts: dict[Hashable, set[int]] = {}
+    for failure in failures_of_resource(data, resource):
+        if failure.operation == "start" and failure.time_us is not None:
+            run = next_start(data, resource, failure.node, failure.time_us)
+            if run and parameters_at(data, resource, run.begin_us) != parameters_at(data, resource, failure.time_us):
+                starts.setdefault(_circumstances(data, failure), set()).add(run.begin_us)
+    return starts
+
+
+def _circumstances(data: ClusterData, failure: Failure) -> Hashable:
+    parameters = parameters_at(data, failure.resource, failure.time_us) or {}
+    return failure.rc, failure.reason, frozenset(parameters.items())
 
 
 def _next_good_probe_us(data: ClusterData, failure: Failure, failed_us: int) -> int | None:
