@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.model.node_system import ConfigLine
 from ha_report.cluster.nodes.node_paths import cluster_mounts, has_fixed_content, is_below, status_of
@@ -14,7 +15,7 @@ from ha_report.cluster.time_order import TimeRange
 from ha_report.common.phrases import shortened
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import repairs
+from ha_report.diagnosis.advice import repairs, set_parameter
 from ha_report.diagnosis.probes.file_repairs import commands_to_replace_value, is_cured_by_copy, step_to_replace_file
 from ha_report.diagnosis.probes.httpd_config import local_status_url, rules_against_agent
 from ha_report.diagnosis.probes.identical_files import has_file_that_failed
@@ -167,7 +168,24 @@ def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
                 "{path} still names {old}, but {name} of {other} was changed to {new}", path=stale[0].path, **words
             )
             parts = tuple(part for line in stale for part in config_line_parts(inquiry, line))
-            fix = (step_to_replace_value(inquiry, line, old, change.after) for line in stale)
+            first, *others = (step_to_replace_value(inquiry, line, old, change.after) for line in stale)
+            undo = Step.run(
+                Phrase(
+                    "If the change was a mistake, edit no file, and set {name} of {other} back to {old}:",
+                    name=name,
+                    other=change.subject,
+                    old=old,
+                ),
+                *set_parameter(data, change.subject, name, old),
+            )
+            fix = [first.or_else(undo), *others]
+            if any(address == change.after for _, address in address_resources(data)):
+                caution = Phrase(
+                    "Keep {new} only if the clients follow: those that still use {old} will not reach the service.",
+                    old=old,
+                    new=change.after,
+                )
+                fix.append(Step.caution(caution))
             is_named = any(has_name(message.words, old) for message in inquiry.messages)
             yield Fault(CERTAIN if is_named else LIKELY, old, title, parts, tuple(fix))
 

@@ -3,11 +3,14 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
+from ha_report.history.operations.folded_failures import failures_at
+from ha_report.history.remaining_effects import end_of_failures
 from ha_report.knowledge.actions import Action, Verb
 from tests.history.changes.logged_changes import inputs, saved
 from tests.support.cluster_data import data_of
-from tests.support.excerpts import agent, result, start, stop
+from tests.support.excerpts import agent, at, line, result, start, stop
 
+BOOKS = '<primitive id="books" class="ocf" provider="shop" type="tally"/>'
 ADDRESSES = "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500 state UP\n    inet {}/24 scope global eth0\n"
 
 
@@ -102,3 +105,40 @@ def test_a_step_that_already_doubts_the_new_value_gets_no_second_condition(faile
     finding = failed_after(None, route, "Gateway address 198.51.100.1 is unreachable.", kind="Route")
     [alternative] = finding.steps[0].alternatives
     assert alternative.sentence.startswith("If 198.51.100.1 is right, add a route")
+
+
+@pytest.mark.parametrize(
+    ("color", "rc_on_blue", "over_us"),
+    [("teal", 1, at(210)), ("tael", 1, None), ("teal", 7, None)],
+    ids=["corrected", "only red was repaired", "blue failed in another way"],
+)
+def test_a_corrected_parameter_also_ends_the_failure_on_the_other_node(tmp_path, color, rc_on_blue, over_us):
+    log = result(105, "start", 1) + result(106, "start", rc_on_blue, node="blue")
+    for node in ("red", "blue"):
+        log += line(205, node, "pacemaker-attrd", f"notice: Setting fail-count-web#start_0[{node}]: 1 -> (unset)")
+    log += start(210) + result(900, "monitor", 7)
+    (tmp_path / "pengine").mkdir()
+    for name, text in {"messages": log, **inputs(saved(100, 6, color="tael"), saved(200, 7, color=color))}.items():
+        (tmp_path / name).write_text(text)
+    with data_of(tmp_path) as data:
+        assert end_of_failures(data, failures_at(data, "web", "blue")) == over_us
+
+
+def test_a_new_address_that_a_file_lacks_is_undone_or_followed_by_the_clients(tmp_path):
+    first, last = (
+        saved(second, second, ip=ip).replace("nginx", "IPaddr2")
+        for second, ip in ((1, "192.0.2.70"), (100, "192.0.2.170"))
+    )
+    said = agent(105, "ERROR: bind 192.0.2.70:80: Cannot assign requested address", "books", program="tally")
+    files = {
+        "red/messages": start(2, "books") + stop(101, "books") + said + result(105, "start", 1, "books"),
+        "red/service_config.txt": "# ha-report: service-config\n==> /etc/tally/tally.conf\nlisten 192.0.2.70\n\n",
+        "cib.xml": last,
+    }
+    for name, text in (files | inputs(first, last)).items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(text.replace("</resources>", BOOKS + "</resources>"))
+    with data_of(tmp_path) as data:
+        repair, caution, *_ = next(each for each in findings_of(data) if each.claim.failures).steps
+    assert caution.sentence.startswith("Keep 192.0.2.170 only if the clients follow")
+    assert repair.alternatives[0].actions == (Action(Verb.SET_PARAMETER, "web", name="ip", value="192.0.2.70"),)
