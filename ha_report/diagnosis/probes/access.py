@@ -78,10 +78,31 @@ def probe_access(inquiry: Inquiry, path: str, wanted: str, accounts: tuple[str, 
         if not (is_usual or status.path in made) and owner_and_mode_of(
             status
         ):  # systemd sets the owner of what it makes
-            return broken(_denial_fault(inquiry, account, status, letter))
+            denial = _denial_fault(inquiry, account, status, letter)
+            further = _steps_behind(inquiry, account, status, path, wanted)
+            return broken(denial._replace(fix=tuple(dict.fromkeys((*denial.fix, *further)))))
     if answers and None not in answers and (known or accounts):
         return sound()
     return NOT_KNOWN
+
+
+def _steps_behind(inquiry: Inquiry, name: str, directory: PathStatus, path: str, wanted: str) -> Iterator[Step]:
+    """Yield the repairs of the parts of a path that stay closed once a directory is open, as after `chmod -R`.
+
+    The collector's test fails for everything in that directory, so owner and mode decide.
+    """
+    account, done = _account(inquiry, inquiry.node, name, directory), set(path_ancestors(directory.path))
+    is_given_whole = (
+        directory.owner != name and not inquiry.on_peer(directory.path) and _has_only_files_of_owner(inquiry, directory)
+    )
+    if is_given_whole or is_system_directory(directory.path) or _uid_mismatch_fault(inquiry, account, path):
+        return
+    for status, letter in _permissions_on_the_way(inquiry, path, wanted.replace("w", "")):
+        is_denied = has_permission(account, status, _BITS[letter]) is False
+        works_on_peer = inquiry.working_peer and not _other_rights(inquiry, status)
+        if is_denied and status.path not in done and not works_on_peer:
+            done.add(status.path)
+            yield from _denial_fault(inquiry, name, status, letter).fix
 
 
 def wanted_access(inquiry: Inquiry, path: str, *, is_written: bool = False) -> str:

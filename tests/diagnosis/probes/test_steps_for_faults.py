@@ -117,3 +117,14 @@ def test_the_place_of_a_crash_report_is_no_reason(tmp_path):
     aborted = "systemd[1]: books.service: Main process exited, code=killed, status=6/ABRT"
     log = failed_start("ledgerd[7]: An error report was saved as: /tmp/crash.log", aborted)
     assert first_of(opener(tmp_path)(log)).title.endswith("SIGABRT")
+
+
+@pytest.mark.parametrize(("mode", "more"), [("-rw-r-----", ["chmod 644 /etc/cache/a.conf"]), ("-rw-r--r--", [])])
+def test_a_closed_file_is_opened_with_its_directory(tmp_path, mode, more):
+    listings = [
+        paths(f"/etc/cache {outer} root", f"/etc/cache/a.conf {inner} root")
+        for outer, inner in (("drwxr-xr-x", "-rw-r--r--"), ("drwxr-x---", mode))
+    ]
+    said = "/etc/cache/a.conf: Permission denied"
+    *repairs, _ = examiner(tmp_path)(said, "user=clerk", paths=listings, accounts=(ACCOUNT, ACCOUNT)).steps
+    assert [each.text for step in repairs for each in step.commands] == ["chmod 755 /etc/cache", *more]
