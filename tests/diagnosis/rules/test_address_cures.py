@@ -231,7 +231,7 @@ def test_without_facts_one_command_tells_the_causes_apart_and_nic_never_comes_al
 
 def test_a_route_that_came_too_late_is_not_waited_for_again(diagnosed):
     finding, first = diagnosed(V4, SOUND)
-    assert "too late" in finding.cause
+    assert "When the files were collected red had such an interface." in finding.cause
     assert first == ["# set nic eth1"]
 
 

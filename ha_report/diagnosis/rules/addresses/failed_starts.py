@@ -240,10 +240,7 @@ def _no_route_cause(data: ClusterData, attempts: list[Attempt]) -> Iterator[str]
         )
     for attempt in attempts:
         if attempt.had_segment and not attempt.fault:
-            yield Phrase(
-                "When the files were collected {node} had such an interface; it came up too late for this start.",
-                node=attempt.node,
-            )
+            yield Phrase("When the files were collected {node} had such an interface.", node=attempt.node)
     lacks_interfaces = not any(network_at(data, each.failure.node, each.failure.time_us) for each in attempts)
     if first.address and first.failure.node and lacks_interfaces and not first.namespace:
         yield Phrase("To check this, add the output of `ip address` to these files, as {node}/ip.txt.", node=first.node)
