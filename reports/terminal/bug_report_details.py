@@ -90,7 +90,9 @@ def _introduction(replay: Replay) -> Iterator[str]:
     if replay.dc:
         yield Phrase("The DC was {node}.", node=replay.dc)
     if replay.missing_input:
-        yield Phrase("The archive lacks the scheduler's first input after the fault, {name}.", name=replay.missing_input)
+        yield Phrase(
+            "The archive lacks the scheduler's first input after the fault, {name}.", name=replay.missing_input
+        )
     if replay.time:
         yield Phrase("To replay the decision of {time}:", time=f"{replay.time:%H:%M:%S}")
     elif replay.file:
