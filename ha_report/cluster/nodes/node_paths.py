@@ -18,7 +18,7 @@ _DATABASE_FILE = lazy_compile(
     r"/(?:(?:base/\d+|global)/\d+(?:_fsm|_vm|\.\d+)?|[0-9A-F]{24}(?:\.partial)?|[0-9A-F]{8}\.history)$"
 )
 _SYSTEM_DIRECTORY = lazy_compile(
-    r"(?!/(?:etc|opt|srv|mnt|home|var/lib|var/log)/(?:cache|share|spool|log|lock))"  # a service may have such a name
+    r"(?!/(?:etc|opt|srv|mnt|home|var/lib|var/log)/(?:cache|spool|log|lock))"  # a service may have such a name
     r"(?:/(?:etc|usr|var|run|tmp|opt|srv|mnt|home|lib|lib64|s?bin|local|share|log|lock|spool|cache|ssl|private))+"
 )
 

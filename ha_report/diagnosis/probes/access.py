@@ -89,7 +89,8 @@ def probe_access(inquiry: Inquiry, path: str, wanted: str, accounts: tuple[str, 
 def _steps_behind(inquiry: Inquiry, name: str, directory: PathStatus, path: str, wanted: str) -> Iterator[Step]:
     """Yield the repairs of the parts of a path that stay closed once a directory is open, as after `chmod -R`.
 
-    The collector's test fails for everything in that directory, so owner and mode decide.
+    The collector's test fails for everything in that directory, so owner and mode decide.  Only a peer can show
+    that a file was not always closed, as a private key is.
     """
     account, done = _account(inquiry, inquiry.node, name, directory), set(path_ancestors(directory.path))
     is_given_whole = (
@@ -99,8 +100,7 @@ def _steps_behind(inquiry: Inquiry, name: str, directory: PathStatus, path: str,
         return
     for status, letter in _permissions_on_the_way(inquiry, path, wanted.replace("w", "")):
         is_denied = has_permission(account, status, _BITS[letter]) is False
-        works_on_peer = inquiry.working_peer and not _other_rights(inquiry, status)
-        if is_denied and status.path not in done and not works_on_peer:
+        if is_denied and status.path not in done and _other_rights(inquiry, status):
             done.add(status.path)
             yield from _denial_fault(inquiry, name, status, letter).fix
 

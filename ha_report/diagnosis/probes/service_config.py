@@ -42,7 +42,7 @@ _LINE_NUMBER = lazy_compile(r"(?i)(?:\bline:? +|\"\]:)(\d{1,6})\b")
 _NAME_PART = lazy_compile(r"[A-Z]?[a-z]{4,}")  # of a name such as keystorePassword or huge_pages
 _OLD_VALUE = lazy_compile(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]+)+")  # a port, address, path or host
 # A carriage return as the collector, rsyslog and programs write it, unless it only ends a line of the message.
-_INNER_RETURN = lazy_compile(r"(?:␍|#015|\^M|\\r|\\x0[dD])(?!$|#012|\\n|;)")
+_INNER_RETURN = lazy_compile(r"(?:␍|#015|\^M|\\r(?![a-zA-Z])|\\x0[dD])(?!$|#012|\\n|;)")
 _RETURN_IN_FILE = "<U+000D>"
 _LONGEST_PAIR = 100  # characters of two versions of a line that a title shows
 
@@ -78,7 +78,10 @@ def carriage_return_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _words_before_returns(message: Message) -> list[str]:
-    return [word for before in _INNER_RETURN.split(message.words)[:-1] for word in _WORD.findall(before)[-1:]]
+    if "bad interpreter" in message.words:  # the script itself has such line endings, which is a known symptom
+        return []
+    befores = (before.rstrip("/") for before in _INNER_RETURN.split(message.words)[:-1])
+    return [word for before in befores for word in _WORD.findall(before)[-1:] if before.endswith(word)]
 
 
 def _line_end_faults(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Iterator[Fault]:
@@ -168,26 +171,33 @@ def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
                 "{path} still names {old}, but {name} of {other} was changed to {new}", path=stale[0].path, **words
             )
             parts = tuple(part for line in stale for part in config_line_parts(inquiry, line))
-            first, *others = (step_to_replace_value(inquiry, line, old, change.after) for line in stale)
-            undo = Step.run(
-                Phrase(
-                    "If the change was a mistake, edit no file, and set {name} of {other} back to {old}:",
-                    name=name,
-                    other=change.subject,
-                    old=old,
-                ),
-                *set_parameter(data, change.subject, name, old),
-            )
-            fix = [first.or_else(undo), *others]
-            if any(address == change.after for _, address in address_resources(data)):
-                caution = Phrase(
-                    "Keep {new} only if the clients follow: those that still use {old} will not reach the service.",
-                    old=old,
-                    new=change.after,
-                )
-                fix.append(Step.caution(caution))
+            fix = _steps_for_stale_lines(inquiry, stale, change.subject, name, (old, change.after))
             is_named = any(has_name(message.words, old) for message in inquiry.messages)
             yield Fault(CERTAIN if is_named else LIKELY, old, title, parts, tuple(fix))
+
+
+def _steps_for_stale_lines(
+    inquiry: Inquiry, stale: Sequence[ConfigLine], resource: str, name: str, values: tuple[str, str]
+) -> Iterator[Step]:
+    """Yield the edits that follow a changed parameter.  An alternative can replace only one step, so only one edit."""
+    old, new = values
+    if any(address == new for _, address in address_resources(inquiry.data)):
+        caution = Phrase(
+            "Keep {new} only if the clients follow: those that still use {old} will not reach the service.",
+            old=old,
+            new=new,
+        )
+        yield Step.caution(caution)
+    sentence = Phrase(
+        "If the change was a mistake, edit no file, and set {name} of {other} back to {old}:",
+        name=name,
+        other=resource,
+        old=old,
+    )
+    undo = Step.run(sentence, *set_parameter(inquiry.data, resource, name, old))
+    for line in stale:
+        edit = step_to_replace_value(inquiry, line, old, new)
+        yield edit.or_else(undo) if len(stale) == 1 else edit
 
 
 def step_to_replace_value(inquiry: Inquiry, line: ConfigLine, old: str, new: str) -> Step:

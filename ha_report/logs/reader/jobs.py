@@ -15,7 +15,7 @@ _CRON_JOB = lazy_compile(rf"{CRON_RECORD}(?P<command>.+)\)")
 _SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
 # The paths in these are what a job works on, not what it runs.
 _DATA_ARGUMENTS = lazy_compile(
-    r"(?<![\w.-])(?:cd|find|rm|mv|cp|ln|tar|rsync|gzip|touch|du|ch(?:mod|own|grp)) (?:(?!-exec)[^;&|])*"
+    r"(?<![\w.-])(?P<program>cd|find|rm|mv|cp|ln|tar|rsync|gzip|touch|du|ch(?:mod|own|grp)) (?:(?!-exec)[^;&|])*"
     r"|> *\S+"
 )
 _QUOTED = r""""[^"]*"|'[^']*'|`[^`]*`|\$\([^()]*\)"""  # and substituted commands
@@ -43,7 +43,7 @@ class CronJob(NamedTuple):
     @property
     def name(self) -> str:
         """The site's own script that it runs, or else its first program."""
-        if script := _SCRIPT.search(_DATA_ARGUMENTS.sub("", self.command)):
+        if script := _SCRIPT.search(_DATA_ARGUMENTS.sub(r"\g<program> ", self.command)):
             return posixpath.basename(script[0].rstrip("/"))
         commands = _QUOTED_OR_SEPARATOR.sub(lambda found: "\n" if found[1] else found[0], self.command).split("\n")
         programs = filter(None, map(_program_of, commands))

@@ -124,8 +124,21 @@ def test_nodes_whose_commands_differ_share_one_step(tmp_path):
 
 @pytest.mark.parametrize(
     ("tests", "is_trigger"),
-    [("-name '*.tmp'", False), ("-name 'a*'", True), ("! -name '*.tmp'", True), ("-mtime +1", True)],
+    [
+        ("-name '*.tmp'", False),
+        ("-name 'a*'", True),
+        ("! -name '*.tmp'", True),
+        ("-mtime +1", True),
+        ("-name '[[:alpha:]]*'", True),
+    ],
 )
 def test_a_sweep_is_blamed_only_for_names_that_it_selects(tmp_path, tests, is_trigger):
     log = line(10, f"CRON[5]: (root) CMD (find /data/books {tests} -delete)") + exits(NO_FILE)
+    assert ("cron ran find" in first_of(opener(tmp_path)(log)).title) is is_trigger
+
+
+@pytest.mark.parametrize(("pattern", "is_trigger"), [("*.db", True), ("*.tmp", False)])
+def test_a_sweep_is_blamed_for_its_directory_unless_it_takes_only_scrap(tmp_path, pattern, is_trigger):
+    sweep = line(10, f"CRON[5]: (root) CMD (find /data/books -name '{pattern}' -delete)")
+    log = sweep + exits("error: no database found in /data/books")
     assert ("cron ran find" in first_of(opener(tmp_path)(log)).title) is is_trigger

@@ -39,3 +39,10 @@ def test_the_interpreter_is_blamed_only_if_the_program_existed_then(tmp_path, la
     log = failed_start(*step("EXEC", 203, "No such file or directory")) + later
     opened = opener(tmp_path)(log, paths_txt=paths("/opt/books/ledgerd -rwxr-xr-x root"), **files)
     assert ("interpreter" in first_of(opened).title) is is_blamed
+
+
+@pytest.mark.parametrize(
+    "said", [r"cannot open /srv/app\reports", r"mount /mnt/a: \\r1\share", "/bin/sh^M: bad interpreter"]
+)
+def test_no_setting_is_blamed_for_a_backslash_or_for_the_first_line_of_a_script(tmp_path, said):
+    assert "a carriage return follows" not in examiner(tmp_path)(f"{said}: No such file or directory").title

@@ -18,6 +18,7 @@ from ha_report.logs.reader.jobs import CronJob
         ("cd /var/spool && (rotate -q)", "rotate"),
         ("nice /usr/local/bin/backup -q", "backup"),
         ("find /srv/shop -name '*.tmp' -delete", "find"),
+        ("/usr/local/bin/rsync -a /srv/shop /mnt", "rsync"),
         ("find /srv/shop -exec /opt/pack {} +", "pack"),
         ("cd /srv/shop && ./tidy > /home/ann/log", "tidy"),
     ],

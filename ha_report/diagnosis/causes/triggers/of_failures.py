@@ -45,7 +45,8 @@ _WRITES = lazy_compile(
     r"(?i)\b(?:rm|mv|cp|ln|sed|tee|dd|gzip|xz|ch(?:mod|own|grp|attr)|setfacl|u?mount|rsync|flock|fallocate|ip6?tables|nft|ip)\b"
     r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
 )
-_FIND_BY_NAME = lazy_compile(r"""\bfind /.{0,200}? -i?name ['"]?(?P<pattern>[^\s'")]+)""")
+_FIND_BY_NAME = lazy_compile(r"""\bfind /.{0,200}? -i?name ['"]?(?P<pattern>[^\s'")[]+)(?:['")]|$| -)""")
+_SCRAP_SUFFIXES = (".tmp", ".temp", ".bak", ".old", "~")
 _MAY_REACH_FURTHER = lazy_compile(r"[!$`]|&&|\|\||; *[\w/]| -(?:not|or?|prune) ")
 _HARMLESS_RUNS = 2  # a job that ran more often than this is not blamed for its timing alone
 _MAX_SEARCHES = 40  # only the latest failures, as the search reads the system log
@@ -209,6 +210,8 @@ def _selects_other_files(command: str, path: str) -> bool:
     if find is None or _MAY_REACH_FURTHER.search(command) or path in command[find.end() :]:
         return False
     pattern = find["pattern"].replace("\\", "").lower()
+    if path in command and not pattern.endswith(_SCRAP_SUFFIXES):  # a directory may have lost what it was needed for
+        return False
     return not any(fnmatchcase(name, pattern) for name in path.lower().split("/"))
 
 

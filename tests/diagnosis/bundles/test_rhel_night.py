@@ -1,0 +1,16 @@
+"""Causes and steps on a busy cluster whose nodes are like RHEL 8."""
+
+from tests.support.all_cases import each_case
+
+
+@each_case(["rhel_night/02-crlf"])
+def test_a_file_from_windows_is_named_and_the_program_is_left_alone(case):
+    finding = case.report.headline.finding
+    assert "/etc/erp/erp.conf has Windows line endings" in finding.title
+    assert not any("erp-server" in text for text in finding.remedy)
+
+
+@each_case(["rhel_night/09-stale-nat"])
+def test_a_redirection_to_a_dead_port_leads_and_a_repaired_link_is_no_missing_interpreter(case):
+    assert "to port 8443, where nothing listens" in case.report.headline.finding.title
+    assert not any("interpreter" in finding.title for finding in case.report.findings)
