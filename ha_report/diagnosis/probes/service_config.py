@@ -2,6 +2,7 @@
 
 import posixpath
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.event_lookups import END_OF_TIME
@@ -181,13 +182,14 @@ def _steps_for_stale_lines(
 ) -> Iterator[Step]:
     """Yield the edits that follow a changed parameter.  An alternative can replace only one step, so only one edit."""
     old, new = values
+    first, *others = (step_to_replace_value(inquiry, line, old, new) for line in stale)
     if any(address == new for _, address in address_resources(inquiry.data)):
         caution = Phrase(
             "Keep {new} only if the clients follow: those that still use {old} will not reach the service.",
             old=old,
             new=new,
         )
-        yield Step.caution(caution)
+        first = replace(first, sentence=Phrase.joined([caution, first.sentence]))
     sentence = Phrase(
         "If the change was a mistake, edit no file, and set {name} of {other} back to {old}:",
         name=name,
@@ -195,9 +197,8 @@ def _steps_for_stale_lines(
         old=old,
     )
     undo = Step.run(sentence, *set_parameter(inquiry.data, resource, name, old))
-    for line in stale:
-        edit = step_to_replace_value(inquiry, line, old, new)
-        yield edit.or_else(undo) if len(stale) == 1 else edit
+    yield first if others else first.or_else(undo)
+    yield from others
 
 
 def step_to_replace_value(inquiry: Inquiry, line: ConfigLine, old: str, new: str) -> Step:
