@@ -22,6 +22,7 @@ PUNCTUATION = (".", ", ", "; ")  # ends or separates the parts of a concatenatio
 # What may stand for a pronoun at the beginning of a template.  Catalogues have only the template with the pronoun.
 SUBJECT_FORMS = {"it": "{antecedent}", "its": "{antecedent}'s"}
 _SENTENCE_END = "。"  # not followed by a space
+_WHOLE_TEMPLATE = "whole_template"  # among the words of a shortened phrase: the template that catalogues have
 
 Translate = Callable[[str, str | None, int | None], str | None]  # template, its plural, the count -> None: not known
 
@@ -107,6 +108,23 @@ def with_template(text: Phrase, change: Callable[[str], str], words: Mapping[str
     return Phrase.counted(template, change(text.plural), text.number, **words)
 
 
+def without_lead_in(text: str) -> str:
+    """Return a text without the colon, or the last sentence, that introduces what follows it, in any language."""
+    if not isinstance(text, Phrase):
+        return text.removesuffix(":")
+    if text.template is not None:
+        return with_template(text, _template_without_lead_in, {**text.words, _WHOLE_TEMPLATE: text.template})
+    if len(text.parts) > 1 and text.endswith(":") and text.parts[-2].endswith("."):
+        return Phrase.joined(text.parts[:-1], text.gap)
+    return Phrase.joined([*text.parts[:-1], *map(without_lead_in, text.parts[-1:])], text.gap)
+
+
+def _template_without_lead_in(template: str) -> str:
+    if not template.endswith(":"):
+        return template
+    return template.rpartition(_SENTENCE_END)[0] or template.rpartition(". ")[0] or template.removesuffix(":")
+
+
 def words_in(texts: Iterable[object]) -> list[str]:
     """Return the plain strings in `texts`, including the arguments of nested phrases."""
     words: list[str] = []
@@ -147,6 +165,9 @@ def pieces(text: str, translate: Translate, gap: str = "") -> Iterator[Piece]:
         template = translate(text.template, text.plural, text.number)
         if template is None:  # a clause may have been capitalised
             template = translate(_as_clause(text.template), text.plural and _as_clause(text.plural), text.number)
+        if template is None and _WHOLE_TEMPLATE in text.words:
+            whole = translate(text.words[_WHOLE_TEMPLATE], text.plural, text.number)
+            template = whole and _template_without_lead_in(whole)
         wording = str(text) if template is None else _fill_translation(template, text.words, translate)
         yield Piece(wording, template is not None, gap)
 

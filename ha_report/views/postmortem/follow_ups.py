@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.model.changes import CONFIGURATION_KINDS, FILE, PACKAGE
 from ha_report.common.phrases import abbreviated_list
-from ha_report.common.translation import Phrase, with_template, words_in
+from ha_report.common.translation import Phrase, without_lead_in, words_in
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import HoldCause, Operation
 from ha_report.history.model import BanCause
@@ -69,7 +69,8 @@ def follow_up_section(review: Review) -> Blocks:
 def _against_the_cause(review: Review) -> Iterator[str]:
     findings = [each for each in (review.fault, *review.setbacks) if each and is_explained(each)]
     steps = [step for finding in findings for step in finding.steps if _is_prevention(step)]
-    specific = [*map(_without_commands, steps), *filter(None, map(_safeguard, findings))]
+    specific = [without_lead_in(step.sentence) for step in steps]
+    specific += filter(None, map(_safeguard, findings))
     if review.has_cause and not specific:
         specific += _against_such_changes(review)
     yield from specific or (kind.safeguard for kind in map(kind_of_cause, findings) if kind)
@@ -84,26 +85,6 @@ def _against_the_cause(review: Review) -> Iterator[str]:
 def _is_prevention(step: Step) -> bool:
     """Say whether a step prevents a repeat."""
     return step.purpose is Purpose.PREVENT and step.kind is StepKind.TASK
-
-
-def _without_commands(step: Step) -> str:
-    """Return the words of a step without the colon, or the last sentence, that introduces its commands."""
-
-    def trimmed(template: str) -> str:
-        if not template.endswith(":"):
-            return template
-        return template.rpartition(". ")[0] or template.removesuffix(":")
-
-    def without_colon(text: str) -> str:
-        if not isinstance(text, Phrase):
-            return text.removesuffix(":")
-        if text.template is not None:
-            return with_template(text, trimmed, text.words)
-        if len(text.parts) > 1 and text.endswith(":") and text.parts[-2].endswith("."):
-            return Phrase.joined(text.parts[:-1], text.gap)
-        return Phrase.joined([*text.parts[:-1], *map(without_colon, text.parts[-1:])], text.gap)
-
-    return without_colon(step.sentence)
 
 
 def _safeguard(finding: Finding) -> str | None:

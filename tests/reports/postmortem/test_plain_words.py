@@ -4,11 +4,10 @@ import calendar
 
 import pytest
 
-from ha_report.common.translation import Phrase
+from ha_report.common.translation import Phrase, translated, without_lead_in
 from ha_report.results.finding import Finding, Gist
-from ha_report.results.step import Step
 from ha_report.views.postmortem.blocks import retold, retold_clause
-from ha_report.views.postmortem.follow_ups import SAFEGUARDS, _without_commands
+from ha_report.views.postmortem.follow_ups import SAFEGUARDS
 from ha_report.views.postmortem.impact import MONTHS
 from ha_report.views.postmortem.own_words import has_place_for, own_words, tells_cause
 from ha_report.views.postmortem.terms import TERMS, explanations_for
@@ -91,4 +90,12 @@ def test_each_safeguard_is_for_a_symptom_that_exists():
     [Phrase("Open the port:"), Phrase("Open the port. List the rules:"), Phrase.joined(["Open the port.", "See:"])],
 )
 def test_a_proposal_does_not_introduce_commands(sentence):
-    assert _without_commands(Step(sentence)).rstrip(".") == "Open the port"
+    assert without_lead_in(sentence).rstrip(".") == "Open the port"
+
+
+@pytest.mark.parametrize(
+    ("english", "japanese"), [("Open {port}:", "{port}を開く:"), ("Open {port}. See:", "{port}を開く。参照:")]
+)
+def test_a_shortened_proposal_keeps_its_translation(english, japanese):
+    proposal = without_lead_in(Phrase(english, port="80"))
+    assert translated(proposal, lambda template, *_: {english: japanese}.get(template)) == "80を開く"
