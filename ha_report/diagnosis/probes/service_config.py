@@ -184,12 +184,14 @@ def _steps_for_stale_lines(
     old, new = values
     first, *others = (step_to_replace_value(inquiry, line, old, new) for line in stale)
     if any(address == new for _, address in address_resources(inquiry.data)):
-        caution = Phrase(
-            "Keep {new} only if the clients follow: those that still use {old} will not reach the service.",
+        condition = Phrase(
+            "If the clients are to use {new} from now on, put it in place of {old} in line {line} of {path} on {node}.",
             old=old,
             new=new,
+            node=inquiry.node,
+            **_line_placeholders(stale[0]),
         )
-        first = replace(first, sentence=Phrase.joined([caution, first.sentence]))
+        first = replace(first, sentence=condition)
     sentence = Phrase(
         "If the change was a mistake, edit no file, and set {name} of {other} back to {old}:",
         name=name,

@@ -140,5 +140,5 @@ def test_a_new_address_that_a_file_lacks_is_undone_or_followed_by_the_clients(tm
         (tmp_path / name).write_text(text.replace("</resources>", BOOKS + "</resources>"))
     with data_of(tmp_path) as data:
         repair, *_ = next(each for each in findings_of(data) if each.claim.failures).steps
-    assert repair.sentence.startswith("Keep 192.0.2.170 only if the clients follow")
+    assert repair.sentence.startswith("If the clients are to use 192.0.2.170 from now on")
     assert repair.alternatives[0].actions == (Action(Verb.SET_PARAMETER, "web", name="ip", value="192.0.2.70"),)
