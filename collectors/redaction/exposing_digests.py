@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from xml.etree.ElementTree import Element
 
 from collectors.redaction.detect import MASK, SecretFinder
-from collectors.redaction.digests import DigestReplacer
+from collectors.redaction.digests import DigestReplacer, with_changed_parameters_marked
 from collectors.redaction.repeated_values import KnownSecrets, find_known
 from collectors.redaction.settings.sections import has_configuration
 from collectors.redaction.structure.whole_cib import CibElement, parse_cib
@@ -28,6 +28,8 @@ _REPLICA_SUFFIX = lazy_compile(
     r"-(?:(?:docker|podman|rkt)-\d+|ip-[\w.]+|\d+)$"
 )  # of the resources that a bundle implies
 _DIGEST_OF_NO_PARAMETERS = b"f2317cad3d54cec5d7d7aa7d0bf35cf8"  # many resources share it
+# Stands for a private parameter that may have been set when a digest was made.  No value in XML has a NUL.
+_REMOVED_VALUE = f"\0{MASK.decode()}"
 _REFERRED_TAGS = ("template", "instance_attributes", "nvpair")
 _RESOURCE_TAGS = ("primitive", "group", "clone", "master", "bundle")
 
@@ -43,6 +45,7 @@ class ExposingDigests:
         self._unchecked_values: set[bytes] = set()  # of CIBs; another file may show one to be a secret
         self._covered_values: defaultdict[bytes, set[str]] = defaultdict(set)  # all that a digest may cover
         self._proved_values: dict[bytes, set[str]] = {}  # those from which it was computed again
+        self._with_removed_value: set[bytes] = set()  # digests that may cover one
         self._tried: set[tuple[str, frozenset[tuple[str, str]]]] = set()
         self._kept: set[bytes] | None = None
 
@@ -80,17 +83,23 @@ class ExposingDigests:
                 self._kept = None
             if key not in self._proved_values and MASK.decode() in "\n".join(values):
                 doubted.add((digest, frozenset(parameters)))
+            if _REMOVED_VALUE in values:
+                self._with_removed_value.add(key)
         if untried := doubted - self._tried:
             self._tried |= untried
             self._proved_values |= _values_that_give({digest for digest, _ in untried}, root)
             self._kept = None
 
     def are_present(self) -> bool:
-        """Return whether a setting of the cluster is masked, so that digests must be replaced."""
+        """Return whether digests must be replaced: a setting is masked, or a private one may have been removed."""
         if self._unchecked_values and self._has_secret(b"\n".join(self._unchecked_values)):
             self._has_masked_setting = True
         self._unchecked_values.clear()
-        return self._has_masked_setting
+        return self._has_masked_setting or bool(self._outdated())
+
+    def _outdated(self) -> set[bytes]:
+        """Return the digests that may cover a private value which the CIB no longer has."""
+        return self._with_removed_value.difference(self._proved_values)
 
     def _has_secret(self, text: bytes) -> bool:
         return MASK in text or any(find_known(text, self._known.lookup()))
@@ -107,6 +116,8 @@ class ExposingDigests:
             return self._replaced(text, self._kept)
         if not _DIGEST_MARKER.search(text):
             return text
+        if self._outdated():
+            text = with_changed_parameters_marked(text)
         lines = text.split(b"\n")
         return b"\n".join(self._replaced(line, self._kept) if _DIGEST_MARKER.search(line) else line for line in lines)
 
@@ -158,13 +169,16 @@ def _digests_in(cib: Element) -> Iterator[tuple[str, Parameters]]:
 
 
 def _operation_digests(operation: Element, parameters: Parameters) -> Iterator[tuple[str, Parameters]]:
+    private = operation.attrib.get("op-secure-params", "").split()
+    is_masked = any(name in private and MASK.decode() in value for name, value in parameters)
+    if not is_masked and operation.get("op-secure-digest") != operation.get("op-digest"):
+        parameters = [*parameters, *((name, _REMOVED_VALUE) for name in private)]
     if digest := operation.get("op-digest"):
         yield digest, parameters
     if digest := operation.get("op-restart-digest"):
         names = operation.get("op-force-restart")
         yield digest, [pair for pair in parameters if names is None or pair[0] in names.split()]
     if digest := operation.get("op-secure-digest"):
-        private = operation.attrib.get("op-secure-params", "").split()
         yield digest, [pair for pair in parameters if pair[0] not in private]
 
 

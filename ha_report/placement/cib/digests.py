@@ -35,7 +35,9 @@ def parameters_changed_since(cluster: ClusterModel, resource: Resource, node: No
         names = parameters if restart_names is None else restart_names.split(" ")
         if digest_of({name: value for name, value in parameters.items() if name in names}) != restart_digest:
             return True
-    return full_digest is not None and digest_of(parameters) != full_digest
+    if full_digest is None:
+        return "op-digest" in entry.attrib and _public_parameters_changed(parameters, entry)
+    return digest_of(parameters) != full_digest
 
 
 def has_mask(parameters: Mapping[str, str]) -> bool:
@@ -50,7 +52,7 @@ def _real_digest(entry: Element, name: str) -> str | None:
 
 
 def _public_parameters_changed(parameters: Mapping[str, str], entry: Element) -> bool:
-    """Return whether the non-secret parameters changed; used when the collector has masked the secret ones."""
+    """Return whether the non-secret parameters changed; used when the secret ones, or their digest, are masked."""
     secrets, recorded_digest = (
         entry.attrib.get("op-secure-params", "").split(" "),
         _real_digest(entry, "op-secure-digest"),

@@ -92,6 +92,23 @@ def test_beside_a_secret_meta_attribute_a_digest_stays_only_if_the_public_values
     assert (digest(then) in result) == stays
 
 
+@pytest.mark.parametrize(
+    ("then", "now", "stays"),
+    [
+        (WITH_PASSWORD, PUBLIC, False),
+        (WITH_PASSWORD, {"state": "/srv/new"}, False),
+        (WITH_PASSWORD, PUBLIC | {"passwd": "lrm://"}, False),
+        (PUBLIC, {"state": "/srv/new"}, True),
+        (PUBLIC | {"user": "root"}, None, True),
+    ],
+)
+def test_the_digest_of_a_private_parameter_that_was_removed_is_replaced(tmp_path, then, now, stays):
+    more = f'op-secure-params=" user passwd " op-secure-digest="{digest(PUBLIC)}"'
+    result = redacted(tmp_path, {"cib.xml": failed_with(then, now, more), "log": f"{AT} hash was {digest(then)}\n"})
+    assert [digest(then) in text for text in result.values()] == [stays, stays]
+    assert more in result["cib.xml"]
+
+
 def test_a_secure_digest_is_replaced_if_it_covers_a_masked_argument(tmp_path):
     parameters = {"cmdline_options": "--password Summer2026x"}
     more = f'op-secure-params=" user " op-secure-digest="{digest(parameters)}"'
@@ -176,13 +193,23 @@ def test_a_bundle_without_secrets_keeps_all_digests(tmp_path):
         ({"ip": "10.1.2.3"}, {"ip": "10.1.2.3"}, True),
         ({"ip": "10.1.2.3"}, {"ip": "10.1.2.4"}, False),
         (WITH_PASSWORD, WITH_PASSWORD, True),
+        (WITH_PASSWORD, PUBLIC, False),
+        (PUBLIC | {"user": "root"}, PUBLIC | {"user": "root"}, True),
+        (PUBLIC | {"user": "root"}, {"state": "/srv/new", "user": "root"}, False),
         (WITH_PASSWORD, WITH_PASSWORD | {"state": "/srv/new"}, False),
     ],
 )
 def test_a_failure_counts_in_the_copy_as_it_does_in_the_original(tmp_path, options, then, now, counts):
-    public = {name: value for name, value in then.items() if name != "passwd"}
-    original = failed_with(then, now, more=f'op-secure-params=" passwd " op-secure-digest="{digest(public)}"')
+    public = {name: value for name, value in then.items() if name not in ("passwd", "user")}
+    original = failed_with(then, now, more=f'op-secure-params=" passwd user " op-secure-digest="{digest(public)}"')
     copy = redacted(tmp_path, {"cib.xml": original}, *options)["cib.xml"]
     for text in (original, copy):
         verdicts = [answer.verdict for answer in answers(text).values()]
         assert (NodeVerdict.MAY_NOT_RUN in verdicts) == counts
+
+
+@pytest.mark.parametrize(("now", "counts"), [(PUBLIC, True), ({"state": "/srv/new"}, False)])
+def test_the_secure_digest_stands_in_for_one_that_was_replaced(now, counts):
+    text = failed_with(WITH_PASSWORD, now, f'op-secure-params=" passwd " op-secure-digest="{digest(PUBLIC)}"')
+    verdicts = [answer.verdict for answer in answers(text.replace(digest(WITH_PASSWORD), "0" * 32)).values()]
+    assert (NodeVerdict.MAY_NOT_RUN in verdicts) == counts
