@@ -30,8 +30,9 @@ from ha_report.diagnosis.probes.inquiry import (
     best_faults,
 )
 from ha_report.diagnosis.probes.parameters import misspelt_parameter_faults, wrong_value_faults
-from ha_report.diagnosis.probes.service_config import carriage_return_faults, setting_faults, stale_value_faults
+from ha_report.diagnosis.probes.service_config import carriage_return_faults, setting_faults
 from ha_report.diagnosis.probes.software import software_faults
+from ha_report.diagnosis.probes.stale_values import stale_value_faults
 from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble, TroubleKind

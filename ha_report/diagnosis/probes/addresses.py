@@ -29,8 +29,8 @@ from ha_report.diagnosis.probes.service_config import (
     config_line_parts,
     line_number_text,
     service_lines,
-    step_to_replace_value,
 )
+from ha_report.diagnosis.probes.stale_values import step_to_replace_value
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, weakest
 from ha_report.logs.lines.named_things import Error, Message
@@ -149,7 +149,7 @@ def _step_to_correct_address(inquiry: Inquiry, line: ConfigLine, old: Ip) -> Ste
     addresses = {str(ip) for each in earlier if (ip := ip_of(each.parameters["ip"])) and ip.version == old.version}
     is_used = any(has_name(other.text, each) for other in service_lines(inquiry) for each in addresses)
     if len(addresses) == 1 and not is_used:
-        return step_to_replace_value(inquiry, line, str(old), addresses.pop())
+        return step_to_replace_value(inquiry, [line], str(old), addresses.pop())
     words = {"address": str(old), "line": line_number_text(line), "path": line.path, "node": inquiry.node}
     return Step(Phrase("Correct {address} in line {line} of {path} on {node}.", **words))
 

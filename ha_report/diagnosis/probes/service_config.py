@@ -1,29 +1,23 @@
-"""Faults in the text of a service's configuration, in any syntax: a line that is rejected, differs, or has an old value."""
+"""Faults in the text of a service's configuration, in any syntax: a line that is rejected, differs, or ends wrongly."""
 
 import posixpath
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
-from ha_report.cluster.config.lookups import configurations
-from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.model.node_system import ConfigLine
 from ha_report.cluster.nodes.node_paths import cluster_mounts, has_fixed_content, is_below, status_of
 from ha_report.cluster.nodes.service_config_differences import LineDifference, config_files, key_of
 from ha_report.cluster.service_names import matches_program_name
-from ha_report.cluster.time_order import TimeRange
 from ha_report.common.phrases import shortened
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import repairs, set_parameter
-from ha_report.diagnosis.probes.file_repairs import commands_to_replace_value, is_cured_by_copy, step_to_replace_file
+from ha_report.diagnosis.advice import repairs
+from ha_report.diagnosis.probes.file_repairs import is_cured_by_copy, step_to_replace_file
 from ha_report.diagnosis.probes.httpd_config import local_status_url, rules_against_agent
 from ha_report.diagnosis.probes.identical_files import has_file_that_failed
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.symptom_match import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
 from ha_report.evidence.validity.node_facts import may_be_rewritten
-from ha_report.history.operations.failed_and_healthy_periods import last_good_run
 from ha_report.history.operations.folded_failures import failures, failures_of_resource
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
@@ -35,13 +29,12 @@ from ha_report.results.step import Step, StepKind
 _PROGRAM_DIRECTORIES = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")
 _SOURCE_CODE_SUFFIXES = (".py", ".sh", ".pl", ".rb", ".js", ".go", ".c", ".php")
 SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}  # hold the files of many services
-_MAX_LINES = 3  # that are quoted
+MAX_LINES = 3  # that are quoted
 _WORD = lazy_compile(r"[\w/][\w./-]*\w")
 _DISTINCTIVE = lazy_compile(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # not an ordinary word
 _QUOTED = lazy_compile(r"[\"'`]([\w./-]{3,80})[\"'`]")
 _LINE_NUMBER = lazy_compile(r"(?i)(?:\bline:? +|\"\]:)(\d{1,6})\b")
 _NAME_PART = lazy_compile(r"[A-Z]?[a-z]{4,}")  # of a name such as keystorePassword or huge_pages
-_OLD_VALUE = lazy_compile(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]+)+")  # a port, address, path or host
 # A carriage return as the collector, rsyslog and programs write it, unless it only ends a line of the message.
 _INNER_RETURN = lazy_compile(r"(?:␍|#015|\^M|\\r(?![a-zA-Z])|\\x0[dD])(?!$|#012|\\n|;)")
 _RETURN_IN_FILE = "<U+000D>"
@@ -148,68 +141,6 @@ def _line_placeholders(line: ConfigLine) -> dict[str, object]:
     return {"line": line_number_text(line), "path": line.path, "text": shortened(line.text)}
 
 
-def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Report the lines that still contain the old value of a resource parameter that changed since the last good start."""
-    data, failed_us, lines = inquiry.data, inquiry.trouble.time_us, service_lines(inquiry)
-    run = last_good_run(data, inquiry.resource, None, None) if lines else None
-    if run is None or failed_us is None:
-        return
-    configured = next(configurations(data), None)
-    current = set()
-    if configured:
-        current = {value for resource in configured.resources for value in resource.parameters.values()}
-    for change in inquiry.evidence.changes_in(TimeRange(run.begin_us, END_OF_TIME)):
-        old = change.before
-        if not old or not change.after:
-            continue
-        kind, _, name = change.name_text.partition(" ")
-        is_in_period = run.begin_us < change.time_us and (change.since_us or change.time_us) <= failed_us
-        if kind != "params" or not is_in_period or old in current or not _OLD_VALUE.fullmatch(old):
-            continue
-        if stale := [line for line in lines if has_name(line.text, old)][:_MAX_LINES]:
-            words = {"old": old, "new": change.after, "name": name, "other": change.subject, "node": inquiry.node}
-            title = Phrase(
-                "{path} still names {old}, but {name} of {other} was changed to {new}", path=stale[0].path, **words
-            )
-            parts = tuple(part for line in stale for part in config_line_parts(inquiry, line))
-            fix = _steps_for_stale_lines(inquiry, stale, change.subject, name, (old, change.after))
-            is_named = any(has_name(message.words, old) for message in inquiry.messages)
-            yield Fault(CERTAIN if is_named else LIKELY, old, title, parts, tuple(fix))
-
-
-def _steps_for_stale_lines(
-    inquiry: Inquiry, stale: Sequence[ConfigLine], resource: str, name: str, values: tuple[str, str]
-) -> Iterator[Step]:
-    """Yield the edits that follow a changed parameter.  An alternative can replace only one step, so only one edit."""
-    old, new = values
-    first, *others = (step_to_replace_value(inquiry, line, old, new) for line in stale)
-    if any(address == new for _, address in address_resources(inquiry.data)):
-        condition = Phrase(
-            "If the clients are to use {new} from now on, put it in place of {old} in line {line} of {path} on {node}.",
-            old=old,
-            new=new,
-            node=inquiry.node,
-            **_line_placeholders(stale[0]),
-        )
-        first = replace(first, sentence=condition)
-    sentence = Phrase(
-        "If the change was a mistake, edit no file, and set {name} of {other} back to {old}:",
-        name=name,
-        other=resource,
-        old=old,
-    )
-    undo = Step.run(sentence, *set_parameter(inquiry.data, resource, name, old))
-    yield first if others else first.or_else(undo)
-    yield from others
-
-
-def step_to_replace_value(inquiry: Inquiry, line: ConfigLine, old: str, new: str) -> Step:
-    """Return the step that changes a value in a line, with its command if that can hit nothing else."""
-    words = {"old": old, "new": new, "node": inquiry.node, **_line_placeholders(line)}
-    sentence = Phrase("Replace {old} with {new} in line {line} of {path} on {node}.", **words)
-    return Step(sentence, commands_to_replace_value(line, old, new)).by_default_on(inquiry.node)
-
-
 def _peer_difference_faults(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
     """Report the files with other lines than on a node where the resource has run, first the lines that a message names."""
     if not paths:
@@ -224,7 +155,7 @@ def _peer_difference_faults(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault
         file_differences = differences.get(path, [])
         if file_differences and not (status and inquiry.is_unchanged(status)):
             named = [difference for difference in file_differences if _is_difference_mentioned(inquiry, difference)]
-            reported = (named or file_differences)[:_MAX_LINES]
+            reported = (named or file_differences)[:MAX_LINES]
             parts = tuple(line_difference_part(inquiry, peer, difference) for difference in reported)
             if named or len(file_differences) == 1:
                 title = _difference_title(reported[0], peer)
@@ -389,7 +320,7 @@ def _denied_page_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault |
     words = {"node": inquiry.node, **_line_placeholders(rules[-1])}
     title = Phrase('httpd denies the agent its status page: {path} has "{text}"', **words)
     step = Step(Phrase('Add "Require local" after line {line} of {path} on {node}.', **words))
-    parts = tuple(part for rule in rules[-_MAX_LINES:] for part in config_line_parts(inquiry, rule))
+    parts = tuple(part for rule in rules[-MAX_LINES:] for part in config_line_parts(inquiry, rule))
     return Fault(LIKELY, rules[-1].path, title, parts, (step,))
 
 
@@ -406,7 +337,7 @@ def _mentioned_lines_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fau
             if not _is_existing_path(inquiry, word)
         )
     ]
-    if not 0 < len(named) <= _MAX_LINES:
+    if not 0 < len(named) <= MAX_LINES:
         return None
     fix = (
         Step(

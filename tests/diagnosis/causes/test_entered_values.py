@@ -124,7 +124,9 @@ def test_a_corrected_parameter_also_ends_the_failure_on_the_other_node(tmp_path,
         assert end_of_failures(data, failures_at(data, "web", "blue")) == over_us
 
 
-def test_a_new_address_that_a_file_lacks_is_undone_or_followed_by_the_clients(tmp_path):
+@pytest.mark.parametrize("lines", [1, 4])
+def test_a_new_address_that_a_file_lacks_is_undone_or_followed_by_the_clients(tmp_path, lines):
+    settings = "".join(f"listen 192.0.2.70 {80 + number}\n" for number in range(lines))
     first, last = (
         saved(second, second, ip=ip).replace("nginx", "IPaddr2")
         for second, ip in ((1, "192.0.2.70"), (100, "192.0.2.170"))
@@ -132,7 +134,7 @@ def test_a_new_address_that_a_file_lacks_is_undone_or_followed_by_the_clients(tm
     said = agent(105, "ERROR: bind 192.0.2.70:80: Cannot assign requested address", "books", program="tally")
     files = {
         "red/messages": start(2, "books") + stop(101, "books") + said + result(105, "start", 1, "books"),
-        "red/service_config.txt": "# ha-report: service-config\n==> /etc/tally/tally.conf\nlisten 192.0.2.70\n\n",
+        "red/service_config.txt": f"# ha-report: service-config\n==> /etc/tally/tally.conf\n{settings}\n",
         "cib.xml": last,
     }
     for name, text in (files | inputs(first, last)).items():
@@ -141,4 +143,5 @@ def test_a_new_address_that_a_file_lacks_is_undone_or_followed_by_the_clients(tm
     with data_of(tmp_path) as data:
         repair, *_ = next(each for each in findings_of(data) if each.claim.failures).steps
     assert repair.sentence.startswith("If the clients are to use 192.0.2.170 from now on")
+    assert len(repair.commands) == lines
     assert repair.alternatives[0].actions == (Action(Verb.SET_PARAMETER, "web", name="ip", value="192.0.2.70"),)

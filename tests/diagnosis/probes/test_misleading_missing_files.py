@@ -1,5 +1,7 @@
 """What "No such file or directory" means when the file seems to exist."""
 
+import subprocess
+
 import pytest
 
 from tests.diagnosis.causes.two_nodes import examiner, paths
@@ -17,6 +19,16 @@ def test_a_file_with_windows_line_endings_is_converted(tmp_path, escape):
     assert "/etc/tally/tally.conf has Windows line endings" in finding.title
     assert finding.remedy[1].endswith(r"'s/\r*$//' /etc/tally/tally.conf")
     assert not any(text.startswith(("Correct line", "Restore")) for text in finding.remedy)
+
+
+def test_the_command_removes_only_the_carriage_returns_that_end_lines(tmp_path, tmp_path_factory):
+    [command] = examiner(tmp_path)(NO_INDEX.format("#015"), service_config=FROM_WINDOWS).steps[0].commands
+    file, copies = tmp_path / "tally.conf", tmp_path_factory.mktemp("copies")
+    file.write_bytes(old := b"USER=operator\r\nEND=a\rb\r\r\nDATA=/var\n")
+    script = command.text.replace(" /var/tmp/ ", f" {copies} ").replace("/etc/tally", str(tmp_path))
+    subprocess.run(["sh", "-c", script], check=True)
+    assert file.read_bytes() == b"USER=operator\nEND=a\rb\nDATA=/var\n"
+    assert (copies / file.name).read_bytes() == old
 
 
 def test_a_carriage_return_is_named_without_the_file(tmp_path):
