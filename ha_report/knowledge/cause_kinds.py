@@ -46,7 +46,7 @@ KINDS = (
     ),
     KindOfCause(
         "config-error syntax-error unknown-option setting-missing setting-unknown setting-value configuration"
-        " environment-file unit-wrong access-file standby-settings provider-option",
+        " environment-file access-file standby-settings provider-option",
         Phrase("the service's configuration"),
         Phrase("Test the service's configuration after every change or release, before it is restarted"),
     ),

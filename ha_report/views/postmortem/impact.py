@@ -18,6 +18,7 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.data_warnings import DataRisk, data_warnings
 from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
+from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.service_downtime import with_planned_stop
@@ -35,6 +36,7 @@ from ha_report.views.postmortem.blocks import (
 from ha_report.views.postmortem.review import Review
 from ha_report.wording.times import for_how_long, length_text, when_phrase
 from reports.incident_list.model import IncidentEntry
+from reports.summary.summary_data import is_state_unknown
 
 MONTHS = (
     *(Phrase("January"), Phrase("February"), Phrase("March"), Phrase("April"), Phrase("May"), Phrase("June")),
@@ -153,7 +155,7 @@ def _clause_without_downtime(review: Review) -> str:
     text = Phrase("The cluster recorded no outage in this incident {day|}", day=day)
     if risk := next(_risks(review), None):
         return Phrase("{what}, but {risk}", what=text, risk=risk)
-    if has_logs(review.data):
+    if has_logs(review.data) and (history_of(review.data).periods or not is_state_unknown(state)):
         return text
     return Phrase("The records do not show whether a service was interrupted {day|}", day=day)
 

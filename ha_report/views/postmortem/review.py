@@ -1,7 +1,8 @@
 """Chooses what a postmortem is about: an incident, its first fault, and what made it worse."""
 
 from collections.abc import Iterator, Mapping
-from typing import NamedTuple
+from dataclasses import dataclass
+from functools import cached_property
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
@@ -22,7 +23,8 @@ from reports.content.report_data import Report
 from reports.incident_list.model import IncidentEntry
 
 
-class Review(NamedTuple):
+@dataclass(eq=False, repr=False)
+class Review:
     """The subject of a postmortem."""
 
     data: ClusterData
@@ -39,7 +41,7 @@ class Review(NamedTuple):
         """The links of the incident."""
         return self.entry.account if self.entry else ()
 
-    @property
+    @cached_property
     def outage(self) -> ServiceOutage | None:
         """The longest outage of the incident."""
         return self.incident.main_outage if self.incident else None
@@ -49,7 +51,7 @@ class Review(NamedTuple):
         """All outages of the incident."""
         return self.incident.outages if self.incident else ()
 
-    @property
+    @cached_property
     def interruptions(self) -> list[ServiceOutage]:
         """The outages of the service that was hit hardest, in order of time."""
         main = self.outage
@@ -67,7 +69,7 @@ class Review(NamedTuple):
         first = next(iter(self.interruptions), None)
         return first is not None and first.end is None and not (first.begin.earliest_us or first.facts[0].node)
 
-    @property
+    @cached_property
     def return_time(self) -> Bounds | None:
         """When that service was back; None unless the files show it."""
         ends = [each.end for each in self.interruptions if each.end and each.end.latest_us]
@@ -85,7 +87,7 @@ class Review(NamedTuple):
         """Whether the state at the end of the files belongs to the subject, and not to a later incident."""
         return self.entry is None or self.entry.lasts or self.entry.number == self.report.incident_count
 
-    @property
+    @cached_property
     def concurrent_entries(self) -> list[IncidentEntry]:
         """The other incidents in which another service was down during the longest outage."""
         if self.outage is None or self.incident is None:
@@ -110,12 +112,12 @@ class Review(NamedTuple):
         """Whether the cause of the first fault is certain or likely."""
         return self.fault is not None and is_explained(self.fault)
 
-    @property
+    @cached_property
     def stopped_parts(self) -> set[str]:
         """The resources that were down, or may have been."""
         return {fact.resource for outage in self.outages for fact in outage.facts if fact.resource}
 
-    @property
+    @cached_property
     def own_names(self) -> set[str]:
         """The services and resources that the incident is about."""
         named = (fact.resource for link in self.account for fact in self.facts(link) if fact.resource)

@@ -1,5 +1,7 @@
 """What keeps a summary fit for a manager: plain causes, no invented onset, and the side effects of fencing."""
 
+from dataclasses import replace
+
 import pytest
 
 from ha_report.cluster.model.changes import CHANGED, SETTING, Change
@@ -270,7 +272,7 @@ def test_a_cause_that_two_failures_share_is_told_once_and_gets_its_safeguard(cas
 def test_a_fault_that_no_outage_shows_has_its_meaning_explained(review, severity, is_explained):
     meaning = Part(Aspect.CAUSE, "Clients in other networks get no answer.")
     fault = review.fault._replace(severity=severity, parts=(meaning,), claim=Claim(Topic.FAULT))
-    assert (f"Explanation: {meaning.sentence}" in str(cause_section(review._replace(fault=fault)))) is is_explained
+    assert (f"Explanation: {meaning.sentence}" in str(cause_section(replace(review, fault=fault)))) is is_explained
 
 
 @pytest.fixture
@@ -280,7 +282,7 @@ def review():
 
 def test_a_later_trouble_without_plain_words_is_a_gap_and_its_detail_is_under_cause(review):
     later = finding_on("sap-instance-name", None, title="the frob is locked", gist=Gist("the frob is locked"))
-    review = review._replace(setbacks=(later,))
+    review = replace(review, setbacks=(later,))
     text, question = cause_sentence(review)
     assert "then" not in text
     assert "What else went wrong, in plain words?" in question
@@ -294,6 +296,16 @@ def test_a_warning_that_lasts_qualifies_the_lack_of_an_outage():
 
 def test_commands_that_timed_out_are_told_without_the_names_of_daemons(review):
     hung = Finding(rule=UNANSWERED_COMMANDS_RULE, title="pacemaker-based is not responding", node="node02")
-    assert next(open_items(review._replace(aftermath=(hung,)))).text == (
+    assert next(open_items(replace(review, aftermath=(hung,)))).text == (
         "The cluster software on node02 was not responding"
     )
+
+
+@each_case(["field/small/authkey-gone-on-all-nodes"])
+def test_logs_that_show_no_resource_do_not_vouch_for_the_services(case):
+    assert "do not show whether a service was interrupted" in section(render(case.report), "Summary")
+
+
+def test_a_program_that_systemd_cannot_run_is_no_fault_of_its_configuration(review):
+    text, _ = cause_sentence(replace(review, fault=finding_on("service-unit-wrong")))
+    assert "configuration" not in text
