@@ -1,6 +1,6 @@
 """Chooses what a report is about.  Nothing else does: the headline and the plan follow from this choice."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from typing import NamedTuple
 
@@ -68,6 +68,14 @@ class Choice(NamedTuple):
         return self._replace(subject=subject, others=others, considered=tuple(map(replaced, self.considered)))
 
 
+def chosen_incident(
+    incident: Incident, findings: Sequence[Finding], by_number: Mapping[int | None, Sequence[Finding]]
+) -> Choice:
+    """Return the choice of one incident, given all findings and those of each incident."""
+    subject = Subject(incident, by_number.get(incident.number, ()))
+    return Choice(subject, considered=findings if incident.lasts else (), is_chosen=True)
+
+
 def choose_subject(
     data: ClusterData,
     findings: Sequence[Finding],
@@ -75,9 +83,8 @@ def choose_subject(
     question: Question,
 ) -> Choice:
     """Return the incident that the user has chosen, or else the first subject in the order of urgency."""
-    if chosen := question.incident:
-        subject = Subject(chosen, findings_by_number(data, findings).get(chosen.number, ()))
-        return Choice(subject, considered=findings if chosen.lasts else (), is_chosen=True)
+    if question.incident:
+        return chosen_incident(question.incident, findings, findings_by_number(data, findings))
     if question.asked_us is None and _is_unsettled(data, state):
         present = _most_urgent(data, findings, state, data.window_us[1])
         if present.subject.findings and not _is_mere_lapse(data, present.subject.findings[0]):

@@ -114,14 +114,10 @@ class Incident(NamedTuple):
 
 def outermost(outages: Sequence[ServiceOutage]) -> list[ServiceOutage]:
     """Drop the outages that lie within another of their service, as that of a disabled part does."""
-
-    def span_of(outage: ServiceOutage) -> tuple[int, int]:
-        return order_of(outage.facts[0]), max(fact.span[1] for fact in outage.facts)
-
+    spans = [(order_of(outage.facts[0]), max(fact.span[1] for fact in outage.facts), outage) for outage in outages]
     down_until: dict[str, int] = {}
     inner = set()
-    for outage in sorted(outages, key=lambda outage: (span_of(outage)[0], -span_of(outage)[1])):
-        end_us = span_of(outage)[1]
+    for _, end_us, outage in sorted(spans, key=lambda span: (span[0], -span[1])):
         if end_us <= down_until.get(outage.service, -1):
             inner.add(id(outage))
         else:

@@ -114,12 +114,15 @@ def _across_gaps(data: ClusterData, facts: Sequence[Fact], whole: Fact) -> tuple
     if beginnings and from_us == START_OF_TIME:
         from_us = first.time_us
     begins_us, ends_us = zip(whole.span, *beginnings, *gaps, strict=True)
+    begin, end = whole.begin, whole.end
     if not any(fact.stop_cause is StopCause.LOST_NODE for fact in facts):  # else it ran until then
-        whole = whole._replace(begin=Bounds(min(begins_us) or None, whole.begin.latest_us))
-    may_have_ended_unseen = whole.end and long_gaps(data, until_us, max(ends_us))
-    if whole.end:
-        earliest_us = until_us if may_have_ended_unseen else whole.end.earliest_us
-        whole = whole._replace(end=Bounds(earliest_us, None if max(ends_us) == END_OF_TIME else max(ends_us)))
+        begin = Bounds(min(begins_us) or None, begin.latest_us)
+    may_have_ended_unseen = end and long_gaps(data, until_us, max(ends_us))
+    if end:
+        earliest_us = until_us if may_have_ended_unseen else end.earliest_us
+        end = Bounds(earliest_us, None if max(ends_us) == END_OF_TIME else max(ends_us))
+    if (begin, end) != (whole.begin, whole.end):
+        whole = whole._replace(begin=begin, end=end)
     return whole, Bounds(
         from_us if from_us - whole.span[0] > SETTLED else None, until_us if may_have_ended_unseen else None
     )

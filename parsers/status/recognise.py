@@ -38,6 +38,7 @@ _STRONG_HINTS = (
     *(f" '{text}'" for text, rc in RC_OF_TEXT.items() if rc),
 )
 _HEADING = "heading"
+_BEFORE_LOGGED_RESULT = ("): expected", "' but got")  # the controller's log quotes the same results
 
 
 @cache
@@ -61,7 +62,9 @@ def has_hints(text: str) -> bool:
     lower = text.replace("\u00a0", " ").replace("\t", " ").lower()
     find, kinds = _hint_finder()
     seen: set[str] = set()
-    for hint, _, end in find(lower):
+    for hint, begin, end in find(lower):
+        if lower.endswith(_BEFORE_LOGGED_RESULT, 0, begin):
+            continue
         kind = kinds[hint]
         # A heading appears alone on its line.
         if kind is None or (kind == _HEADING and not lower[end : end + 200].partition("\n")[0].strip()):

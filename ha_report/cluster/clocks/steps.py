@@ -48,10 +48,14 @@ class Stopwatch(NamedTuple):
 
     def least_us(self, begin_us: int, end_us: int) -> int:
         """Return how much time certainly passed."""
+        if not self.steps:
+            return max(end_us - begin_us, 0)
         return max(end_us - begin_us + min(self._corrections(begin_us, end_us)), 0)
 
     def most_us(self, begin_us: int, end_us: int) -> int:
         """Return how much time may have passed."""
+        if not self.steps:
+            return max(end_us - begin_us, 0)
         return max(end_us - begin_us + max(self._corrections(begin_us, end_us)), 0)
 
     def _corrections(self, begin_us: int, end_us: int) -> list[int]:

@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_about
 from ha_report.cluster.time_tolerances import LASTING_STATE, ONE_MOMENT, SERVICE_STARTUP, SETTLED
-from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of_resource
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import FailureMode, Operation
 from ha_report.facts.unwatched_stops import unwatched_lines
@@ -112,6 +112,8 @@ def time_to_notice_relapse_us(data: ClusterData, before: Sequence[Fact], facts: 
     If a service hung again right after the restart `before`, it is known to work only once another monitor has had the
     time to run out.
     """
+    if not _hung_monitors(data):
+        return 0
     first, second = _restarted_hang(data, before), _restarted_hang(data, facts)
     if first is None or second is None:
         return 0
@@ -126,8 +128,13 @@ def time_to_notice_relapse_us(data: ClusterData, before: Sequence[Fact], facts: 
 def _restarted_hang(data: ClusterData, outages: Sequence[Fact]) -> Fact | None:
     """Return the monitor that timed out, if an outage came of one and ended with a restart in place."""
     for fact in sorted(outages, key=order_of):
-        if fact.follows and facts_following(data, fact, FactKind.RESTARTED):
-            cause = fact_with_id(data, fact.follows)
-            if cause.operation is Operation.MONITOR and cause.failure_mode is FailureMode.TIMED_OUT:
-                return cause
+        cause = _hung_monitors(data).get(fact.follows)
+        if cause and facts_following(data, fact, FactKind.RESTARTED):
+            return cause
     return None
+
+
+@per_cluster
+def _hung_monitors(data: ClusterData) -> dict[str | None, Fact]:
+    timeouts = (fact for fact in facts_of(data, FactKind.FAILED) if fact.failure_mode is FailureMode.TIMED_OUT)
+    return {fact.id: fact for fact in timeouts if fact.operation is Operation.MONITOR}

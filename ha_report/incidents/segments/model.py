@@ -4,7 +4,6 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from enum import Enum
 from heapq import heappop, heappush
-from itertools import pairwise
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -48,6 +47,8 @@ class Why(Enum):
     RESTING = "resting"  # not in use, which interrupts no service
     MISSING = "missing"  # before it was created, or after it was deleted
 
+    __hash__ = object.__hash__  # that of Enum runs in Python, and each segment is looked up
+
 
 class Segment(NamedTuple):
     """A time in which nothing changed.  As a *claim*, it is what one piece of evidence says, and may overlap others."""
@@ -72,13 +73,22 @@ class Segment(NamedTuple):
         evidence = self.fact or self.lapse
         return evidence.node if evidence else None
 
+    def during(self, begin_us: int, end_us: int) -> "Segment":
+        """Return the same values for another time."""
+        if begin_us == self.begin_us and end_us == self.end_us:
+            return self
+        return Segment(begin_us, end_us, *self[2:])
 
-_WANTED = {StopCause.DISABLED: Wanted.DISABLED, StopCause.REMOVED: Wanted.NOT_CONFIGURED}
+
+_WANTED: dict[StopCause | None, Wanted] = {
+    StopCause.DISABLED: Wanted.DISABLED,
+    StopCause.REMOVED: Wanted.NOT_CONFIGURED,
+}
 
 
 def wanted_in(outage: Fact) -> Wanted:
     """Return whether a resource was meant to run during an outage."""
-    return _WANTED.get(outage.stop_cause, Wanted.YES) if outage.stop_cause else Wanted.YES
+    return _WANTED.get(outage.stop_cause, Wanted.YES)
 
 
 def certain_span(evidence: Fact | Lapse) -> SpanUs | None:
@@ -92,24 +102,32 @@ def certain_span(evidence: Fact | Lapse) -> SpanUs | None:
 def overlay(claims: Iterable[Segment]) -> list[Segment]:
     """Return segments in order and without overlaps.  Of the claims on a time, the one that is given first holds."""
     ranked = [claim for claim in claims if claim.begin_us < claim.end_us]
-    waiting = sorted(range(len(ranked)), key=lambda rank: -ranked[rank].begin_us)
+    if len(ranked) <= 1:
+        return ranked
+    begins_us, ends_us = [claim.begin_us for claim in ranked], [claim.end_us for claim in ranked]
+    waiting = sorted(range(len(ranked)), key=begins_us.__getitem__, reverse=True)
     active: list[int] = []
-    pieces: list[tuple[int, int, int]] = []
-    for begin_us, end_us in pairwise(sorted({time_us for claim in ranked for time_us in claim.span})):
-        while waiting and ranked[waiting[-1]].begin_us <= begin_us:
+    segments = []
+    holder, since_us = None, START_OF_TIME
+    for time_us in sorted(begins_us + ends_us):  # mostly in order already, which a set would undo
+        while waiting and begins_us[waiting[-1]] <= time_us:
             heappush(active, waiting.pop())
-        while active and ranked[active[0]].end_us <= begin_us:
+        while active and ends_us[active[0]] <= time_us:
             heappop(active)
-        if active:
-            continues = pieces and pieces[-1][0] == active[0]
-            pieces.append((active[0], pieces.pop()[1] if continues else begin_us, end_us))
-    return [Segment(begin_us, end_us, *ranked[rank][2:]) for rank, begin_us, end_us in pieces]
+        first = active[0] if active else None
+        if first != holder:
+            if holder is not None:
+                segments.append(ranked[holder].during(since_us, time_us))
+            holder, since_us = first, time_us
+    return segments
 
 
 def clipped(segments: Sequence[Segment], period: SpanUs = (START_OF_TIME, END_OF_TIME)) -> list[Segment]:
     """Return the parts that lie in a period, of segments that are in order and do not overlap."""
-    if period[0] >= period[1]:
+    if not segments or period[0] >= period[1]:
         return []
+    if period[0] <= segments[0].begin_us < segments[-1].end_us <= period[1]:
+        return list(segments)
     first = bisect_right(segments, period[0], key=attrgetter("end_us"))
     parts = list(segments[first : bisect_left(segments, period[1], key=attrgetter("begin_us"))])
     if parts:
@@ -122,7 +140,13 @@ def downtime_of(segments: Sequence[Segment]) -> tuple[int, int]:
     """Return the least and the most downtime: the sum of "no", and that with "unknown".  Both allow for clock steps."""
     down = [segment for segment in segments if segment.served is Served.NO]
     possibly_down = [segment for segment in segments if segment.served is not Served.YES]
-    return sum(_lengths_us(down, Stopwatch.least_us)), sum(_lengths_us(possibly_down, Stopwatch.most_us))
+    if any(segment.fact and segment.fact.stopwatch.steps for segment in possibly_down):
+        return sum(_lengths_us(down, Stopwatch.least_us)), sum(_lengths_us(possibly_down, Stopwatch.most_us))
+    return _total_us(down), _total_us(possibly_down)
+
+
+def _total_us(segments: Iterable[Segment]) -> int:
+    return sum(segment.end_us - segment.begin_us for segment in segments)
 
 
 def _lengths_us(segments: Sequence[Segment], measure: Callable[[Stopwatch, int, int], int]) -> Iterator[int]:

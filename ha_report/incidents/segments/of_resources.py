@@ -47,10 +47,13 @@ def run_segments(data: ClusterData, name: str) -> list[Segment]:
     Unknown time has the fact that says most about it, where `resource_segments` has the one by which it is booked.
     """
     outages, rests = _stop_claims(data, name, STOPS)
-    segments = _segments(data, name, outages, rests, [])
-    unknown = [segment for segment in segments if segment.served is Served.UNKNOWN]
+    has_only_stops = name not in _lapses(data) and (outages, rests) == _stop_claims(data, name, OUTAGES)
+    segments = resource_segments(data, name) if has_only_stops else _segments(data, name, outages, rests, [])
     unseen = (part for claim in outages for part in _dated_doubt(claim))
     evidence = overlay([*(claim for claim in rests if claim.served is Served.NO), *unseen, *rests])
+    if not evidence:
+        return segments
+    unknown = [segment for segment in segments if segment.served is Served.UNKNOWN]
     explained = (part._replace(fact=claim.fact) for claim in evidence for part in clipped(unknown, claim.span))
     return overlay([*explained, *segments])
 
@@ -62,6 +65,7 @@ def _dated_doubt(claim: Segment) -> list[Segment]:
     return clipped([claim], (first_of(*claim.fact.begin) or START_OF_TIME, END_OF_TIME))
 
 
+@per_cluster
 def _stop_claims(data: ClusterData, name: str, kinds: tuple[FactKind, ...]) -> tuple[list[Segment], list[Segment]]:
     """Return the claims of the facts of `kinds`: those that interrupt a service, and the others."""
     outages = [claim for claim in _outage_claims(data).get(name, ()) if claim.fact and claim.fact.kind in kinds]

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
+from functools import cache
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import in_runs
@@ -48,12 +49,19 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
 
 def _totals(data: ClusterData, service: str, segments: Sequence[Segment], *, has_work: bool) -> ServiceAvailability:
     kinds = [(kind_of(data, segment), segment) for segment in segments]
+    lengths_us: Counter[SegmentKind] = Counter()
+    for kind, segment in kinds:
+        lengths_us[kind] += segment.end_us - segment.begin_us
+
+    @cache
+    def downtime_in(present: frozenset[SegmentKind]) -> tuple[int, int]:
+        return downtime_of([segment for kind, segment in kinds if kind in present])
 
     def downtime(*wanted: SegmentKind) -> tuple[int, int]:
-        return downtime_of([segment for kind, segment in kinds if kind in wanted])
+        return downtime_in(frozenset(wanted).intersection(lengths_us))
 
     def length_us(*wanted: SegmentKind) -> int:
-        return sum(segment.end_us - segment.begin_us for kind, segment in kinds if kind in wanted)
+        return sum(lengths_us[kind] for kind in wanted)
 
     least_us, observed_most_us = downtime(SegmentKind.FAULT)[0], downtime(*_UNPLANNED)[1]
     most_us = downtime(*_UNPLANNED, SegmentKind.FAULT_IN_GAP)[1] + _lead_us(*kinds[0])
@@ -112,7 +120,7 @@ def _spans(kinds: Sequence[tuple[SegmentKind, Segment]]) -> tuple[ServiceSpan, .
         ServiceSpan(*segment.span, _span_kind(kind, segment)) for kind, segment in kinds if kind is not SegmentKind.UP
     )
     runs = in_runs(spans, lambda run, span: (run[-1].end_us, run[-1].kind) == (span.begin_us, span.kind))
-    return tuple(run[0]._replace(end_us=run[-1].end_us) for run in runs)
+    return tuple(ServiceSpan(run[0].begin_us, run[-1].end_us, run[0].kind) for run in runs)
 
 
 def _span_kind(kind: SegmentKind, segment: Segment) -> SpanKind:

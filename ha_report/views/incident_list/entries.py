@@ -123,11 +123,14 @@ def _other_failures(incident: Incident, account: IncidentAccount, setback: Findi
     """Return the first failure of each resource that neither the fault nor the setback is about."""
     fault = account.fault.finding
     findings = [finding for finding in (fault, setback) if finding]
+    subjects = {finding.resource for finding in findings}
+    failed = [fact for fact in incident.troubles if fact.kind is FactKind.FAILED and fact.resource not in subjects]
+    if not failed:
+        return ()
     titled = {fact for finding in findings for fact in finding.claim.facts}
     if fault is None:
         titled.update(account.fault.link.statement.facts)
-    failed = [fact for fact in incident.troubles if fact.kind is FactKind.FAILED]
-    named = {fact.resource for fact in failed if fact.id in titled} | {finding.resource for finding in findings}
+    named = {fact.resource for fact in failed if fact.id in titled}
     proven = (fact for fact in failed if fact.specifics_as(OperationFailure).mode is not FailureMode.REPORTED)
     others = grouped((fact for fact in proven if fact.resource not in named), lambda fact: fact.resource)
     return tuple(describe_start(alike, None).text for alike in group_similar(facts[0] for facts in others.values()))

@@ -21,6 +21,8 @@ class SegmentKind(Enum):
     MAINTENANCE = auto()
     NOT_IN_SERVICE = auto()
 
+    __hash__ = object.__hash__  # that of Enum runs in Python, and each segment is looked up
+
 
 _KINDS = {
     Why.RUNNING: SegmentKind.UP,
