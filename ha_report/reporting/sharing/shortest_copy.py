@@ -12,6 +12,7 @@ from typing import NamedTuple
 from ha_report import __version__
 from ha_report.answer.subject import Question
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
+from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.times import SECOND, instant
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
@@ -19,6 +20,7 @@ from ha_report.files.destination import remove_folder
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.choice import chosen_incident, period_of
 from ha_report.incidents.model import Incident
+from ha_report.incidents.service_state import service_state
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.reporting.sharing.chosen_files import FileChoice, SharedFile
 from ha_report.reporting.sharing.period_copy import copy_period
@@ -125,15 +127,25 @@ def shortest_copy(
     """Write the first of the `periods` that keeps the verdict into a new directory, or else all times."""
     for period in periods:
         shortened = copy_period(data, choice, period, folder)
-        if _verdict_on(folder, subject, zone) == subject.verdict:
+        if _agrees(data, folder, subject, zone):
             return PeriodCopy(period, shortened)
         remove_folder(folder)
     return PeriodCopy(ALL_TIMES, copy_period(data, choice, ALL_TIMES, folder))
 
 
-def _verdict_on(folder: Path, subject: ReportSubject, zone: tzinfo | None) -> KeptVerdict | None:
+def _agrees(source: ClusterData, folder: Path, subject: ReportSubject, zone: tzinfo | None) -> bool:
     try:
-        with read_cluster_data([str(folder)], zone, lambda _: None) as (data, _):
-            return subject_of(data, incident_in_copy(data, subject)).verdict
+        with read_cluster_data([str(folder)], zone, lambda _: None) as (copy, _):
+            if _invents_outage(source, copy):
+                return False
+            return subject_of(copy, incident_in_copy(copy, subject)).verdict == subject.verdict
     except UserError:  # nothing is left of the logs
-        return None
+        return False
+
+
+def _invents_outage(source: ClusterData, copy: ClusterData) -> bool:
+    """Say whether only the copy ends with an outage, as when it lacks the lines that are newer than its status."""
+    before, after = service_state(source), service_state(copy)
+    down = {outage.name for outage in before.outages}
+    is_same_end = after.has_status and abs((after.time_us or 0) - (before.time_us or 0)) <= SETTLED
+    return is_same_end and any(outage.name not in down for outage in after.outages)
