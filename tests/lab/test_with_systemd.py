@@ -198,6 +198,7 @@ def test_the_recorder_names_what_a_unit_s_stop_waited_for_and_is_removed_again(l
 
 
 @pytest.mark.sweeps
+@pytest.mark.usefixtures("broken")
 def test_a_fenced_node_boots_again_and_keeps_its_journal(lab):
     before = lab("exec", "node02", "sh", "-c", f"journalctl --sync; cat {BOOT_ID}")
     lab("exec", "node01", "stonith_admin", "--reboot", "node02")

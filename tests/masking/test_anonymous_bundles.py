@@ -97,6 +97,6 @@ def check_anonymised_copy(bundle, findings, scratch):
 def test_the_anonymised_copy_has_the_same_findings_and_none_of_the_names(case):
     bundles = LAB_BUNDLES[case.name]
     for bundle in bundles:
-        findings = case.findings if len(bundles) == 1 else diagnosed(bundle)
+        findings = case.findings if list(bundle.parent.iterdir()) == [bundle] else diagnosed(bundle)
         with tempfile.TemporaryDirectory() as scratch:  # tmp_path would keep two copies of every bundle
             check_anonymised_copy(bundle, findings, Path(scratch))

@@ -119,7 +119,7 @@ def test_collect_and_audit_try_the_addresses(sound_web, tmp_path):
 def test_the_culprit_is_named_and_the_plan_ends_the_fault(scenario, patterns, labs, tmp_path_factory):
     cluster, folder = labs.staged(scenario), tmp_path_factory.mktemp(scenario.name, numbered=False)
     reader, bundle = Driver(cluster, scenario, "pcs", folder), folder / "bundle.tar.xz"
-    screen = status(cluster, "--save", bundle)
+    screen = status(cluster, "--save", bundle, "--scripts", folder / "scripts")
     reader.note(screen)
     assert "Nothing is down" not in screen
     assert [pattern for pattern in patterns if not re.search(pattern, unwrapped(screen))] == [], screen
