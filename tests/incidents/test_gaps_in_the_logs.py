@@ -1,14 +1,21 @@
 """No state is carried across a gap in the logs, and a cut archive claims nothing beyond its cut."""
 
+from datetime import timezone
+
 import pytest
 from click.testing import CliRunner
 
 from collectors.archives.unpack import unpack
+from ha_report.cluster.cluster_data import ALL_TIMES
 from ha_report.commands.share import share
 from ha_report.common.times import SECOND
 from ha_report.files.cut_record import FILE_NAME, LogCut, parse_cut, record_cut
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.reading.read_sources import read_cluster_data
+from ha_report.reporting.sharing.chosen_files import chosen_files
+from ha_report.reporting.sharing.period_copy import copy_period
+from ha_report.reporting.sharing.shortest_copy import periods_to_try
 from ha_report.views.incident_list.entries import incident_entries
 from tests.incidents.hindsight.parts import real_names
 from tests.incidents.hindsight.row_judge import falsehoods, reference_of
@@ -89,8 +96,10 @@ def test_the_archive_of_an_incident_tells_it_as_the_original_does_and_invents_no
 @pytest.mark.long
 def test_a_failure_after_the_cut_has_no_exact_beginning_and_is_apart_from_a_move_before_the_cut(tmp_path):
     bundle = ROOT / "tests/data/busy_night/07-two-faults/in/bundle.tar.xz"
-    CliRunner().invoke(share, [str(bundle), "--incident", "1", "--timezone", "UTC", "-o", str(tmp_path / "out")])
-    rows = listing_in(tmp_path / "out.tar.gz", with_causes=False).rows
+    with read_cluster_data([str(bundle)], timezone.utc, print) as (data, roots):  # `share` would widen this cut
+        period = next(periods_to_try(data, ALL_TIMES, incidents_of(data)[0]))
+        copy_period(data, chosen_files(data, roots), period, tmp_path / "cut")
+    rows = listing_in(tmp_path / "cut", with_causes=False).rows
     beginnings = {row.fault.resource: str(row.begin) for row in rows if row.fault}
     # From the last start of each to the first stop that the CIB records.  Both were broken at about 00:34:52.
     assert beginnings["svc_print"] == "00:29:51.0..00:34:57.0"

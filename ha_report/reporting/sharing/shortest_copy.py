@@ -136,14 +136,25 @@ def shortest_copy(
 def _agrees(source: ClusterData, folder: Path, subject: ReportSubject, zone: tzinfo | None) -> bool:
     try:
         with read_cluster_data([str(folder)], zone, lambda _: None) as (copy, _):
-            if _invents_outage(source, copy):
+            if _ends_with_new_outage(source, copy) or _hits_new_service(source.whole or source, copy):
                 return False
             return subject_of(copy, incident_in_copy(copy, subject)).verdict == subject.verdict
     except UserError:  # nothing is left of the logs
         return False
 
 
-def _invents_outage(source: ClusterData, copy: ClusterData) -> bool:
+def _hits_new_service(source: ClusterData, copy: ClusterData) -> bool:
+    """Say whether an incident takes a service down only in the copy, as the rest of planned work that was cut does."""
+    known = set[str | None]().union(*_names_of_outages(source))
+    return any(map(known.isdisjoint, _names_of_outages(copy)))
+
+
+def _names_of_outages(data: ClusterData) -> list[set[str | None]]:
+    outages = (outage for incident in incidents_of(data) for outage in incident.outages)
+    return [{outage.service, *(fact.resource for fact in outage.facts)} for outage in outages]
+
+
+def _ends_with_new_outage(source: ClusterData, copy: ClusterData) -> bool:
     """Say whether only the copy ends with an outage, as when it lacks the lines that are newer than its status."""
     before, after = service_state(source), service_state(copy)
     down = {outage.name for outage in before.outages}
