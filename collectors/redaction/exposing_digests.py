@@ -45,7 +45,7 @@ class ExposingDigests:
         self._unchecked_values: set[bytes] = set()  # of CIBs; another file may show one to be a secret
         self._covered_values: defaultdict[bytes, set[str]] = defaultdict(set)  # all that a digest may cover
         self._proved_values: dict[bytes, set[str]] = {}  # those from which it was computed again
-        self._with_removed_value: set[bytes] = set()  # digests that may cover one
+        self._with_removed_value: set[bytes] = set()  # digests that may cover one, and no masked value
         self._tried: set[tuple[str, frozenset[tuple[str, str]]]] = set()
         self._kept: set[bytes] | None = None
 
@@ -83,7 +83,7 @@ class ExposingDigests:
                 self._kept = None
             if key not in self._proved_values and MASK.decode() in "\n".join(values):
                 doubted.add((digest, frozenset(parameters)))
-            if _REMOVED_VALUE in values:
+            if {value for value in values if MASK.decode() in value} == {_REMOVED_VALUE}:
                 self._with_removed_value.add(key)
         if untried := doubted - self._tried:
             self._tried |= untried
@@ -170,8 +170,7 @@ def _digests_in(cib: Element) -> Iterator[tuple[str, Parameters]]:
 
 def _operation_digests(operation: Element, parameters: Parameters) -> Iterator[tuple[str, Parameters]]:
     private = operation.attrib.get("op-secure-params", "").split()
-    is_masked = any(name in private and MASK.decode() in value for name, value in parameters)
-    if not is_masked and operation.get("op-secure-digest") != operation.get("op-digest"):
+    if operation.get("op-secure-digest") != operation.get("op-digest"):
         parameters = [*parameters, *((name, _REMOVED_VALUE) for name in private)]
     if digest := operation.get("op-digest"):
         yield digest, parameters

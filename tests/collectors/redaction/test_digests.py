@@ -213,3 +213,13 @@ def test_the_secure_digest_stands_in_for_one_that_was_replaced(now, counts):
     text = failed_with(WITH_PASSWORD, now, f'op-secure-params=" passwd " op-secure-digest="{digest(PUBLIC)}"')
     verdicts = [answer.verdict for answer in answers(text.replace(digest(WITH_PASSWORD), "0" * 32)).values()]
     assert (NodeVerdict.MAY_NOT_RUN in verdicts) == counts
+
+
+def test_a_restart_digest_of_a_removed_password_is_replaced_beside_another_password(tmp_path):
+    more = (
+        f'op-force-restart=" state passwd " op-restart-digest="{digest(WITH_PASSWORD)}"'
+        f' op-secure-params=" passwd password " op-secure-digest="{digest(PUBLIC)}"'
+    )
+    other = {"password": "Winter2026y"}
+    text = failed_with(WITH_PASSWORD | other, PUBLIC | other, more)
+    assert digest(WITH_PASSWORD) not in redacted(tmp_path, {"cib.xml": text})["cib.xml"]
