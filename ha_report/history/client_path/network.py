@@ -39,6 +39,8 @@ def check_held(data: ClusterData, network: NodeNetwork, resource: ConfiguredReso
     others = [row.source for row in listed or network.addresses if row.scope in ("global", None)]
     if not others:  # a member has some address, so an output without any was cut short
         return Check(Question.HELD)
+    if any(base_interface_name(name) not in (*network.names(), "lo") for name, _ in network.in_segment(address)):
+        return Check(Question.HELD)  # a route names the interface for the address, which the output leaves out
     elsewhere = tuple(other.node for other, _ in holders_of(data, address) if other.node != network.node)
     has_all_interfaces = any(row.interface == "lo" for row in network.addresses)
     status = sampled_status(data)
