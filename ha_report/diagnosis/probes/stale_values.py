@@ -8,7 +8,7 @@ from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.model.node_system import ConfigLine
 from ha_report.cluster.time_order import TimeRange
-from ha_report.common.phrases import abbreviated_list
+from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import set_parameter
@@ -57,9 +57,7 @@ def step_to_replace_value(
     inquiry: Inquiry, stale: Sequence[ConfigLine], old: str, new: str, *, moves_clients: bool = False
 ) -> Step:
     """Return one step that edits all lines.  It has commands only if they leave nothing to do by hand."""
-    places = abbreviated_list(
-        [Phrase("line {line} of {path}", line=line_number_text(line), path=line.path) for line in stale]
-    )
+    places = listed([Phrase("line {line} of {path}", line=line_number_text(line), path=line.path) for line in stale])
     words = {"old": old, "new": new, "node": inquiry.node, "places": places}
     if moves_clients:
         sentence = Phrase(

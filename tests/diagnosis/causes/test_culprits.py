@@ -137,6 +137,11 @@ def test_a_sweep_is_blamed_only_for_names_that_it_selects(tmp_path, tests, is_tr
     assert ("cron ran find" in first_of(opener(tmp_path)(log)).title) is is_trigger
 
 
+def test_an_unquoted_pattern_before_a_pipe_clears_a_sweep(tmp_path):
+    log = line(10, "CRON[5]: (root) CMD (find /data/books -name *.tmp | xargs rm)") + exits(NO_FILE)
+    assert "cron ran find" not in first_of(opener(tmp_path)(log)).title
+
+
 @pytest.mark.parametrize(("pattern", "is_trigger"), [("*.db", True), ("*.tmp", False)])
 def test_a_sweep_is_blamed_for_its_directory_unless_it_takes_only_scrap(tmp_path, pattern, is_trigger):
     sweep = line(10, f"CRON[5]: (root) CMD (find /data/books -name '{pattern}' -delete)")

@@ -45,7 +45,7 @@ _WRITES = lazy_compile(
     r"(?i)\b(?:rm|mv|cp|ln|sed|tee|dd|gzip|xz|ch(?:mod|own|grp|attr)|setfacl|u?mount|rsync|flock|fallocate|ip6?tables|nft|ip)\b"
     r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
 )
-_FIND_BY_NAME = lazy_compile(r"""\bfind /.{0,200}? -i?name ['"]?(?P<pattern>[^\s'")[]+)(?:['")]|$| -)""")
+_FIND_BY_NAME = lazy_compile(r"""\bfind /.{0,200}? -i?name ['"]?(?P<pattern>[^\s'")[]+)(?:['")]|$| [-|])""")
 _SCRAP_SUFFIXES = (".tmp", ".temp", ".bak", ".old", "~")
 _MAY_REACH_FURTHER = lazy_compile(r"[!$`]|&&|\|\||; *[\w/]| -(?:not|or?|prune) ")
 _HARMLESS_RUNS = 2  # a job that ran more often than this is not blamed for its timing alone
