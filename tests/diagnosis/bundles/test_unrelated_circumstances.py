@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from ha_report.diagnosis.advice.command_template import SIDE_EFFECTS
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.results.finding import Basis
 from ha_report.results.step import commands_in
@@ -13,6 +14,7 @@ from tests.support.cluster_data import diagnosed, unpack_archives
 pytestmark = pytest.mark.long
 
 BUNDLES = [name for name in FIELD if name.startswith("field/services/") and "control-" not in name]
+OF_CHECKS = (SIDE_EFFECTS["directories"], SIDE_EFFECTS["module"])  # of looking for the cause, as with `nginx -t`
 RESULT = re.compile(r"(?m)^(.{15,40} node\d+ )pacemaker-controld\[\d+\]: .*Result of ")
 ERRORS = ("cannot open /opt/weather/feed: Permission denied", "connect to 203.0.113.9:81: No route to host")
 FAULTS = "missing\t/opt/weather/cache\n----------\tuid=0(root)\tgid=0(root)\t1\t1\t5\t-\t/opt/weather/feed\n"
@@ -67,5 +69,5 @@ def test_without_the_words_of_the_service_no_command_changes_a_node(folder):
     statuses = ("cib.xml", "crm_mon.xml", "crm_mon.txt", "crm_mon_o.txt", "crm_mon_rn.txt", "crm_verify.txt")
     rewrite(folder, (*logs, *statuses), lambda text: REASON.sub("", OF_SERVICE.sub("", text)))
     first = next(each for each in diagnosed(folder) if each.rule != "fenced-alive")  # that rests on the cluster's words
-    changing = [step for step in commands(first) if step.effect != "reads"]
+    changing = [step for step in commands(first) if step.effect != "reads" and step.side_effect not in OF_CHECKS]
     assert [step for step in changing if not step.line.startswith(("$ crm", "$ pcs", "$ cibadmin"))] == []
