@@ -96,8 +96,9 @@ def test_the_archive_of_an_incident_tells_it_as_the_original_does_and_invents_no
 @pytest.mark.long
 def test_a_failure_after_the_cut_has_no_exact_beginning_and_is_apart_from_a_move_before_the_cut(tmp_path):
     bundle = ROOT / "tests/data/busy_night/07-two-faults/in/bundle.tar.xz"
-    with read_cluster_data([str(bundle)], timezone.utc, print) as (data, roots):  # `share` would widen this cut
-        period = next(periods_to_try(data, ALL_TIMES, incidents_of(data)[0]))
+    roots = []
+    with read_cluster_data([str(bundle)], timezone.utc, print, on_open=roots.extend) as (data, _):
+        period = next(periods_to_try(data, ALL_TIMES, incidents_of(data)[0]))  # `share` would widen it
         copy_period(data, chosen_files(data, roots), period, tmp_path / "cut")
     rows = listing_in(tmp_path / "cut", with_causes=False).rows
     beginnings = {row.fault.resource: str(row.begin) for row in rows if row.fault}
