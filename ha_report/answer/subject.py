@@ -68,7 +68,7 @@ class Choice(NamedTuple):
         return self._replace(subject=subject, others=others, considered=tuple(map(replaced, self.considered)))
 
 
-def chosen_incident(
+def choice_of_incident(
     incident: Incident, findings: Sequence[Finding], by_number: Mapping[int | None, Sequence[Finding]]
 ) -> Choice:
     """Return the choice of one incident, given all findings and those of each incident."""
@@ -84,7 +84,7 @@ def choose_subject(
 ) -> Choice:
     """Return the incident that the user has chosen, or else the first subject in the order of urgency."""
     if question.incident:
-        return chosen_incident(question.incident, findings, findings_by_number(data, findings))
+        return choice_of_incident(question.incident, findings, findings_by_number(data, findings))
     if question.asked_us is None and _is_unsettled(data, state):
         present = _most_urgent(data, findings, state, data.window_us[1])
         if present.subject.findings and not _is_mere_lapse(data, present.subject.findings[0]):

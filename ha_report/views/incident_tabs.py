@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from ha_report.answer.build_answer import whole_answer
 from ha_report.answer.headline import finding_on_fault
-from ha_report.answer.subject import Subject, chosen_incident
+from ha_report.answer.subject import Subject, choice_of_incident
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
@@ -43,7 +43,7 @@ def other_tabs(data: ClusterData, report: Report) -> tuple[IncidentTab, ...]:
         is_in_answer = entry.number == report.answer.incident or report.incident_count == 1
         if is_in_answer or is_older_than_logs(data, incident.span[1]):
             continue
-        choice = chosen_incident(incident, report.findings, by_number)
+        choice = choice_of_incident(incident, report.findings, by_number)
         is_told = entry.end_us is None and told.issuperset(each.number for each in choice.subject.findings)
         if is_told and not data.event_rows:
             continue  # without logs, the answer has all that is known of it

@@ -29,7 +29,7 @@ from ha_report.results.step import Step, StepKind
 _PROGRAM_DIRECTORIES = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")
 _SOURCE_CODE_SUFFIXES = (".py", ".sh", ".pl", ".rb", ".js", ".go", ".c", ".php")
 SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}  # hold the files of many services
-MAX_LINES = 3  # that are quoted
+MAX_QUOTED_LINES = 3
 _WORD = lazy_compile(r"[\w/][\w./-]*\w")
 _DISTINCTIVE = lazy_compile(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # not an ordinary word
 _QUOTED = lazy_compile(r"[\"'`]([\w./-]{3,80})[\"'`]")
@@ -155,7 +155,7 @@ def _peer_difference_faults(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault
         file_differences = differences.get(path, [])
         if file_differences and not (status and inquiry.is_unchanged(status)):
             named = [difference for difference in file_differences if _is_difference_mentioned(inquiry, difference)]
-            reported = (named or file_differences)[:MAX_LINES]
+            reported = (named or file_differences)[:MAX_QUOTED_LINES]
             parts = tuple(line_difference_part(inquiry, peer, difference) for difference in reported)
             if named or len(file_differences) == 1:
                 title = _difference_title(reported[0], peer)
@@ -320,7 +320,7 @@ def _denied_page_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault |
     words = {"node": inquiry.node, **_line_placeholders(rules[-1])}
     title = Phrase('httpd denies the agent its status page: {path} has "{text}"', **words)
     step = Step(Phrase('Add "Require local" after line {line} of {path} on {node}.', **words))
-    parts = tuple(part for rule in rules[-MAX_LINES:] for part in config_line_parts(inquiry, rule))
+    parts = tuple(part for rule in rules[-MAX_QUOTED_LINES:] for part in config_line_parts(inquiry, rule))
     return Fault(LIKELY, rules[-1].path, title, parts, (step,))
 
 
@@ -337,7 +337,7 @@ def _mentioned_lines_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fau
             if not _is_existing_path(inquiry, word)
         )
     ]
-    if not 0 < len(named) <= MAX_LINES:
+    if not 0 < len(named) <= MAX_QUOTED_LINES:
         return None
     fix = (
         Step(

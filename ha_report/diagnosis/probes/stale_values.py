@@ -14,7 +14,12 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import set_parameter
 from ha_report.diagnosis.probes.file_repairs import commands_to_replace_value
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
-from ha_report.diagnosis.probes.service_config import MAX_LINES, config_line_parts, line_number_text, service_lines
+from ha_report.diagnosis.probes.service_config import (
+    MAX_QUOTED_LINES,
+    config_line_parts,
+    line_number_text,
+    service_lines,
+)
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.step import Step
@@ -45,7 +50,7 @@ def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
             title = Phrase(
                 "{path} still names {old}, but {name} of {other} was changed to {new}", path=stale[0].path, **words
             )
-            parts = tuple(part for line in stale[:MAX_LINES] for part in config_line_parts(inquiry, line))
+            parts = tuple(part for line in stale[:MAX_QUOTED_LINES] for part in config_line_parts(inquiry, line))
             undo = _step_to_undo(inquiry, change.subject, name, old)
             is_address = any(address == change.after for _, address in address_resources(data))
             fix = step_to_replace_value(inquiry, stale, old, change.after, moves_clients=is_address).or_else(undo)
