@@ -13,7 +13,7 @@ from benchmarks.field.verdict import RIGHT, Verdict
 def score(program: Program, case: Path, reword: Callable[[str], str] = str) -> Verdict:
     """Run the commands of a case, and judge their output.  `reword` is applied to the expectations."""
     with input_of(case) as folder:
-        return judge(reword((case / "expect.txt").read_text(encoding="utf-8")), partial(_output, program, folder))
+        return judge(reword((case / "expect.txt").read_text(encoding="utf-8")), partial(output_of, program, folder))
 
 
 def judge(expectations: str, run: Callable[[str], Output]) -> Verdict:
@@ -41,7 +41,8 @@ def judge(expectations: str, run: Callable[[str], Output]) -> Verdict:
     return RIGHT
 
 
-def _output(program: Program, folder: Path, words: str) -> Output:
+def output_of(program: Program, folder: Path, words: str) -> Output:
+    """Return what the line `run WORDS` gives for the files in a folder."""
     if words == "postmortem":
         return program.analyze(folder, "postmortem.md")
     return program.run([*shlex.split(words), str(folder)])

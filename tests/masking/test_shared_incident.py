@@ -20,7 +20,8 @@ def test_overlapping_incidents_are_told_apart(case):
 
     for incident in ongoing:
         subject = subject_of(case.data, incident)
-        assert subject_of(case.data, incident_in_copy(case.data, subject)) == subject
+        found = incident_in_copy(case.data, subject)
+        assert found is incident or subject_of(case.data, found) == subject
 
 
 @pytest.mark.parametrize("number", ["1", "2"])

@@ -52,7 +52,7 @@ def contents(root):
 
 
 def leaks(root, secrets):
-    texts = list(contents(root))
+    texts = set(contents(root))
     return sorted(
         {
             (kind, secret, name)

@@ -19,8 +19,9 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.plan.finding_remedies import with_remedies
 from ha_report.reading.build import build
+from ha_report.reading.read_sources import read_cluster_data
 from tests.support import small_cases
-from tests.support.cluster_data import DATA, copied, data_of
+from tests.support.cluster_data import DATA, copied
 from tests.support.outputs_agree import full_report
 from tests.support.outside import LISTED, outside_cases, outside_files
 from tests.support.paths import SHARED
@@ -96,8 +97,8 @@ def zone_of(name):
 class Diagnosed:
     """A folder with its data, findings and report.  The data is None if nothing in the folder can be read."""
 
-    def __init__(self, folder, data):
-        self.folder, self.data = folder, data
+    def __init__(self, folder, data, problems=()):
+        self.folder, self.data, self.problems = folder, data, problems
 
     @cached_property
     def findings(self):
@@ -123,7 +124,8 @@ class Case(Diagnosed):
         self.name = name
         folder = cleanup.enter_context(self.copy())
         with mock.patch("ha_report.reading.read_sources.build", self._build):
-            super().__init__(folder, cleanup.enter_context(self.read(folder)).data)
+            read = cleanup.enter_context(self.read(folder))
+        super().__init__(folder, read.data, read.problems)
 
     def _build(self, sources, readings, window):
         """Keep what the parsers have read, so that tests can build cluster data from parts of it."""
@@ -139,11 +141,12 @@ class Case(Diagnosed):
     def read(self, folder):
         """Give the diagnosis of a copy, in the time zone of the case."""
         with ExitStack() as stack:
+            reading = read_cluster_data([str(folder)], zone_of(self.name), lambda _line: None)
             try:
-                data = stack.enter_context(data_of(folder, zone_of(self.name)))
+                data, problems = stack.enter_context(reading)
             except UserError:
-                data = None
-            yield Diagnosed(folder, data)
+                data, problems = None, ()
+            yield Diagnosed(folder, data, problems)
 
 
 class LatestCase(ExitStack):

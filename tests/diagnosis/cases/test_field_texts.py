@@ -1,18 +1,51 @@
 """What people read about a labelled case matches its `expect.txt`."""
 
+from contextlib import nullcontext
+from functools import partial
+
 import pytest
 
 from benchmarks.field import texts
 from benchmarks.field.cases import Program
-from tests.support.all_cases import FIELD, case_parameter
+from ha_report.cluster.requested_window import AskedWindow
+from ha_report.diagnosis.findings.postponed_failures import postpone
+from ha_report.reading.read_sources import read_cluster_data
+from tests.support.all_cases import FIELD, case_parameter, each_case, size_of, zone_of
 from tests.support.exceptions import hold_verdict_to_list
 from tests.support.outside import in_current_words
 
 pytestmark = pytest.mark.bulk
 
 LABELLED = [name for name, folder in FIELD.items() if folder.with_name("expect.txt").exists()]
+SLOW_TO_READ = [name for name in LABELLED if size_of(name) > 30_000]
+NO_WINDOW = AskedWindow()
 
 
-@pytest.mark.parametrize("name", [case_parameter(name) for name in LABELLED])
+@pytest.mark.parametrize(
+    "name", [case_parameter(name, marks=[pytest.mark.sweeps] if name in SLOW_TO_READ else []) for name in LABELLED]
+)
 def test_a_case_says_what_it_must_and_nothing_that_it_must_not(name):
     hold_verdict_to_list("text", name, texts.score(Program(), FIELD[name].parent, in_current_words))
+
+
+@pytest.fixture
+def shared_reading(case, monkeypatch):
+    """Give the commands the data that the case already has, unless their options ask for other data."""
+
+    def read(sources, zone, progress, window=NO_WINDOW, *others, **options):
+        if (zone, window, options["cluster"]) == (zone_of(case.name), NO_WINDOW, None):
+            return nullcontext((case.data, list(case.problems)))
+        return read_cluster_data(sources, zone, progress, window, *others, **options)
+
+    for command in ("analyze", "audit", "list", "show"):
+        monkeypatch.setattr(f"ha_report.commands.{command}.read_cluster_data", read)
+    yield
+    postpone(case.data, frozenset())  # `show` leaves its choice in the data
+
+
+@pytest.mark.usefixtures("shared_reading")
+@each_case(SLOW_TO_READ)
+def test_so_does_a_large_case_that_is_read_only_once(case):
+    expectations = in_current_words(FIELD[case.name].with_name("expect.txt").read_text(encoding="utf-8"))
+    verdict = texts.judge(expectations, partial(texts.output_of, Program(), case.folder))
+    hold_verdict_to_list("text", case.name, verdict)
