@@ -37,6 +37,12 @@ def test_a_large_case_that_is_alone_of_its_kind_is_left_to_every_other_sample():
     assert [len(sample) for sample in samples] == [0, 1] * 5
 
 
+def test_the_first_sample_passes_its_large_cases_on_to_the_second():
+    first, second, *_ = samples_of(turns_of({f"night/{size}": size for size in range(21)}, large=15))
+    assert set(first) == {"night/0", "night/10"}
+    assert set(second) == {"night/1", "night/11", "night/20"}
+
+
 @pytest.mark.parametrize("first", [0, 4711])
 def test_ten_samples_in_a_row_cover_all_cases(first):
     assert set().union(*samples_of(turns_of_cases(NAMES), first)) == set(NAMES)

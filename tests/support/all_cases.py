@@ -25,7 +25,7 @@ from tests.support.cluster_data import DATA, copied
 from tests.support.outputs_agree import full_report
 from tests.support.outside import LISTED, outside_cases, outside_files
 from tests.support.paths import SHARED
-from tests.support.sample import turns_of
+from tests.support.sample import LARGE, turns_of
 
 FIELD = {f"field/{name}": case / "in" for name, case in cases_in(INCLUDED).items()}
 FIELD |= {path.parent.relative_to(SHARED).as_posix(): path for path in outside_files("field", "in")}
@@ -71,13 +71,13 @@ def size_of(name):
     return sum(path.stat().st_size for path in (folder, *folder.rglob("*")) if path.is_file())
 
 
-def turns_of_cases(names):
-    return turns_of({name: size_of(name) for name in names})
+def turns_of_cases(names, large=LARGE):
+    return turns_of({name: size_of(name) for name in names}, large)
 
 
-def sampled_cases(names, always=()):
+def sampled_cases(names, always=(), large=LARGE):
     """Like `each_case`, for a costly check: the cases outside the run's sample go to the part "sweeps"."""
-    turns = turns_of_cases(name for name in names if name not in always)
+    turns = turns_of_cases([name for name in names if name not in always], large)
     parameters = [case_parameter(name, marks=[turns[name].mark] if name in turns else []) for name in names]
     return pytest.mark.parametrize("case", parameters, indirect=True)
 

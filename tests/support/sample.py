@@ -8,6 +8,7 @@ import pytest
 
 ONE_IN = 10
 LARGE = 400_000  # bytes
+LARGE_TO_SHARE = 100_000  # `share` reads a bundle several times
 
 
 class Turn(NamedTuple):
@@ -41,11 +42,11 @@ def kind_of(name):
     return name.rpartition("/")[0]
 
 
-def turns_of(sizes):
+def turns_of(sizes, large=LARGE):
     """Return the turn of each case, given its size.
 
     The cases of a kind are dealt out from the smallest up, so the first sample is the quickest.  Each sample has a tenth
-    of each kind, and at least one case.  Only a large case that is the one of its kind takes every other sample.
+    of each kind, and at least one case, except that the first passes its large cases on to the second.
     """
     kinds = defaultdict(list)
     for name in sorted(sizes, key=lambda name: (sizes[name], name)):
@@ -54,8 +55,7 @@ def turns_of(sizes):
     for names in kinds.values():
         period = min(len(names), ONE_IN)
         turns |= {name: Turn(place % period, period) for place, name in enumerate(names)}
-        if len(names) == 1 and sizes[names[0]] > LARGE:
-            turns[names[0]] = Turn(1, 2)
+        turns |= {name: Turn(1, max(period, 2)) for name in names[::period] if sizes[name] > large}
     return turns
 
 
