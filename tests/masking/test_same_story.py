@@ -16,7 +16,7 @@ from tests.commands.sharing import run
 from tests.support.all_cases import FOLDERS, STAGED, each_case, sampled_cases, zone_of
 from tests.support.exceptions import excepted_cases, hold_to_list
 from tests.support.outside import LISTED
-from tests.support.sample import LARGE_TO_SHARE
+from tests.support.sample import LARGE_FOR_SHARE
 
 BUNDLES = [
     name
@@ -75,7 +75,7 @@ def shared_story(case, *options):
 
 
 @pytest.mark.long
-@sampled_cases(BUNDLES, large=LARGE_TO_SHARE)
+@sampled_cases(BUNDLES, large=LARGE_FOR_SHARE)
 def test_the_archive_tells_the_story_of_its_source(case):
     after = shared_story(case)
     assert (after is None) == (case.data is None)

@@ -8,7 +8,7 @@ import pytest
 
 ONE_IN = 10
 LARGE = 400_000  # bytes
-LARGE_TO_SHARE = 100_000  # `share` reads a bundle several times
+LARGE_FOR_SHARE = 100_000  # `share` reads a bundle several times
 
 
 class Turn(NamedTuple):
@@ -46,7 +46,7 @@ def turns_of(sizes, large=LARGE):
     """Return the turn of each case, given its size.
 
     The cases of a kind are dealt out from the smallest up, so the first sample is the quickest.  Each sample has a tenth
-    of each kind, and at least one case, except that the first passes its large cases on to the second.
+    of each kind, and at least one case.  The exception is a kind's first turn, whose large cases move to the second.
     """
     kinds = defaultdict(list)
     for name in sorted(sizes, key=lambda name: (sizes[name], name)):

@@ -8,7 +8,7 @@ import pytest
 from benchmarks.field import texts
 from benchmarks.field.cases import Program
 from ha_report.cluster.requested_window import AskedWindow
-from ha_report.diagnosis.findings.postponed_failures import postpone
+from ha_report.incidents.decided_troubles import decided_troubles
 from ha_report.reading.read_sources import read_cluster_data
 from tests.support.all_cases import FIELD, case_parameter, each_case, size_of, zone_of
 from tests.support.exceptions import hold_verdict_to_list
@@ -30,22 +30,25 @@ def test_a_case_says_what_it_must_and_nothing_that_it_must_not(name):
 
 @pytest.fixture
 def shared_reading(case, monkeypatch):
-    """Give the commands the data that the case already has, unless their options ask for other data."""
+    """Give the commands the data that the case already has, unless they ask for another zone, window or cluster."""
 
     def read(sources, zone, progress, window=NO_WINDOW, *others, **options):
+        assert list(sources) == [str(case.folder)]
         if (zone, window, options["cluster"]) == (zone_of(case.name), NO_WINDOW, None):
             return nullcontext((case.data, list(case.problems)))
         return read_cluster_data(sources, zone, progress, window, *others, **options)
 
     for command in ("analyze", "audit", "list", "show"):
         monkeypatch.setattr(f"ha_report.commands.{command}.read_cluster_data", read)
+    assert case.data, "the case cannot be read"
+    troubles = dict(decided_troubles(case.data))
     yield
-    postpone(case.data, frozenset())  # `show` leaves its choice in the data
+    decided_troubles(case.data).update(troubles)  # `--incident` overwrites them
 
 
 @pytest.mark.usefixtures("shared_reading")
 @each_case(SLOW_TO_READ)
-def test_so_does_a_large_case_that_is_read_only_once(case):
+def test_a_large_case_matches_its_expected_texts_when_read_once(case):
     expectations = in_current_words(FIELD[case.name].with_name("expect.txt").read_text(encoding="utf-8"))
     verdict = texts.judge(expectations, partial(texts.output_of, Program(), case.folder))
     hold_verdict_to_list("text", case.name, verdict)

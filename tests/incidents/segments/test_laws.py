@@ -20,7 +20,7 @@ from tests.lab.truth.world import World
 from tests.support.all_cases import FOLDERS, OWN, STAGED, Diagnosed, sampled_cases, zone_of
 from tests.support.cluster_data import data_of, unpack_archives
 from tests.support.exceptions import hold_to_list
-from tests.support.sample import LARGE_TO_SHARE
+from tests.support.sample import LARGE_FOR_SHARE
 
 STORED = {f"field/{name}": FOLDERS[f"field/{name}"] for name in cases_in(INCLUDED)} | STAGED
 BUNDLES = [name for name, folder in STORED.items() if any(folder.glob("*.tar.*"))]
@@ -69,7 +69,7 @@ def test_all_views_agree_on_the_whole_period_and_on_its_second_half(case):
 
 
 @pytest.mark.long
-@sampled_cases(BUNDLES, large=LARGE_TO_SHARE)
+@sampled_cases(BUNDLES, large=LARGE_FOR_SHARE)
 def test_all_views_agree_on_the_archive_of_the_first_of_several_incidents(case):
     """An archive that is not cut tells the story of its source: see tests/masking/test_same_story.py."""
     if not case.data or len(incidents_of(case.data)) < 2:

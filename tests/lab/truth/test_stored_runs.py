@@ -18,13 +18,13 @@ from tests.lab.truth.trial import (
     verdicts_on_status,
 )
 from tests.support.long_cases import first_is_quick
-from tests.support.sample import LARGE_TO_SHARE, turns_of
+from tests.support.sample import turns_of
 
 pytestmark = [pytest.mark.cases, pytest.mark.bulk]
 
 RUNS = sorted(STORED.iterdir(), key=seed_of)
 HISTORIES = [run for run in RUNS if seed_of(run) >= FIRST_HISTORY]
-TURNS = turns_of({run.name: (run / BUNDLE).stat().st_size for run in HISTORIES}, LARGE_TO_SHARE)
+TURNS = turns_of({run.name: (run / BUNDLE).stat().st_size for run in HISTORIES})
 
 
 def test_the_runs_cover_all_that_a_seed_draws():
