@@ -13,7 +13,12 @@ from benchmarks.field.verdict import RIGHT, Verdict
 def score(program: Program, case: Path, reword: Callable[[str], str] = str) -> Verdict:
     """Run the commands of a case, and judge their output.  `reword` is applied to the expectations."""
     with input_of(case) as folder:
-        return judge(reword((case / "expect.txt").read_text(encoding="utf-8")), partial(output_of, program, folder))
+        return score_copy(program, case, folder, reword)
+
+
+def score_copy(program: Program, case: Path, folder: Path, reword: Callable[[str], str]) -> Verdict:
+    """Like `score`, for a copy of the case's input that is already in `folder`."""
+    return judge(reword((case / "expect.txt").read_text(encoding="utf-8")), partial(_output, program, folder))
 
 
 def judge(expectations: str, run: Callable[[str], Output]) -> Verdict:
@@ -41,8 +46,7 @@ def judge(expectations: str, run: Callable[[str], Output]) -> Verdict:
     return RIGHT
 
 
-def output_of(program: Program, folder: Path, words: str) -> Output:
-    """Return what the line `run WORDS` gives for the files in a folder."""
+def _output(program: Program, folder: Path, words: str) -> Output:
     if words == "postmortem":
         return program.analyze(folder, "postmortem.md")
     return program.run([*shlex.split(words), str(folder)])

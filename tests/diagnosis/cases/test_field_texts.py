@@ -1,7 +1,6 @@
 """What people read about a labelled case matches its `expect.txt`."""
 
 from contextlib import nullcontext
-from functools import partial
 
 import pytest
 
@@ -49,6 +48,5 @@ def shared_reading(case, monkeypatch):
 @pytest.mark.usefixtures("shared_reading")
 @each_case(SLOW_TO_READ)
 def test_a_large_case_matches_its_expected_texts_when_read_once(case):
-    expectations = in_current_words(FIELD[case.name].with_name("expect.txt").read_text(encoding="utf-8"))
-    verdict = texts.judge(expectations, partial(texts.output_of, Program(), case.folder))
+    verdict = texts.score_copy(Program(), FIELD[case.name].parent, case.folder, in_current_words)
     hold_verdict_to_list("text", case.name, verdict)
