@@ -162,7 +162,7 @@ class CollectionRun:
             receiver.receive(member)
             if (member.kind, member.name) == ("status", "status"):
                 self.status_received_at = datetime.now(timezone.utc)
-            if reports_items and member.kind not in ("err", "status", stream.SIZES):
+            if reports_items and member.kind not in ("err", "status", stream.SIZES, stream.CLOCK):
                 report_progress(member.name)
 
         node = None if record.name == self.here else record.name
@@ -175,7 +175,7 @@ class CollectionRun:
             note_session=note_session,
             limits=self.limits,
         )
-        problem = conversation.run(text)
+        problem = conversation.run(receiver.session_settings() + text)
         receiver.end()
         receiver.has_ended = conversation.has_ended
         record.problem = "stopped by Ctrl-C" if self.stopped and problem else problem

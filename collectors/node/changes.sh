@@ -1,65 +1,13 @@
 #!/bin/sh
 # shellcheck disable=SC2030,SC2031  # the functions that read these variables run in the same subshell
 # Prints what was changed in the window: packages, and commands by sudo.  Part of the node program; see node.sh.  It
-# uses logs.sh, window.sh, resources.sh, paths.sh and safe_reading.sh.
+# uses log_places.sh, rotated.sh, resources.sh, paths.sh and safe_reading.sh.
 #
-# Inputs: from and to, and the patterns of ha_report/files/sudo_arguments.py.
+# Inputs: the patterns of ha_report/files/sudo_arguments.py.
 #
 # Sources: "Log format" of sudoers(5); syslog.conf(5); those of parsers/system/package_logs.py.
 
-: "${from:=0}" "${to:=0}" "${at:=0}" "${sudo_with_arguments=}" "${sudo_on_files=}" "${sudo_subcommands=}" "${value=}" "${cap=}"
-
-searched_bytes=16777216  # of each log
-long_excerpt=4096        # bytes, from which it pays to look at the ends before dating each line
-
-# Prints the lines in the window that match the regex $1, at most $2 per log; $3 lists the logs, one per line.  If there
-# are more, the function $4 selects among them; by default the last are kept.
-recent_lines() {
-    local recent_seen recent_size recent_changed recent_id recent_path recent_found
-    printf '%s\n' "$3" | log_facts | sort -n -k 2 | {
-        recent_seen=' '
-        while read -r recent_size recent_changed recent_id recent_path; do
-            case $recent_seen in *" $recent_id "*) continue ;; esac
-            [ "$recent_changed" -ge "$from" ] || continue
-            recent_seen="$recent_seen$recent_id "
-            last_changed "$recent_changed"
-            # bash would warn of NUL bytes, which a crash leaves in logs.
-            { recent_found=$(reach "$recent_path" && selected_lines "$1" "$2" "${4:-last_of}" 2>&4); } </dev/null 4>&2 2>/dev/null
-            if [ ${#recent_found} -gt $long_excerpt ] && lies_in_window "$recent_found"; then
-                printf '%s\n' "$recent_found"
-            elif [ -n "$recent_found" ]; then
-                printf '%s\n' "$recent_found" | tac | back_to_window | tac
-            fi
-        done
-    }
-}
-
-# Succeeds if the first and the last of the lines $1 are in the window.
-lies_in_window() (
-    set -f
-    IFS='
-'
-    # shellcheck disable=SC2086  # its lines
-    set -- $1
-    unset IFS
-    time_of "$1" && [ "$at" -ge "$from" ] && shift $(($# - 1)) && time_of "$1" && [ "$at" -ge "$from" ] && [ "$at" -le "$to" ]
-)
-
-# Prints $2 lines matching the regex $1 from the log that `reach` resolved, selected by the function $3.
-# Sets cap in a subshell.
-selected_lines() {
-    if [ "$3" != last_of ] && note_unpacker "$recent_path"; then
-        end_of_text "$recent_path" $searched_bytes | matching "$1" | "$3" "$2"
-        return
-    fi
-    if [ "$3" = last_of ] || [ "$recent_size" -lt $(($2 * 60)) ]; then
-        end_of_text "$recent_path" $searched_bytes | matching "$1" | tail -n "$2"
-        return
-    fi
-    # shellcheck disable=SC2046  # three numbers
-    set -- "$@" $(cap=$searched_bytes; part_of "$recent_size")
-    [ "$5" = 0 ] || bytes_of "$4" "$5" 2>/dev/null | matching "$1" | "$3" "$2"
-}
+: "${sudo_with_arguments=}" "${sudo_on_files=}" "${sudo_subcommands=}" "${value=}"
 
 # Filters sudo's lines down to $1.  Monitoring runs the same commands all day, and must not crowd out the others.  So it
 # keeps rare commands, those typed at a terminal, the last run of each command, and the last lines.
@@ -88,26 +36,11 @@ without_frequent() {
     if [ -n "$frequent" ] && have grep; then paste - /dev/null | grep -a -v -F -e "$frequent" | cut -f 1,2; else cat; fi
 }
 
-# Keeps the lines in the window; the input is newest first.  A line without a time belongs to the line before it.
-back_to_window() {
-    local back_held back_line
-    back_held=''
-    while IFS= read -r back_line; do
-        back_held="$back_held$back_line
-"
-        case $back_line in 'Start-Date: '*) back_line="${back_line%%  *} ${back_line##*  }" ;; esac
-        time_of "$back_line" || continue
-        [ "$at" -ge "$from" ] || break
-        [ "$at" -gt "$to" ] || printf %s "$back_held"
-        back_held=''
-    done
-}
-
 # Prints what package managers did; not their command lines, which can have the password of a proxy.
 package_changes() {
     local package_line
     recent_lines '[0-9] install \|[0-9] upgrade \|[0-9] remove \|[0-9] purge \|^[A-Z][a-zA-Z-]*: \|[A-Z][a-z]*: [^ ]*$\||install|\||remove *|' 3000 \
-        "$(one_per_line /var/log/dpkg.log /var/log/apt/history.log /var/log/dnf.rpm.log /var/log/yum.log /var/log/zypp/history)" |
+        "$(one_per_line /var/log/dpkg.log /var/log/apt/history.log /var/log/dnf.rpm.log /var/log/yum.log /var/log/zypp/history)" newest_of |
         while IFS= read -r package_line; do
             case $package_line in
             Commandline:* | End-Date:* | Error:* | *'|command|'* | *'|radd'* | *'|rurl'* | \#*) ;;

@@ -66,7 +66,7 @@ class Conversation:
     def _attempt(self, program: str, *, is_slow: bool) -> tuple[str | None, int, str]:
         session = ssh.start(self.access, self.node, is_slow=is_slow)
         self.note_session(session)
-        session.feed(program)
+        session.feed(program if self.node else f"chosen_compressor=none\n{program}")
         problem = self._receive_stream(session)
         return problem, *session.end(grace_s=0.0 if problem else self.access.idle_timeout_s)
 

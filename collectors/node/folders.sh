@@ -48,7 +48,7 @@ changed_in_window() (
     # shellcheck disable=SC2086  # plain names
     stat -c '%Y %s %n' -- $files | while read -r file_changed file_size file; do
         [ "$file" != . ] || { : >"$box/searched"; break; }
-        [ $((file_changed >= from && file_changed <= to + 60)) = 1 ] || continue
+        in_periods $((file_changed - 60)) "$file_changed" || continue
         file=/$file
         echo "$file_changed $file_size ${file%/*}/ ${file##*/}"
     done

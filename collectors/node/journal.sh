@@ -5,21 +5,63 @@
 # `journalctl --since TIME -n N` prints the oldest N entries of the window in many versions, so -r is used, and the
 # receiver puts the entries in order.  journalctl waits on descriptor 9 between `journal` and `older_journal`.
 #
-# Inputs: from, to and cap; journal_entries, the command of the item journal.log, which prints the entries since
-# journal_from in the form journal_form (it calls journal_time), with the options that it gets.
+# Inputs: log_periods and cap; journal_sent, the periods that earlier sessions have sent; journal_entries, the command of
+# the item journal.log, which prints the entries from journal_since to journal_until in the form journal_form, with the
+# options that it gets.
 
-: "${from:=0}" "${to:=0}" "${cap:=0}" "${work=}" "${box=}" "${stamp=}" "${rc=}" "${piece_bytes=}"
-: "${journal_from=}" "${journal_form=}"
+: "${periods=}" "${log_periods=}" "${cap:=0}" "${work=}" "${box=}" "${stamp=}" "${rc=}" "${piece_bytes=}" "${at=}"
+: "${journal_since=}" "${journal_until=}" "${journal_form=}" "${journal_sent=}"
 
 journal_block=65536
 
-# Prints the entries, the newest first.  systemd before 234 knows no microseconds in ISO 8601, and before 212 no @SECONDS.
+# Prints the IDs of the boots with entries from $1 to $2, the newest first, if the clock has gone back at a boot since $1.
+# shellcheck disable=SC2034  # for time_of
+boots_out_of_order() (
+    [ -e "$work/boots" ] || journal_boots within 10 >/dev/null
+    zone=0 last=0 ids='' has_gone_back=''
+    while read -r _ id times; do
+        case $id in '' | *[!0-9a-f]*) continue ;; esac
+        time_of "$times" || continue
+        first=$at
+        [ "$last" -lt "$1" ] || [ "$first" -ge "$last" ] || has_gone_back=yes
+        time_of "${times#*:[0-6][0-9] }" || continue
+        last=$at
+        [ $(((first < $1 && last < $1) || (first > $2 && last > $2))) = 1 ] || ids="$id $ids"
+    done <"$work/boots"
+    [ -z "$has_gone_back" ] || echo "$ids"
+) 2>/dev/null
+
+# Runs the journalctl $2... backwards for the period $1.  It stops at the first entry that is too old, so if the clock has
+# gone back, each boot is read by itself.
+backwards() {
+    local backwards_boots backwards_boot
+    backwards_boots=$(boots_out_of_order "${1%:*}" "${1#*:}")
+    shift
+    [ -n "$backwards_boots" ] || { "$@" -r; return; }
+    for backwards_boot in $backwards_boots; do "$@" -r -b "$backwards_boot" || return; done
+}
+
+# Runs journalctl with the options $@ for each period.  The newest entry comes first.
+journal_in_periods() {
+    local spans journal_span
+    reverse_spans "$periods"
+    for journal_span in $spans; do
+        # shellcheck disable=SC2086  # a command, or nothing
+        backwards "$journal_span" ${journal_timer-} journalctl -q --no-pager --since "@${journal_span%:*}" --until "@${journal_span#*:}.999999" "$@" || return
+    done
+}
+
+# Prints the entries of the period $1, the newest first.  systemd before 234 knows no microseconds in ISO 8601, and before
+# 212 no @SECONDS.
 reversed_entries() {
-    local journal_from journal_choice journal_form journal_clock journal_rc journal_error
-    journal_from=$from
+    local journal_since journal_until journal_choice journal_form journal_rc journal_error
+    journal_since=@${1%:*} journal_until=@${1#*:}.999999
     for journal_choice in 'short-iso-precise @' 'short-iso @' 'short-iso date'; do
-        journal_form=${journal_choice% *} journal_clock=${journal_choice#* }
-        journal_entries -r 2>"$box/errors" && return
+        journal_form=${journal_choice% *}
+        if [ "${journal_choice#* }" = date ]; then
+            journal_since=$(date -d "$journal_since" '+%F %T') journal_until=$(date -d "@$((${1#*:} + 1))" '+%F %T')
+        fi
+        backwards "$1" journal_entries 2>"$box/errors" && return
         journal_rc=$?
         read -r journal_error <"$box/errors"
         case $journal_error in 'Unknown output'* | 'Failed to parse timestamp'*) ;; *) break ;; esac
@@ -27,23 +69,32 @@ reversed_entries() {
     return "$journal_rc"
 }
 
-# Prints seconds since 1970 as journalctl reads them.
-journal_time() {
-    if [ "$journal_clock" = @ ]; then echo "@$1"; else date -d "@$1" '+%Y-%m-%d %H:%M:%S'; fi
-}
-
 # Sends the newest entries: first a small piece, which even a slow node delivers quickly, then a full one.
-# Sets journal_began, journal_left, journal_pid and rc.
+# Sets journal_began, journal_left, journal_periods, journal_pid and rc.
 journal() {
+    local spans journal_span
     make_box journal
     stamp
-    journal_began=$stamp journal_left=$cap journal_pid=''
-    if ! have journalctl; then rc=127; end_journal; return; fi
-    mkfifo "$box/pipe" || { rc=1; end_journal; return; }
-    reversed_entries </dev/null >"$box/pipe" 3<&- &
+    spans=$log_periods
+    for journal_span in $journal_sent; do remove_span "${journal_span%:*}" "${journal_span#*:}"; done
+    journal_began=$stamp journal_left=$cap journal_periods=${spans:+ $spans} journal_pid='' rc=0
+    have journalctl || rc=127
+    [ $rc != 0 ] || mkfifo "$box/pipe" || rc=1
+    next_period && send_piece $((piece_bytes / 8)) && send_piece "$piece_bytes"
+}
+
+# Starts to read the newest period that remains.  If there is none, or rc is not 0, it ends the journal and fails.
+# The exit status goes through a file, since a signal of `watch` would interrupt `wait`.  Sets journal_periods and journal_pid.
+next_period() {
+    exec 9<&-
+    if [ "$rc" != 0 ] || [ -z "$journal_periods" ]; then end_journal; return 1; fi
+    set -- "${journal_periods##* }"
+    journal_periods=${journal_periods% *}
+    echo "journal $1" >"$box/part/journal.log"
+    : >"$box/rc"
+    { reversed_entries "$1"; echo $? >"$box/rc"; } </dev/null >"$box/pipe" 4>&1 3<&- &
     journal_pid=$!
     exec 9<"$box/pipe"
-    send_piece $((piece_bytes / 8)) && send_piece "$piece_bytes"
 }
 
 # Sets box.
@@ -60,25 +111,23 @@ send_piece() {
     journal_received=$(wc -c <"$box/out/journal.log")
     case $journal_received in '') rc=1 journal_received=0 ;; 0) ;; *) : >"$work/journal-has-entries" ;; esac
     journal_left=$((journal_left - journal_received))
-    send_from_box rev/journal.log
+    send_from_box part/journal.log rev/journal.log
     if [ "$rc" = 0 ] && [ "$journal_received" -lt $((journal_wanted * journal_block)) ]; then
-        wait "$journal_pid"
-        rc=$?
+        read -r rc <"$box/rc" || read -r rc <"$box/rc" || rc=1  # in bash, a signal can interrupt `read`
+        [ "$rc" != 0 ] || [ $journal_left -gt 0 ] || [ -z "$journal_periods" ] || rc=truncated
     elif [ "$rc" = 0 ] && [ $journal_left -gt 0 ]; then
         return 0
     else
         [ "$rc" != 0 ] || rc=truncated
         kill_job "$journal_pid"
     fi
-    end_journal
-    return 1
+    next_period
 }
 
 read_piece() { dd bs=$journal_block count="$journal_wanted" iflag=fullblock <&9; }
 
 # Sets journal_pid.
 end_journal() {
-    exec 9<&-
     journal_pid=''
     [ ! -s "$box/errors" ] || mv "$box/errors" "$box/err/journal.log"
     stamp

@@ -1,11 +1,11 @@
 #!/bin/sh
 # Prints what happened to the machine in the window: boots, crashes, denials, load, cron jobs and timers; and the state
-# of its security modules and bonds.  Part of the node program; see node.sh.  It uses logs.sh, window.sh, changes.sh and
+# of its security modules and bonds.  Part of the node program; see node.sh.  It uses rotated.sh, window.sh, journal.sh and
 # safe_reading.sh.
 #
 # Sources: journalctl(1), systemd-pstore(8), sar(1), auditd.conf(5), sestatus(8); sos's plugins kdump, kernel and sar.
 
-: "${from:=0}" "${to:=0}" "${at:=0}" "${work=}" "${box=}"
+: "${from:=0}" "${to:=0}" "${at:=0}" "${work=}" "${box=}" "${periods=}"
 
 max_boots=10     # whose last lines are printed
 max_jobs=3000
@@ -15,13 +15,17 @@ max_sar_days=7
 # ---- boots
 
 # Prints the last 100 boots that the journal has, with times in UTC.  journalctl is asked once, as it opens every file.
+# $@ is a command that limits its time, if any.
+# shellcheck disable=SC2120  # journal.sh has one
 journal_boots() {
-    local boots_scope=''
+    local boots_scope boots_text
     if [ -s "$work/boots" ]; then cat "$work/boots"; return; fi
     # In a user's own journal, each boot seems to begin with that user's first entry.
+    boots_scope=''
     [ "${own_id:-$(id -u)}" = 0 ] || boots_scope=--system
-    ! have journalctl || TZ=UTC journalctl -q --no-pager --list-boots ${boots_scope:+"$boots_scope"} | tail -n 100 | tee "$work/boots.new"
-    [ ! -s "$work/boots.new" ] || mv "$work/boots.new" "$work/boots"
+    boots_text=$(export TZ=UTC; "$@" journalctl -q --no-pager --list-boots ${boots_scope:+"$boots_scope"} | tail -n 100)
+    [ -z "$work" ] || printf %s "${boots_text:+$boots_text${newline:?}}" 1<>"$work/boots"  # not truncated, as it may be read just now
+    [ -z "$boots_text" ] || printf '%s\n' "$boots_text"
 } 2>/dev/null
 
 # Prints the boots of the journal; those of wtmp, too, if the journal is lost at each boot.
@@ -38,16 +42,16 @@ boots() {
 # Prints the IDs of the boots that ended in the window, which is some time between their last entry and the next boot.
 # Sets zone in a subshell.
 boots_that_ended() {
-    local ended_id ended_next ended_times
+    local ended_id ended_next ended_times ended_at
     journal_boots | {
         # shellcheck disable=SC2034  # for time_of
         zone=0 ended_id=''
         while read -r _ ended_next ended_times; do
             case $ended_next in '' | *[!0-9a-f]*) continue ;; esac
             time_of "$ended_times" || continue
-            [ -z "$ended_id" ] || [ "$at" -lt "$from" ] || echo "$ended_id"
+            [ -z "$ended_id" ] || ! in_periods "$ended_at" $((at > ended_at ? at : ended_at)) || echo "$ended_id"
             ended_id=''
-            time_of "${ended_times#*:[0-6][0-9] }" && [ "$at" -le "$to" ] && ended_id=$ended_next
+            time_of "${ended_times#*:[0-6][0-9] }" && ended_id=$ended_next ended_at=$at
         done
     }
 }
@@ -137,38 +141,41 @@ selinux_without_mode() {
 
 # Prints the denials in the logs of auditd.  Where that does not run, the kernel writes them to the journal or to syslog.
 denials() {
-    local denials_key denials_value denials_log denials_changed denials_path
+    local denials_key denials_value denials_log
     denials_log=$(lines_with '^log_file' /etc/audit/auditd.conf | while IFS=' =' read -r denials_key denials_value; do
         [ "$denials_key" != log_file ] || echo "$denials_value"
     done)
     ! hidden "${denials_log:=/var/log/audit/audit.log}" || echo 'only root may read the log of auditd' >&2
-    printf '%s\n' "$denials_log" | log_facts | sort -n -k 2 | while read -r _ denials_changed _ denials_path; do
-        [ "$denials_changed" -lt "$from" ] || read_file "$denials_path" tail -c 16777216 </dev/null
-    done | matching 'avc: *denied\|apparmor="DENIED"\|apparmor="ALLOWED"' | denials_in_window | tail -n $max_denials
+    recent_lines 'avc: *denied\|apparmor="DENIED"\|apparmor="ALLOWED"' $max_denials "$denials_log" newest_denials
 }
 
-# Keeps only the denials in the window; other audit records contain command lines and keystrokes.
-denials_in_window() {
-    local denial denial_time
-    while IFS= read -r denial; do
-        case ${denial%%audit(*} in *type=AVC\ * | *type=USER_AVC\ *) ;; *) continue ;; esac
-        case $denial in *avc:*denied* | *'apparmor="DENIED"'* | *'apparmor="ALLOWED"'*) ;; *) continue ;; esac
-        denial_time=${denial#*audit(} denial_time=${denial_time%%.*}
-        case $denial_time in '' | *[!0-9]* | ????????????*) continue ;; esac
-        [ "$denial_time" -lt "$from" ] || [ "$denial_time" -gt "$to" ] || printf '%s\n' "$denial"
-    done
+# Keeps the last $1 denials; other audit records contain command lines and keystrokes.
+newest_denials() {
+    local denial
+    if have grep; then matching '^[^(]*type=\(USER_\)\?AVC '; else
+        while IFS= read -r denial; do
+            case ${denial%%audit(*} in *type=AVC\ * | *type=USER_AVC\ *) ;; *) continue ;; esac
+            case $denial in *avc:*denied* | *'apparmor="DENIED"'* | *'apparmor="ALLOWED"'*) printf '%s\n' "$denial" ;; esac
+        done
+    fi | newest_of "$1"
 }
 
 # ---- load
 
 # Prints what sysstat recorded of pressure, processors, load, memory, swapping, disks and the network, day by day.
-# It begins three hours before the window, to show what is usual.
+# It begins three hours before each period, to show what is usual.
 sar_reports() {
-    local sar_time sar_last
-    sar_time=$((from - 10800))
-    [ $sar_time -ge $((to - max_sar_days * 86400)) ] || sar_time=$((to - max_sar_days * 86400))
+    local spans sar_span
+    move_spans "$periods" -10800 0
+    for sar_span in $spans; do sar_of_period "${sar_span%:*}" "${sar_span#*:}"; done
+}
+
+sar_of_period() {
+    local sar_time sar_last to
+    sar_time=$1 to=$2
+    [ "$sar_time" -ge $((to - max_sar_days * 86400)) ] || sar_time=$((to - max_sar_days * 86400))
     sar_last=$(date -d "@$to" '+%Y%m%d %H:%M:%S')
-    while [ $sar_time -le "$to" ]; do
+    while [ "$sar_time" -le "$to" ]; do
         # shellcheck disable=SC2046  # day and time
         set -- $(date -d "@$sar_time" '+%Y%m%d %H:%M:%S') 23:59:59
         [ "$1" != "${sar_last% *}" ] || set -- "$1" "$2" "${sar_last#* }"
@@ -196,15 +203,22 @@ sar_of_day() {
 
 records=/var/lib/ha-report/records
 
-# Prints the recorder's lines of the window and of the five minutes before it.  Their times are in UTC, and sort as text.
+# Prints the recorder's lines of each period and of the five minutes before it.
 recorded_lines() {
+    local spans records_span
+    move_spans "$periods" -300 0
+    for records_span in $spans; do records_of_period "${records_span%:*}" "${records_span#*:}" || return; done
+}
+
+# Their times are in UTC, and sort as text.
+records_of_period() {
     local records_file records_from records_to
-    records_from=$(date -u -d "@$((from - 300))" +%Y-%m-%dT%H:%M:%S)
-    records_to=$(date -u -d "@$((to + 1))" +%Y-%m-%dT%H:%M:%S)
+    records_from=$(date -u -d "@$1" +%Y-%m-%dT%H:%M:%S)
+    records_to=$(date -u -d "@$(($2 + 1))" +%Y-%m-%dT%H:%M:%S)
     [ -r "$records" ] || { echo "$records: Permission denied" >&2; return 1; }
     for records_file in "$records"/*.txt; do
         [ -f "$records_file" ] || continue
-        [ "$(stat -c %Y -- "$records_file")" -ge $((from - 300)) ] || continue
+        [ "$(stat -c %Y -- "$records_file")" -ge "$1" ] || continue
         read_file "$records_file" tr -d '\000' |
             awk -v from="$records_from" -v to="$records_to" '$1 == "format" || ($1 >= from && $1 < to)'
     done
@@ -226,14 +240,13 @@ jobs_that_ran() {
         set +f
     fi
     if [ -r /var/log/cron ] || [ -r /var/log/cron.log ]; then
-        recent_lines ' CMD (\|run-parts.* starting \|Job .* started' $max_jobs "$(one_per_line /var/log/cron /var/log/cron.log)" |
+        recent_lines ' CMD (\|run-parts.* starting \|Job .* started' $max_jobs "$(one_per_line /var/log/cron /var/log/cron.log)" newest_of |
             without_arguments
     else
         set -- SYSLOG_IDENTIFIER=CRON SYSLOG_IDENTIFIER=CROND SYSLOG_IDENTIFIER=anacron ${1:++} "$@"
     fi
     [ $# = 0 ] || ! have journalctl ||
-        journalctl -q --no-pager -r -o short-iso --since "@$from" --until "@$((to + 1))" "$@" 2>/dev/null |
-        head -n $max_jobs | tac | without_arguments
+        journal_in_periods -o short-iso "$@" 2>/dev/null | head -n $((max_jobs + 1)) | tac | newest_of $max_jobs | without_arguments
 }
 
 # Keeps the lines that report a job run.  In a cron command, "..." replaces all but programs and paths.

@@ -2,7 +2,7 @@
 
 import re
 import shlex
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -21,7 +21,12 @@ SCRIPTS = (
     "gaps.sh",
     "sending.sh",
     "safe_reading.sh",
+    "periods.sh",
     "window.sh",
+    "cut.sh",
+    "scan.sh",
+    "log_places.sh",
+    "rotated.sh",
     "folders.sh",
     "logs.sh",
     "journal.sh",
@@ -79,7 +84,7 @@ class CollectionScope:
     quick: bool = False
     nodes: tuple[str, ...] = ()  # all nodes that are collected from; output that is the same on all comes from the DC
     wait_s: int = 0  # maximum wait for a running transition to finish
-    cap_bytes: int = CAP_BYTES  # of one log
+    cap_bytes: int = CAP_BYTES  # of one log and its rotated files
     service_config: str = "failed"  # a key of machine_items.SERVICE_CONFIG
     vendor_traces: bool = True
     ask_databases: bool = False
@@ -87,6 +92,8 @@ class CollectionScope:
     login_s: int = 0  # maximum delay between `asked_s` and the program's start
     is_open: bool = False  # the window ends when each node has recorded the cluster status
     unconcerned: frozenset[str] = frozenset()  # resources whose agents, units and files are not examined
+    periods: tuple[tuple[int, int], ...] = ()  # the sorted, disjoint parts that are read, with both ends; empty: all
+    log_periods: tuple[tuple[int, int], ...] = ()  # the same for journal.log and the phase `logs`; empty: `periods`
 
 
 def program(window: CollectionScope, only: Collection[str] | None = None, key: str = "") -> str:
@@ -238,11 +245,17 @@ def _trace_places_function() -> str:
     return "\n".join(["trace_places() {", *cases, "}"])
 
 
+def shell_spans(periods: Iterable[tuple[int, int]]) -> str:
+    """Return periods as one word of the shell, in the form of periods.sh."""
+    return shlex.quote(" ".join(f"{first}:{last}" for first, last in periods))
+
+
 def _shell_variables(window: CollectionScope, key: str) -> str:
     with_traces = "yes" if window.vendor_traces else ""
     with_databases = "yes" if window.ask_databases else ""
     lines = (
         f"from={window.begin_s} to={window.end_s} asked={window.asked_s} cap={window.cap_bytes}",
+        f"periods={shell_spans(window.periods)} log_periods={shell_spans(window.log_periods)}",
         f"item_timeout={window.item_timeout_s} login_s={window.login_s}",
         f"service_config={shlex.quote(window.service_config)} unit_settings={','.join(UNIT_SETTINGS)}",
         f"with_traces={with_traces} with_databases={with_databases}",

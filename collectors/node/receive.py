@@ -2,13 +2,14 @@
 
 import re
 from collections import Counter
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from io import BytesIO
 from pathlib import Path
 
 from collectors.node import collected_items, gaps, stream
-from collectors.node.journal_text import plain_entries
+from collectors.node.log_pieces import ReceivedLog
+from collectors.node.program import shell_spans
 from collectors.node.stream import escape_controls
 from collectors.redaction import compressed_files
 from collectors.redaction.block_reader import reader
@@ -32,58 +33,16 @@ LEFT_OUT = "left-out"  # safe_reading.sh sends it like the errors of an item
 # A program that gave up waiting by itself, as systemctl does after 25 s.
 _TIMEOUT_ERROR = re.compile(r"Connection timed out|[Mm]ethod call timed out")
 _SIZE = re.compile(r"^ *(\d{1,18}) out/(\S+)$", re.MULTILINE)
-_BLOCK = 1 << 20
-_MAX_ENTRY_BYTES = 4 << 20
-_ENTRY_BEGINS = re.compile(rb"(?<=\n)(?=[^ ])")  # journalctl indents the further lines of an entry
-
-
-class LogPieces:
-    """The pieces in which a node sends a log, from its end backwards.
-
-    Even if the transfer breaks off, the received pieces form a contiguous tail of the log.  They are not masked yet,
-    since a secret may span two pieces; the store never writes them to disk unencrypted.
-    """
-
-    def __init__(self, store: BlockStore, kind: str, mtime: float) -> None:
-        self.store = store
-        self.is_reversed = kind == stream.REVERSED
-        self.mtime = mtime
-        self.newest_first: list[HeldFile] = []
-        self.oldest_entry = b""  # in a reversed log; it may continue in the next piece
-        self.is_broken = False  # the node could not read a piece, so the older ones would not adjoin
-
-    def add(self, read: Callable[[int], bytes]) -> None:
-        """Take the next piece; if `read` raises, those before it stay."""
-        blocks = iter(lambda: read(_BLOCK), b"")
-        if not self.is_reversed:
-            self._hold(blocks)
-            return
-        for block in blocks:
-            *entries, self.oldest_entry = _ENTRY_BEGINS.split(self.oldest_entry + block)
-            self._hold(iter([plain_entries(entries[::-1])]))
-            if len(self.oldest_entry) > _MAX_ENTRY_BYTES:
-                self._hold(iter([plain_entries([self.oldest_entry])]))
-                self.oldest_entry = b""
-
-    def contents(self, *, is_whole: bool) -> Iterator[bytes]:
-        """Yield the log from its start; unless it is whole, without the line or entry that was cut."""
-        if is_whole:
-            yield plain_entries([self.oldest_entry])
-        is_cut = not is_whole and not self.is_reversed
-        for piece in reversed(self.newest_first):
-            for block in piece.take():
-                yield block.partition(b"\n")[2] if is_cut and b"\n" in block else block
-                is_cut = False
-
-    def _hold(self, blocks: Iterator[bytes]) -> None:
-        piece = HeldFile(self.store, self.mtime)
-        piece.fill(blocks)
-        self.newest_first.append(piece)
+_CLOCK_SHIFT = re.compile(r"-?\d{1,12}:-?\d{1,12}")
+_JOURNAL = "journal.log"
 
 
 @dataclass
 class NodeReceiver:
-    """Receives the files of one node, and writes them into the bundle."""
+    """Receives the files of one node, and writes them into the bundle.
+
+    A further session adds its periods to the logs.  Of any other item the first file counts, unless it is forgotten.
+    """
 
     record: NodeRecord
     folder: Path
@@ -92,25 +51,45 @@ class NodeReceiver:
     files: dict[str, compressed_files.ReceivedFile] = field(default_factory=dict)
     errors: dict[str, str] = field(default_factory=dict)
     status: dict[str, tuple[str, float | None, str]] = field(default_factory=dict)  # exit status or word, seconds, path
-    pieces: dict[str, LogPieces] = field(default_factory=dict)  # of the logs that are not complete yet
+    logs: dict[str, ReceivedLog] = field(default_factory=dict)
+    earlier_status: dict[str, tuple[str, float | None, str]] = field(
+        default_factory=dict
+    )  # of logs that were incomplete
+    masked: dict[str, Counter[str]] = field(default_factory=dict)  # in each file, as it was last written
+    clock_shift: str = ""  # that the node has applied to the periods
     announced: dict[str, int] = field(default_factory=dict)  # the bytes of a file, or the files of a directory
     arrived: Counter[str] = field(default_factory=Counter)  # bytes, before masking
     logs_received: bool = False
     has_ended: bool = False  # the node has said so; no lost connection then explains what is missing
 
+    def session_settings(self) -> str:
+        """Return the line to put before a program, so that its periods adjoin those of the earlier sessions."""
+        parts = self.logs[_JOURNAL].parts if _JOURNAL in self.logs else []
+        received = shell_spans((place.begin, place.end) for place, _ in parts)
+        return f"clock_shift={self.clock_shift} journal_sent={received}\n"
+
     def receive(self, member: stream.StreamMember) -> None:
         """Keep a file, an error text or status lines; a second file of the same name is ignored."""
         if member.kind in ("out", stream.OLDER, stream.REVERSED):
             self.receive_data(member)
+        elif member.kind == stream.PART:
+            self.logs.setdefault(member.name, ReceivedLog(self.store)).move_to(member.text())
+            self.status.pop(member.name, None)
+        elif member.kind == stream.CLOCK:
+            self.clock_shift = member.name if _CLOCK_SHIFT.fullmatch(member.name) else ""
         elif member.kind == stream.SIZES:
-            self.announced |= {name: int(count) for count, name in _SIZE.findall(member.text())}
+            for count, name in _SIZE.findall(member.text()):
+                self.announced[name] = int(count) + (self.announced.get(name, 0) if name in self.logs else 0)
         elif member.kind == "err":
-            self.errors[member.name] = member.text()
+            earlier, text = self.errors.get(member.name, ""), member.text()
+            known = set(earlier.split("\n"))
+            new = [line for line in text.split("\n") if not line or line not in known]
+            self.errors[member.name] = earlier + "\n".join(new)
         else:
             self.logs_received |= member.name == "logs"
             for line in member.text().splitlines():
                 self.read_status(line)
-            for name in self.pieces.keys() & self.status.keys():
+            for name in self.logs.keys() & self.status.keys():
                 self.join_pieces(name)
 
     def receive_data(self, member: stream.StreamMember) -> None:
@@ -123,8 +102,8 @@ class NodeReceiver:
             return data
 
         pieces = None
-        if member.kind != "out":
-            pieces = self.pieces.setdefault(member.name, LogPieces(self.store, member.kind, member.mtime))
+        if member.kind != "out" or member.name in self.logs:
+            pieces = self.logs.setdefault(member.name, ReceivedLog(self.store)).part_for(member)
         try:
             if pieces is None and not self.is_name_taken(member.name):
                 self.hold(member.name, read, member.mtime)
@@ -153,16 +132,49 @@ class NodeReceiver:
         self.errors[name] = self.errors.get(name, "") + "".join(map(gaps.as_error, reasons))
 
     def join_pieces(self, name: str) -> None:
-        """Make a file of the pieces of a log that have come."""
-        pieces = self.pieces.pop(name)
-        contents = pieces.contents(is_whole=self.status.get(name, ("",))[0] == "0" and not pieces.is_broken)
+        """Make a file of the pieces of a log, if new ones have come."""
+        log = self.logs[name]
+        if log.open_part is None:
+            return
+        mtime = log.open_part.mtime
+        log.close(is_whole=self.status.get(name, ("",))[0] == "0")
+        self.files.pop(name, None)
         if not self.is_name_taken(name):
-            self.hold(name, reader(contents), pieces.mtime)
+            self.hold(name, reader(log.contents()), mtime)
 
     def end(self) -> None:
-        """Keep the received part of each incomplete log."""
-        for name in list(self.pieces):
+        """End a session: keep the received part of each log.  One that was incomplete after an earlier session stays so."""
+        for name in self.logs:
             self.join_pieces(name)
+        for name, (_, _, path) in list(self.status.items()):
+            if (
+                name in self.logs
+                and (suffix := Path(path).suffix)
+                and self.status.get(name + suffix, ())[::2] == ("0", path)
+            ):
+                self.forget(name)  # another session has sent the whole compressed file
+        self.status |= self.earlier_status
+        self.earlier_status = {
+            name: status
+            for name, status in self.status.items()
+            if status[0] != "0" and (name in self.logs or (status[2] and not name.endswith("/")))
+        }
+        self.earlier_status |= dict.fromkeys(self.logs.keys() - self.status.keys(), (bundle_format.TRUNCATED, None, ""))
+
+    def forget(self, name: str) -> None:
+        """Drop an item, or with "NAME/" a directory, so that a further session can send it anew."""
+        below = [file for file in self.files if name.endswith("/") and file.startswith(name)]
+        for table in (
+            self.files,
+            self.errors,
+            self.status,
+            self.earlier_status,
+            self.logs,
+            self.announced,
+            self.arrived,
+        ):
+            for key in (name, *below):
+                table.pop(key, None)
 
     def is_name_taken(self, name: str) -> bool:
         """Return whether `name` is taken: by a file, or by a directory where a file is to be."""
@@ -180,13 +192,18 @@ class NodeReceiver:
         if end and not (name in self.status and status == "127"):  # a directory may be at one of several places
             self.status[name] = (status, _seconds(begin, end), " ".join(path))
 
-    def write_files(self, only: Collection[str] | None) -> None:
-        """Write the files into the directory, now that all secrets are known; `only` names the items that were wanted."""
+    def write_files(self, only: Collection[str] | None, *, keep: bool = False) -> None:
+        """Write the files into the directory, now that all secrets are known; `only` names the items that were wanted.
+
+        With `keep`, they can be written again, into another directory.
+        """
         if only is not None and SECRETS_SOURCE not in only:
             self.files.pop(SECRETS_SOURCE, None)
             self.status.pop(SECRETS_SOURCE, None)
         for name, file in self.files.items():
-            compressed_files.write_masked(self.redactor, file, self.folder / name)
+            written = _copy_of(file) if keep else file
+            compressed_files.write_masked(self.redactor, written, self.folder / name)
+            self.masked[name] = written.redacted
         if self.redactor:
             self.errors = {name: self.redactor.mask_text(text) for name, text in self.errors.items()}
             self.record.problem = self.record.problem and self.redactor.mask_text(self.record.problem)
@@ -264,7 +281,18 @@ class NodeReceiver:
             return
         record.bytes = sum(path.stat().st_size for path in paths)
         record.sha256 = bundle_format.sha256_of(paths) if record.bytes else None
-        record.redacted = dict(sum((self.files[name].redacted for name in names), Counter[str]()))
+        record.redacted = dict(sum((self.masked[name] for name in names), Counter[str]()))
+
+
+class _KeptFile(HeldFile):
+    """A view of a held file that reading does not use up."""
+
+    take = HeldFile.peek
+
+
+def _copy_of(file: compressed_files.ReceivedFile) -> compressed_files.ReceivedFile:
+    packed = _KeptFile(**vars(file.packed)) if file.packed else None
+    return replace(file, plain=_KeptFile(**vars(file.plain)), packed=packed, redacted=file.redacted.copy())
 
 
 def _status_word(status: str, size: int) -> str:

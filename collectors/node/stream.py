@@ -5,7 +5,6 @@ and no more than the limits allow.
 """
 
 import io
-import lzma
 import os
 import re
 import select
@@ -27,14 +26,13 @@ CHUNK_BYTES = 1 << 17
 MAX_OUTPUT_BYTES = 1 << 20  # output per read; a small piece of a bomb could expand to gigabytes
 HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
 OLDER, REVERSED = "old", "rev"  # pieces of a log; sending.sh describes all kinds
-SIZES, END = "size", "end"
-KINDS = ("out", "err", "status", OLDER, REVERSED, SIZES, END)
+PART, SIZES, CLOCK, END = "part", "size", "clock", "end"
+KINDS = ("out", "err", "status", OLDER, REVERSED, PART, SIZES, CLOCK, END)
 MARKED, END_MARK = "marked/", b"<ha-report-end>"
 PLAIN_NAME = lazy_compile(r"[A-Za-z0-9._@+=:,~-]+")
 STREAM_ERRORS = (
     tarfile.TarError,
     zlib.error,
-    lzma.LZMAError,
     zstd.ZstdError,
     EOFError,
     ValueError,
@@ -91,9 +89,30 @@ class _Gzip:
         return plain
 
 
-DECODERS: dict[str, Callable[[], _Gzip | lzma.LZMADecompressor | zstd.ZstdDecompressor]] = {
+class _Stored:
+    """A frame that is not compressed, with the interface of the decompressors."""
+
+    MARK, HEADER_BYTES = b"=", 16
+    eof, unused_data, needs_input = False, b"", True
+
+    def __init__(self) -> None:
+        self.header = b""
+        self.given = 0
+
+    def decompress(self, data: bytes, _max_length: int) -> bytes:
+        missing = self.HEADER_BYTES - len(self.header)
+        self.header, data = self.header + data[:missing], data[missing:]
+        if len(self.header) < self.HEADER_BYTES:
+            return b""
+        left = max(int(self.header[1:]) - self.given, 0)
+        self.given += len(data)
+        self.eof, self.unused_data = len(data) >= left, data[left:]
+        return data[:left]
+
+
+_Decoder = _Gzip | _Stored | zstd.ZstdDecompressor
+DECODERS: dict[str, Callable[[], _Decoder]] = {
     "zstd": zstd.ZstdDecompressor,
-    "xz": lzma.LZMADecompressor,
     "gzip": _Gzip,
 }
 
@@ -182,7 +201,7 @@ class Frames:
         self.pipe = pipe
         self.idle_timeout_s = idle_timeout_s
         self.new_decoder = DECODERS.get(compressor)
-        self.decoder = self.new_decoder() if self.new_decoder else None
+        self.decoder: _Decoder | None = None  # of the current frame
         self.pending = initial_bytes  # received, not yet decompressed
         self.plain = io.BytesIO()  # decompressed, not yet read
         self.position = 0  # in the tar
@@ -205,12 +224,14 @@ class Frames:
         return chunk
 
     def _decompressed(self, data: bytes) -> bytes:
-        if self.new_decoder is None or self.decoder is None:
+        if self.new_decoder is None:
             return data
+        if self.decoder is None:
+            self.decoder = _Stored() if data.startswith(_Stored.MARK) else self.new_decoder()
         plain = self.decoder.decompress(data, MAX_OUTPUT_BYTES)
         if self.decoder.eof:
             self.pending = self.decoder.unused_data
-            self.decoder = self.new_decoder()
+            self.decoder = None
         return plain
 
 

@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.unpack import unpack
 from collectors.node import ssh, stream
-from collectors.node.receive import LogPieces
+from collectors.node.log_pieces import ReceivedLog
 from collectors.redaction.hold_until_masked import BlockStore
 from ha_report.commands.collect import collect as collect_command
 from tests.collectors.collecting import nothing_is_left, start, statuses
@@ -62,7 +62,7 @@ def take(shell, text, env, times):
         for arrival in stream.stream_members(stream.Frames(wire, greeting.compressor, begun, 120)):
             key = arrival.kind, arrival.name
             if arrival.kind in (stream.OLDER, stream.REVERSED):
-                logs.setdefault(arrival.name, LogPieces(BlockStore(Path()), arrival.kind, 0)).add(arrival.read)
+                logs.setdefault(arrival.name, ReceivedLog(BlockStore(Path()))).part_for(arrival).add(arrival.read)
             elif arrival.kind == "out":
                 came[key] = arrival.read(1 << 30)
             else:
@@ -72,7 +72,8 @@ def take(shell, text, env, times):
         assert ssh.PROGRESS_LINE.sub("", process.stderr.read().decode()) == ""
     assert nothing_is_left(env)
     for name, pieces in logs.items():
-        came["out", name] = b"".join(pieces.contents(is_whole=statuses(came)[name] == "0"))
+        pieces.close(is_whole=statuses(came)[name] == "0")
+        came["out", name] = b"".join(pieces.contents())
     return came, time.monotonic() - begin
 
 

@@ -1,7 +1,6 @@
 """What is taken of the stream that a node sends: plain names, and no more than the limits allow."""
 
 import gzip
-import lzma
 import os
 import time
 
@@ -9,6 +8,7 @@ import pytest
 
 from collectors.node import stream
 from collectors.node.stream import StreamLimits
+from ha_report.files.zstandard import zstd
 from tests.support.archives import link, member, tar_of
 
 FIRST_LINE = b"ha-report-stream 1 none 1795399295.25 node01 0\n"
@@ -77,7 +77,10 @@ def test_a_zero_length_read_consumes_nothing(wire):
     assert [frames.read(0), frames.read(), frames.read(), frames.read()] == [b"", b"begun", b"rest", b""]
 
 
-@pytest.mark.parametrize(("name", "compress"), [("gzip", gzip.compress), ("xz", lzma.compress)])
+@pytest.mark.parametrize(
+    ("name", "compress"),
+    [("gzip", gzip.compress), ("zstd", zstd.compress), ("gzip", lambda data: b"=%015d%s" % (len(data), data))],
+)
 def test_each_compressed_frame_brings_its_files(wire, name, compress):
     frames = compress(tar_of(HOSTS)) + compress(tar_of(member("out/time.txt", b"now")))
     sent = FIRST_LINE.replace(b"none", name.encode()) + frames

@@ -20,7 +20,7 @@ if "short-iso-precise" in options and VERSION < 234:
 def seconds(text):
     if text[0] == "@" and VERSION < 212:
         sys.exit(f"Failed to parse timestamp: {{text}}")
-    return int(text[1:] if text[0] == "@" else time.mktime(time.strptime(text, "%Y-%m-%d %H:%M:%S")))
+    return round(float(text[1:]) if text[0] == "@" else time.mktime(time.strptime(text, "%Y-%m-%d %H:%M:%S")))
 since, until = (seconds(options[options.index(name) + 1]) for name in ("--since", "--until"))
 seconds = range(since, until)[:: -1 if "-r" in options else 1]
 if "-n" in options:  # without -r, systemd 219 to 253 count from the oldest entry

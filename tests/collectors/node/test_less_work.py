@@ -1,5 +1,8 @@
 """The node program saves work without changing what it sends."""
 
+import os
+import time
+
 import pytest
 
 from tests.collectors.collecting import ALL_SHELLS
@@ -72,6 +75,7 @@ def test_a_long_excerpt_keeps_to_the_window(node, outside):
     inside = [f"{ago(60)} hit {number}\n" for number in range(300)]
     lines = [*inside, f"{ago(outside)} hit\n"] if outside else inside
     log = node.write("a.log", "".join(sorted(lines, key=lambda line: line[:19])))
+    os.utime(log, (time.time() - min(outside or 0, 0),) * 2)
     assert node.sh(f"recent_lines hit 999 {log}") == "".join(inside)
 
 

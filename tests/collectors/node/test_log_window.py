@@ -2,6 +2,7 @@
 
 import os
 import random
+import shutil
 import subprocess
 from datetime import datetime, timedelta, timezone
 
@@ -12,7 +13,16 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
 
-SCRIPTS = "; ".join(f". {ROOT}/collectors/node/{name}.sh" for name in ("safe_reading", "window", "vendor_traces"))
+NAMES = ("gaps", "safe_reading", "periods", "window", "cut", "scan", "vendor_traces")
+SCRIPTS = "; ".join(f". {ROOT}/collectors/node/{name}.sh" for name in NAMES)
+WAYS = {
+    "read through": "",
+    "by seeking": "scanned_blocks=4",
+    "without awk": "have() { false; }",
+    "mawk": "",
+    "original-awk": "",
+    "busybox": "",
+}
 END = datetime(2026, 11, 23, 12, 0, tzinfo=timezone.utc)
 FORMATS = {
     "syslog": lambda t: f"{t:%b} {t.day:2d} {t:%H:%M:%S} node01 pacemaker-controld[1]: notice: a state",
@@ -24,26 +34,33 @@ FORMATS = {
     "other zone": lambda t: f"{t.astimezone(timezone(timedelta(hours=9))).isoformat()} node01 crmd[1]: notice: x",
     "heartbeat": lambda t: f"node01 crmd: [1]: {t:%Y/%m/%d_%H:%M:%S} info: do_state_transition: x",
     "a blank for the T": lambda t: f"[1] {t:%Y-%m-%d %H:%M:%S}.5 node01 x",
+    "a blank before the hour": lambda t: f"{t:%Y-%m-%d} {t.hour:2d}:{t:%M:%S} 0 [Note] x",
+    "apt": lambda t: f"Start-Date: {t:%Y-%m-%d  %H:%M:%S}",
+    "auditd": lambda t: f"type=AVC msg=audit({t.timestamp():.3f}:7): x",
 }
 
 
-@pytest.fixture
-def cut(tmp_path):
+@pytest.fixture(params=WAYS)
+def cut(tmp_path, request):
     """Return a function that gives what of some lines is sent for a window, and whether that was all."""
+    if program := shutil.which(request.param):
+        (tmp_path / "awk").symlink_to(program)
 
     def part(shell, lines, begin, end, *, zone="UTC", cap=1 << 30, changed=END):
         log = tmp_path / "log"
         log.write_text("".join(line + "\n" for line in lines))
         script = (
-            f"{SCRIPTS}; reach {log}; LC_ALL=C; from={int(begin.timestamp())} to={int(end.timestamp())} cap={cap}\n"
-            f"local_zone $to; last_changed {int(changed.timestamp())}; part_of {log.stat().st_size}"
+            f"export LC_ALL=C; PATH={tmp_path}:$PATH from={int(begin.timestamp())} to={int(end.timestamp())}\n"
+            f"{SCRIPTS}; have() {{ true; }}; {WAYS[request.param]}\n"
+            f"reach {log}; local_zone $to; cut_file {log.stat().st_size} {int(changed.timestamp())}\n"
+            f"limit_ranges {cap} 0; echo $?; print_ranges"
         )
         done = subprocess.run(
             [*shell, "-c", script], check=True, capture_output=True, text=True, env=os.environ | {"TZ": zone}
         )
         assert done.stderr == ""
-        start, length, was_cut = map(int, done.stdout.split())
-        return log.read_bytes()[start : start + length].decode().splitlines(), bool(was_cut)
+        was_cut, *kept = done.stdout.splitlines()
+        return kept, was_cut == "1"
 
     return part
 

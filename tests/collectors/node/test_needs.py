@@ -232,6 +232,7 @@ def test_monitoring_does_not_push_an_administrator_s_commands_out_of_sudo_s(shel
     noise = ["/usr/sbin/crm_mon -1", "/usr/sbin/crm_resource -r r"] * 1100
     lines = [line(9000, "/sbin/reboot"), *(line(600, command) for command in rare), *(line(60, each) for each in noise)]
     node.write("var/log/auth.log", "".join([*lines, *[line(-900, "/sbin/after the window")] * 2200]))
+    os.utime(node.root / "var/log/auth.log", (time.time() + 900,) * 2)
     commands = [line.partition("COMMAND=")[2] for line in node.run("sudo_commands", shell).splitlines()]
     assert commands[:3] == rare
     assert set(commands[3:]) == set(noise)

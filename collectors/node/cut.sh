@@ -1,0 +1,281 @@
+#!/bin/sh
+# Cuts one file of a log to the periods.  Part of the node program; see node.sh.  It uses window.sh, periods.sh, scan.sh
+# and safe_reading.sh.
+#
+# A cut is a sorted list of ranges "START:END" of bytes, without END, in the text of the file that `reach` resolved.  It is
+# "all" for a compressed file of which nothing is left out, since its length is unknown.  A large plain file is searched by
+# seeking, so 5 GB cost a few dozen small reads; a compressed one is unpacked up to the end of the last period.
+#
+# Times in a log can be wrong.  Where they disagree with each other or with the file's mtime, more is kept.
+
+: "${periods=}" "${memory=}" "${reached=}" "${at=}" "${changed=}" "${has_zone=}" "${zone_change:=0}" "${reads_vendor_times=}"
+
+block=4096
+scanned_blocks=256  # awk reads so many in the time of a few probes
+never=99999999999
+
+# Succeeds if the file $1 is compressed.  Sets unpacker: the program that unpacks it, or nothing.
+note_unpacker() {
+    case $1 in
+    *.gz) unpacker=gzip ;; *.bz2) unpacker=bzip2 ;; *.xz) unpacker=xz ;; *.zst) unpacker=zstd ;;
+    *) unpacker=''; return 1 ;;
+    esac
+}
+
+# Prints the text of the compressed file.  A bomb gets a minute of processor time.
+# shellcheck disable=SC3045  # dash, bash and busybox have -t
+unpacked() (
+    ulimit -t 60
+    if is_own_file; then end_with_opened "$unpacker" -dc; else opened cat | "$unpacker" -dc; fi
+)
+
+# Prints $2 bytes from byte $1 on of the file, or of its text if unpacker is set.
+bytes_of() {
+    if [ -n "${unpacker-}" ]; then unpacked | tail -c +$(($1 + 1)) | head -c "$2"
+    elif [ "$1" = 0 ]; then opened head -c "$2"
+    else opened tail -c +$(($1 + 1)) | head -c "$2"
+    fi
+}
+
+# Prints $2 blocks of the text from number $1 on, as the last command of a subshell.
+end_with_blocks() {
+    if [ -n "$unpacker" ]; then bytes_of $(($1 * block)) $(($2 * block)); else end_with_opened dd bs=$block skip="$1" count="$2"; fi
+}
+
+# Sets at: the time of the first dated line of the text $1, after its first $2 lines.
+first_time_in() {
+    local IFS first_options first_skipped first_line
+    first_options=$- first_skipped=$2 IFS='
+'
+    set -f
+    # shellcheck disable=SC2086  # its lines
+    set -- $1
+    case $first_options in *f*) ;; *) set +f ;; esac
+    IFS=" 	$IFS"
+    for first_line; do
+        [ $((first_skipped -= 1)) -ge 0 ] || ! time_of "$first_line" || return 0
+    done
+    return 1
+}
+
+# Sets at: the time of the first dated line that begins in the blocks from number $1 on.  Also sets probes, which
+# remembers the answers.
+time_at() {
+    local time_count
+    case $probes in *" $1="*) at=${probes#*" $1="} at=${at%% *}; [ -n "$at" ]; return ;; esac
+    for time_count in 1 64; do
+        ! first_time_in "$(end_with_blocks "$1" $time_count)" $(($1 > 0)) || break
+        at=''
+    done
+    probes="$probes $1=$at"
+    [ -n "$at" ]
+} 2>/dev/null
+
+# Sets low and high: blocks between which the time $1 is reached, at most $3 apart if the times are in order.  $2 says
+# whether a period "begins" or "ends" then, so that doubtful lines are kept.
+bisect() {
+    local bisect_next bisect_blocks
+    bisect_blocks=$(((text_size + block - 1) / block))
+    low=0 high=$bisect_blocks bisect_next=$((bisect_blocks - $3))  # most periods are recent
+    while [ $((high - low)) -gt "$3" ]; do
+        if time_at "$bisect_next"; then
+            if [ "$at" -lt "$1" ]; then low=$bisect_next; else high=$bisect_next; fi
+        elif [ "$2" = begins ]; then high=$bisect_next
+        else low=$bisect_next
+        fi
+        if [ $((high - low)) -gt "$3" ]; then :
+        elif [ "$2" = begins ] && is_out_of_order "$low" -1 "$3"; then
+            [ "$at" -ge "$1" ] || { low=$bisect_next; return; }
+            low=0 high=$bisect_next
+        elif [ "$2" = ends ] && is_out_of_order "$high" 1 "$3"; then
+            [ "$at" -lt "$1" ] || { high=$bisect_next; return; }
+            low=$bisect_next high=$bisect_blocks
+        fi
+        bisect_next=$(((low + high) / 2))
+    done
+}
+
+# Succeeds if the time of block $1 contradicts that of a block in the direction $2, at least $3 away.  After a boot, the
+# clock may be wrong for a while.  Sets bisect_next and at to that block and its time.
+is_out_of_order() {
+    local order_at order_distance
+    [ "$1" -lt "$bisect_blocks" ] && time_at "$1" || return
+    order_at=$at
+    for order_distance in 4 16 64 256 1024; do
+        bisect_next=$(($1 + $2 * order_distance))
+        [ $((order_distance >= $3 && bisect_next >= 0 && bisect_next < bisect_blocks)) = 1 ] || continue
+        time_at "$bisect_next" && [ $(((order_at - at) * $2)) -gt 60 ] && return
+    done
+    return 1
+}
+
+# Sets found: the offset of the first line written at or after $1, without awk.  $2 is as for `bisect`.
+seek() {
+    local low high
+    found=$text_size
+    [ "$1" -lt $never ] || return 0
+    bisect "$1" "$2" 1
+    [ "$2" = begins ] || low=$((high - 1))
+    # `read` would not count the NULs that a crash leaves.
+    found=$(end_with_blocks "$low" 256 | tr '\000' '\n' | older_than "$1" $((low > 0)))
+    found=$((low * block + found < text_size ? low * block + found : text_size))
+}
+
+# Prints the number of bytes of standard input before the first line that was written at $1 or later.  The first $2
+# lines are not dated, as they may be incomplete.
+older_than() {
+    local older older_line
+    older=0
+    while IFS= read -r older_line || [ -n "$older_line" ]; do
+        [ $older -ge "$2" ] && time_of "$older_line" && [ "$at" -ge "$1" ] && break
+        older=$((older + ${#older_line} + 1))
+    done
+    echo $older
+}
+
+# Adds the range of the period $1:$2 to spans, without awk.
+seek_period() {
+    local found seek_start
+    found=0
+    [ "$first_at" -ge "$1" ] || seek "$1" begins
+    seek_start=$found
+    seek $(($2 + 1)) ends
+    [ "$found" -le "$seek_start" ] || add_span "$seek_start" "$found"
+}
+
+# Adds the ranges of the period $1:$2 in a large plain file to spans.  Only the blocks around its ends are read.
+scan_period() {
+    local low high scan_first scan_last scan_start scanned scan_range
+    bisect "$1" begins $scanned_blocks
+    scan_first=$((low > scanned_blocks ? low - scanned_blocks : 0)) scan_last=$((high + scanned_blocks))
+    if [ "$2" -lt $never ]; then bisect $(($2 + 1)) ends $scanned_blocks; else low=$((text_size / block)) high=$low; fi
+    if [ $((low - scan_last)) -le $scanned_blocks ]; then
+        scan "$1:$2" $scan_first $((high + scanned_blocks)) || return
+        for scan_range in $scanned; do add_span "${scan_range%:*}" "${scan_range#*:}"; done
+        return
+    fi
+    scan "$1:$2" $scan_first $scan_last || return
+    scan_start=${scanned%%:*} scanned=''
+    [ "$2" -ge $never ] || scan "0:$2" "$low" $((high + scanned_blocks)) || return
+    scanned=${scanned:-$text_size}
+    add_span "${scan_start:-$((scan_first * block))}" "${scanned##*:}"
+}
+
+# Sets zone_error: by how many seconds the times in the file are behind, in whole quarters of an hour, if its last line
+# has the time $1 and names no zone.  A daemon keeps the zone in which it started, and a login may have its own.
+note_zone_error() {
+    zone_error=$(((changed - $1 + 60 + 93600) / 900 * 900 - 93600))
+    [ "${zone_error#-}" -lt 93600 ] || zone_error=0  # no two zones are 26 hours apart
+}
+
+# Sets zone_error for the plain file, which has $1 bytes.
+check_zone() {
+    zone_error=0
+    set -- $(($1 > block ? $1 / block - 1 : 0))
+    ! first_time_in "$(end_with_blocks "$1" 2 | tac)" 0 || [ -n "$has_zone" ] || note_zone_error "$at"
+} 2>/dev/null
+
+# Prints the zone_error of the plain file $1, which stands in for that of its compressed predecessors.
+zone_error_of() (
+    # shellcheck disable=SC2046  # two numbers
+    [ -s "$1" ] && ! note_unpacker "$1" && reach "$1" && set -- $(stat -L -c '%s %Y' -- "$1") && [ $# = 2 ] || exit
+    last_changed "$2"
+    check_zone "$1"
+    echo "$zone_error"
+)
+
+# Sets ranges: the lines that are in a period if their times are right, or behind by one of the numbers of seconds $@.
+# Also sets text_size.
+find_ranges() {
+    local spans find_span find_error find_periods scanned
+    spans=''
+    for find_span in $periods; do
+        [ "${find_span%:*}" -gt "$changed" ] || for find_error in 0 "$@"; do
+            # Whatever its lines say, none was written after the file's mtime.
+            add_span $((${find_span%:*} - find_error)) $((${find_span#*:} < changed ? ${find_span#*:} - find_error : never))
+        done
+    done
+    find_periods=$spans spans=''
+    if [ -n "$reads_vendor_times" ] || ! have awk; then
+        [ -z "$unpacker" ] || text_size=$(unpacked | wc -c)
+        for find_span in $find_periods; do seek_period "${find_span%:*}" "${find_span#*:}"; done
+    elif [ -n "$unpacker" ] || [ "$text_size" -le $((3 * scanned_blocks * block)) ]; then
+        scan "$find_periods" 0 $((3 * scanned_blocks)) || return
+        spans=$scanned
+    else
+        for find_span in $find_periods; do scan_period "${find_span%:*}" "${find_span#*:}" || return; done
+    fi
+    ranges=$spans
+}
+
+# Cuts the file, which has $1 bytes and the mtime $2; $3 is the current file of its log.  What cannot be cut is kept whole.
+# Sets ranges, and first_at: the time of its first line, or 0.
+cut_file() {
+    local text_size probes cut_span cut_errors zone_error last_at
+    text_size=$1 probes='' ranges=0:$1 first_at=0 cut_errors='' last_at=''
+    last_changed "$2"
+    ! note_unpacker "$reached" || ranges=all
+    [ "$1" != 0 ] || { ranges=''; return; }
+    time_at 0 || return 0
+    first_at=$at
+    for cut_span in $periods; do
+        [ "$first_at" -lt "${cut_span%:*}" ] || [ "$2" -lt "${cut_span%:*}" ] || [ "$2" -gt "${cut_span#*:}" ] || return 0
+    done
+    [ -n "$has_zone" ] || cut_errors=$zone_change
+    if [ -z "$unpacker" ]; then
+        check_zone "$1"
+        cut_errors="$cut_errors $zone_error"
+    elif [ -z "$has_zone" ]; then
+        cut_errors="$cut_errors $(zone_error_of "${3-}")"
+    fi
+    # shellcheck disable=SC2086  # numbers
+    find_ranges $cut_errors && [ -n "$unpacker" ] && [ -n "$last_at" ] || return 0
+    note_zone_error "$last_at"
+    # shellcheck disable=SC2086  # numbers
+    case " 0 $cut_errors " in *" $zone_error "*) ;; *) find_ranges $cut_errors "$zone_error" || ranges=all ;; esac
+} 2>/dev/null
+
+# Like `cut_file`, but only once for the file with the identity $4, unless it shrinks.  Sets ranges and first_at.
+cut_once() {
+    local once_periods once_size
+    [ -n "$memory" ] || { cut_file "$@"; return; }
+    note_unpacker "$reached"
+    [ ! -e "$memory.cut.$4" ] || while IFS=, read -r once_periods once_size first_at ranges; do
+        [ "$once_periods" != "$periods" ] || [ "$once_size" -gt "$1" ] || return 0
+    done <"$memory.cut.$4"
+    cut_file "$@"
+    echo "$periods,$1,$first_at,$ranges" >>"$memory.cut.$4"
+}
+
+# Keeps the last $1 bytes of the cut of a file that has $2; fails if there were more.  Sets ranges and kept_bytes.
+limit_ranges() {
+    local spans limit_range limit_room
+    kept_bytes=0
+    if [ "$ranges" = all ]; then
+        [ "$2" -le "$1" ] || { ranges=''; return 1; }
+        kept_bytes=$2
+        return
+    fi
+    reverse_spans "$ranges"
+    ranges=''
+    for limit_range in $spans; do
+        limit_room=$(($1 - kept_bytes))
+        if [ $((${limit_range#*:} - ${limit_range%:*})) -gt $limit_room ]; then
+            [ $limit_room = 0 ] || ranges=$((${limit_range#*:} - limit_room)):${limit_range#*:}${ranges:+ }$ranges
+            kept_bytes=$1
+            return 1
+        fi
+        ranges=$limit_range${ranges:+ }$ranges kept_bytes=$((kept_bytes + ${limit_range#*:} - ${limit_range%:*}))
+    done
+}
+
+# Prints the text of the cut.
+print_ranges() {
+    local print_range
+    for print_range in $ranges; do
+        if [ "$print_range" != all ]; then bytes_of "${print_range%:*}" $((${print_range#*:} - ${print_range%:*}))
+        elif ! have "$unpacker"; then note_gap "$unpacker is not installed, so a compressed log was not searched"
+        else unpacked || note_gap 'a compressed log is damaged, or too large to be searched'
+        fi
+    done
+} 2>/dev/null

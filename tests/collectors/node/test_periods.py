@@ -1,0 +1,201 @@
+"""Logs and their rotated files are cut to the periods, in one session or two, even if their times mislead."""
+
+import gzip
+import os
+import shutil
+import subprocess
+import time
+from dataclasses import replace
+
+import pytest
+
+from collectors.collect import CollectionRun
+from collectors.node.program import CollectionScope, program
+from collectors.node.ssh import Access
+from collectors.redaction.hold_until_masked import BlockStore
+from collectors.redaction.mask_file import Redactor
+from tests.collectors.collecting import ALL_SHELLS
+from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.bulk
+
+T = int(time.time()) - 5 * 86400
+ISO, SYSLOG = "%Y-%m-%dT%H:%M:%SZ", "%b %d %H:%M:%S"
+STEPPED_JOURNAL = ROOT / "tests/data/field/faults/journal-lost-before-clock-step/system.journal.xz"
+
+
+def lines(first, last, form=ISO, wrong_by=0, text="app: line"):
+    return "".join(
+        f"{time.strftime(form, time.gmtime(T + second + wrong_by))} node01 {text} {second}\n"
+        for second in range(first, last + 1)
+    )
+
+
+def write(path, text, changed):
+    path.parent.mkdir(exist_ok=True)
+    path.write_bytes(gzip.compress(text.encode()) if path.suffix == ".gz" else text.encode())
+    os.utime(path, (T + changed,) * 2)
+
+
+def at(*periods):
+    return tuple((T + first, T + last) for first, last in periods)
+
+
+class Sessions:
+    """Runs the real program on the log `a` and its rotated files, into one receiver."""
+
+    def __init__(self, folder):
+        self.folder = folder
+        self.scope = CollectionScope(T, T + 9999, 0, extra_logs=(str(folder / "a"),))
+        self.collection = CollectionRun(self.scope, Access(), Redactor(), lambda _: None, here="n")
+        self.receiver = self.collection.new_receiver("n", folder, BlockStore(folder))
+
+    def take(self, code="", only=("logs",), skew=0, **changes):
+        text = program(replace(self.scope, asked_s=int(time.time()) - skew, **changes), only)
+        start = 'export TZ=UTC; piece_bytes=16384 scanned_blocks=4; log_paths() { echo "$extra_logs"; }'
+        text = text.replace("/etc/logrotate.conf", f"{self.folder}/logrotate.conf")
+        self.collection.run_program(self.receiver, text.replace("\nmain\n", f"\n{start}\n{code}\nmain\n"), 0)
+        assert self.receiver.record.problem is None
+        self.receiver.folder = bundle = self.folder / f"bundle{time.monotonic_ns()}"
+        self.receiver.write_files(None, keep=True)
+        self.records = {row.name: replace(row, seconds=None) for row in self.receiver.records({}, written=True)}
+        return {path.name: path.read_bytes().decode("latin-1") for path in bundle.glob("*")}
+
+
+@pytest.fixture
+def rotated(tmp_path):
+    for number, name in enumerate(["a.4.gz", "a.3.gz", "a.2.gz", "a.1", "a"]):
+        write(tmp_path / name, lines(number * 2000, number * 2000 + 1999), number * 2000 + 1999)
+    return Sessions(tmp_path)
+
+
+@pytest.mark.parametrize("code", ["", 'have() { [ $1 != awk ] && command -v "$1" >/dev/null; }'], ids=["awk", "no awk"])
+def test_only_the_periods_are_sent(rotated, code):
+    assert rotated.take(code, periods=at((10, 20), (1900, 2100), (8100, 8110), (8500, 9500))) == {
+        "a.4": lines(10, 20) + lines(1900, 1999),
+        "a.3": lines(2000, 2100),
+        "a": lines(8100, 8110) + lines(8500, 9500),
+    }
+    assert not any(row.gap for row in rotated.records.values())
+
+
+def test_of_the_files_between_two_periods_only_the_first_is_opened(rotated, tmp_path):
+    rotated.take(f'choose_rights() {{ echo "$leaf" >>{tmp_path}/opened; }}', periods=at((10, 20), (9000, 9001)))
+    opened = {name for name in (tmp_path / "opened").read_text().split() if (tmp_path / name).exists()}
+    assert opened == {"./a.4.gz", "./a.3.gz", "./a"}
+
+
+def test_mtimes_that_a_copy_has_changed_lose_nothing(rotated, tmp_path):
+    for number, path in enumerate(sorted(tmp_path.glob("a*"))):
+        os.utime(path, (T + 20_000 + number,) * 2)
+    assert rotated.take(periods=at((4100, 4110))) == {"a.2": lines(4100, 4110)}
+
+
+@pytest.mark.parametrize("skew", [0, 300, -300])
+def test_two_sessions_give_what_one_does_whatever_skew_the_second_measures(rotated, tmp_path, skew):
+    first = rotated.take(log_periods=at((1000, 1100), (9000, 9100)))
+    assert first == {"a.4": lines(1000, 1100), "a": lines(9000, 9100)}
+    both = rotated.take(skew=skew, log_periods=at((500, 999), (1101, 8999), (9101, 9999)))
+    single = Sessions(tmp_path)
+    assert both == single.take(log_periods=at((500, 9999)))
+    assert rotated.records == single.records
+
+
+def test_a_log_without_times_comes_once_and_its_secrets_are_counted_once(tmp_path):
+    write(tmp_path / "a", "password=hunter22\nhunter22 again\n", 500)
+    sessions = Sessions(tmp_path)
+    first, records = sessions.take(log_periods=at((100, 200))), sessions.records
+    assert sessions.take(log_periods=at((0, 99), (201, 900))) == first == {"a": "password=******\n****** again\n"}
+    assert sessions.records == records
+
+
+def test_a_forgotten_log_is_taken_anew(rotated):
+    rotated.take(periods=at((9000, 9001)))
+    rotated.receiver.forget("a")
+    assert rotated.take(periods=at((9500, 9501))) == {"a": lines(9500, 9501)}
+
+
+def test_a_whole_compressed_file_replaces_its_part(rotated):
+    rotated.take(periods=at((10, 20)))
+    assert rotated.take(periods=at((0, 1999))).keys() == {"a.4.gz"}
+
+
+def test_a_limit_drops_the_oldest_lines_of_all_files_and_says_so(rotated):
+    assert rotated.take(cap_bytes=len(lines(7000, 9999)) + 5) == {"a": lines(8000, 9999), "a.1": lines(7000, 7999)}
+    assert {name for name, row in rotated.records.items() if row.status == "truncated"} == {"a.1", "a.2", "a.3", "a.4"}
+
+
+@pytest.mark.parametrize("name", ["a", "a.1.gz"])
+@pytest.mark.parametrize("hours", [-9, 5.5])
+def test_a_log_in_another_zone_is_recognised_by_its_mtime(tmp_path, name, hours):
+    write(tmp_path / "a", lines(3001, 3002, SYSLOG, hours * 3600), 3002)
+    write(tmp_path / name, lines(0, 3000, SYSLOG, hours * 3600), 3000)
+    assert [*Sessions(tmp_path).take(periods=at((100, 200))).values()] == [lines(100, 200, SYSLOG, hours * 3600)]
+
+
+@pytest.mark.parametrize("name", ["a", "a.1.gz"])
+@pytest.mark.parametrize(("wrong_by", "seconds"), [(-32400, 1000), (32400, 200)])
+def test_a_wrong_clock_at_a_boot_loses_no_line_around_it(tmp_path, name, wrong_by, seconds):
+    boot = "\0" * 3000 + lines(2400, 2400 + seconds, wrong_by=wrong_by)
+    wanted = lines(2000, 2399) + boot + lines(2401 + seconds, 3600)
+    write(tmp_path / name, lines(0, 1999) + wanted + lines(3601, 5500), 5500)
+    assert [*Sessions(tmp_path).take(periods=at((2000, 3600))).values()] == [wanted]
+
+
+def test_a_damaged_compressed_file_is_sent_as_it_is_with_a_gap(rotated, tmp_path):
+    os.truncate(tmp_path / "a.4.gz", 4000)
+    os.utime(tmp_path / "a.4.gz", (T + 1999,) * 2)
+    rotated.take(periods=at((100, 1900)))
+    assert rotated.records["a.4.gz"].gap.startswith("it is damaged")
+
+
+@pytest.mark.parametrize("is_absolute", [True, False])
+def test_rotated_files_are_found_in_an_olddir(tmp_path, is_absolute):
+    (tmp_path / "logrotate.conf").write_text(f"  olddir {tmp_path / 'old' if is_absolute else 'old'}\n")
+    for name in ("old/a.1", "old/secure.1"):
+        write(tmp_path / name, lines(0, 9), 9)
+    assert Sessions(tmp_path).take() == {"a.1": lines(0, 9)}
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+@pytest.mark.parametrize(("limit", "gap"), [(21, ""), (15, "only the newest 15 lines of a log are kept\n")])
+@pytest.mark.usefixtures("rotated")
+def test_a_search_is_limited_after_the_cut(node, tmp_path, shell, limit, gap):
+    start = f'from={T} periods={T + 5990}:{T + 6010}; note_gap() {{ echo "$1"; }}'
+    assert node.sh(f"{start}; recent_lines app {limit} {tmp_path}/a newest_of", shell) == gap + lines(
+        6011 - limit, 6010
+    )
+
+
+@pytest.mark.parametrize("reader", ["newest_logs", "logs_of_other_nodes"])
+def test_the_lines_near_an_old_failure_are_found_early_in_a_long_log(node, reader):
+    write(node.root / "var/log/db.log.1.gz", lines(0, 9000), 9000)
+    write(node.root / "var/log/db.log", lines(9001, 19000), 19000)
+    failures = "".join(lines(second, second, text="Setting last-failure-db") for second in (500, 9500))
+    start = f"from={T} periods='{T + 400}:{T + 600} {T + 9400}:{T + 9600}' searched_bytes=30000"
+    said = node.sh(f"{start}; latest_cluster_messages() {{ echo '{failures}'; }}; {reader} {node.root}/var/log/db.log")
+    assert [lines(second, second) in said for second in (499, 5000, 9499, 15000)] == [True, False, True, False]
+
+
+def test_only_a_period_that_ends_with_the_window_is_extended(node):
+    code = "to=9 periods='1:2 5:9' log_periods=5:6; extend_periods 12; echo $periods, $log_periods"
+    assert node.sh(code) == "1:2 5:12, 5:6\n"
+
+
+@pytest.mark.skipif(not shutil.which("journalctl"), reason="needs journalctl")
+def test_a_journal_whose_clock_went_back_comes_whole_and_once_from_overlapping_sessions(tmp_path):
+    (tmp_path / "system.journal").write_bytes(subprocess.check_output(["xz", "-dc", STEPPED_JOURNAL]))
+    (tmp_path / "journalctl").write_text(f'#!/bin/sh\nexec {shutil.which("journalctl")} -D {tmp_path} "$@"\n')
+    (tmp_path / "journalctl").chmod(0o755)
+    sessions, first = Sessions(tmp_path), 1_795_400_000
+    for period, count in [((first + 5, first + 9), 5), ((first - 600, first + 900), 40)]:
+        text = sessions.take(f"PATH={tmp_path}:$PATH", {"journal.log"}, log_periods=(period,))["journal.log"]
+        assert (text.count("\n"), text.splitlines()) == (count, sorted(set(text.splitlines())))
+    assert (sessions.records["journal.log"].status, sessions.records["journal.log"].gap) == ("ok", None)
+
+
+def test_a_signal_at_the_end_of_the_journal_is_not_its_exit_status(tmp_path):
+    sessions = Sessions(tmp_path)
+    code = "journalctl() { :; }; reversed_entries() { echo entry; exec >&-; sleep 1; kill -USR1 $$; sleep 0.2; }"
+    assert sessions.take(code, {"journal.log"}) == {"journal.log": "entry\n"}
+    assert sessions.records["journal.log"].exit_status == 0
