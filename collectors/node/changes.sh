@@ -36,6 +36,32 @@ without_frequent() {
     if [ -n "$frequent" ] && have grep; then paste - /dev/null | grep -a -v -F -e "$frequent" | cut -f 1,2; else cat; fi
 }
 
+# Splits a line of syslog into its header, and a key that is the same for each repetition of its message.
+# shellcheck disable=SC2016  # for awk
+split_message='function split_message(line) {
+    key = header = match(line, /: /) && substr(line, 1, RSTART) !~ /[(=]| :/ ? substr(line, 1, RSTART) : ""
+    gsub(/\[1\]/, "[init]", key)
+    gsub(/[0-9]+/, "", key)
+    key = key substr(line, length(header) + 1)
+}'
+
+# Does the work of the filter $1, a loop that drops lines of syslog or rewrites their messages, but gives it each message
+# only once.  Monitoring and cron repeat a few of them thousands of times.
+once_per_message() {
+    local once_lines
+    have awk || { "$1"; return; }
+    once_lines=$(cat)
+    [ -n "$once_lines" ] || return 0
+    {
+        printf '%s\n' "$once_lines" | awk "$split_message"' { split_message($0); if (!seen[key]++) print NR, $0 }' | "$1"
+        printf '\n%s\n' "$once_lines"
+    } | awk "$split_message"'
+        !start { if (NF) answer[$1] = substr($0, length($1) + 2); else start = NR; next }
+        { split_message($0) }
+        (NR - start) in answer { message[key] = substr(answer[NR - start], length(header) + 1) }
+        key in message { print header message[key] }'
+}
+
 # Prints what package managers did; not their command lines, which can have the password of a proxy.
 package_changes() {
     local package_line
@@ -60,12 +86,17 @@ login_logs() {
 
 # Prints the commands that sudo ran, without the directory and the environment, and with the arguments that matter here.
 sudo_commands() {
-    local sudo_types sudo_names sudo_folders sudo_line sudo_fields sudo_tty sudo_as
+    local sudo_types sudo_names sudo_folders
     ! hidden /var/log/auth.log && ! hidden /var/log/secure || echo 'only root may read the log of logins' >&2
     sudo_types=" $(agents_in_use | cut -d ' ' -f 3 | tr '\n' ' ')"
     sudo_names=" $(names_in_cib)"
     sudo_folders="/etc /usr/lib/ocf /var/lib/pacemaker /var/lib/corosync /var/lib/heartbeat $(parameter_paths | sort -u | head -n 200)"
-    recent_lines 'sudo.*COMMAND=' 2000 "$(login_logs)" notable_commands | while IFS= read -r sudo_line; do
+    recent_lines 'sudo.*COMMAND=' 2000 "$(login_logs)" notable_commands | once_per_message public_commands
+}
+
+public_commands() {
+    local sudo_line sudo_fields sudo_tty sudo_as
+    while IFS= read -r sudo_line; do
         sudo_fields=${sudo_line#* : } sudo_fields=${sudo_fields# } sudo_tty=unknown
         case ${sudo_line%% : *} in *' sudo:'* | *' sudo['* | *' sudo-rs'*) ;; *) continue ;; esac
         case $sudo_fields in

@@ -14,7 +14,7 @@ event_regex='Setting last-failure-\|Setting master-\|Result of promote\|Result o
 latest_cluster_messages() {
     local journal_timer
     journal_timer='within 3'
-    recent_lines "$event_regex" 500 "$(one_per_line /var/log/pacemaker/pacemaker.log /var/log/pacemaker.log /var/log/cluster/corosync.log)"
+    recent_lines "$event_regex" 500 "$(detail_logs)"
     ! have journalctl || journal_in_periods -o short-iso -t pacemaker-attrd -t pacemaker-controld | matching "$event_regex" | head -n 500
 } </dev/null 2>/dev/null
 

@@ -1,9 +1,10 @@
 #!/bin/sh
+# shellcheck disable=SC2030,SC2031  # the functions that read these variables run in the same subshell
 # Sends the files below a directory that changed in the window.  Part of the node program; see node.sh.
 #
-# Inputs: from and to; from node.sh: work, make_box, stamp; from logs.sh: lines_with; from sending.sh: send; and all of safe_reading.sh.
+# Inputs: periods; from node.sh: work, make_box, stamp; from log_places.sh: lines_with; from sending.sh: send; and all of safe_reading.sh.
 
-: "${from:=0}" "${to:=0}" "${work=}" "${box=}" "${stamp=}" "${leaf=}" "${link=}" "${strict=}" "${longest_name=}"
+: "${periods=}" "${work=}" "${box=}" "${stamp=}" "${leaf=}" "${link=}" "${strict=}" "${longest_name=}"
 
 # Sends the files below the directory $2 that changed in the window, as out/$1/..., newest first, up to $3 of them.
 # Sets rc and limited_name.
@@ -44,7 +45,11 @@ changed_in_window() (
         [ -z "$was_left_out" ] || : >"$box/searched"
         exit
     fi
-    files=$(plain_files "$1" ''; echo .)  # so that stat always prints something
+    folder_path=$1
+    set -- *
+    # shellcheck disable=SC2086  # plain names
+    if [ $# -gt 50 ] && files=$(without_other_times "$@"); then set -- $files; fi
+    files=$(plain_files "$@"; echo .)  # so that stat always prints something
     # shellcheck disable=SC2086  # plain names
     stat -c '%Y %s %n' -- $files | while read -r file_changed file_size file; do
         [ "$file" != . ] || { : >"$box/searched"; break; }
@@ -54,15 +59,25 @@ changed_in_window() (
     done
 ) 2>/dev/null
 
-# Prints the ordinary files whose names begin with $2, three directories deep; $1 is the path of the current directory.
+# Prints the names $@, except those of ordinary files that changed in no period.  This is only for speed, as the scheduler
+# keeps thousands of files; it fails without awk, or if a name is not plain.
+without_other_times() {
+    have awk && stat -c '%f %Y %n' -- "$@" | awk -v periods="$periods" -v count=$# '
+        BEGIN { edges = split(periods, edge, "[ :]") }
+        !/^[0-9a-f]+ [0-9]+ [A-Za-z0-9._@+=:,~-]+$/ { count = -1; exit }
+        { for (n = 1; n < edges; n += 2) if ($1 !~ /^8/ || ($2 >= edge[n] && $2 <= edge[n + 1] + 60)) { print $3; break } }
+        END { exit NR != count }'
+}
+
+# Prints the ordinary files among $@ and below, three directories deep; folder_path names the current directory.
 plain_files() {
     local file
-    for file in "$2"*; do
-        if [ -h "$file" ]; then leave_out "$1/$file" 'a link; in this directory none is followed'; continue; fi
+    for file; do
+        if [ -h "$file" ]; then leave_out "$folder_path/$file" 'a link; in this directory none is followed'; continue; fi
         case $file in
         *.last) ;;
-        *[!A-Za-z0-9._@+=:,~/-]*) [ ! -e "$file" ] || leave_out "$1/$file" 'a bundle cannot have a file of this name' ;;
-        *) if [ -f "$file" ]; then echo "$file"; else case $file in */*/*) ;; *) plain_files "$1" "$file/" ;; esac; fi ;;
+        *[!A-Za-z0-9._@+=:,~/-]*) [ ! -e "$file" ] || leave_out "$folder_path/$file" 'a bundle cannot have a file of this name' ;;
+        *) if [ -f "$file" ]; then echo "$file"; else case $file in */*/*) ;; *) plain_files "$file"/* ;; esac; fi ;;
         esac
     done
 }

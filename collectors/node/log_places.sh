@@ -30,6 +30,12 @@ known_log_paths() {
         /var/log/pacemaker/bundles/*/*.log
 }
 
+# Prints the paths of the logs that Pacemaker may write itself.
+detail_logs() {
+    log_settings /etc/corosync/corosync.conf /etc/sysconfig/pacemaker /etc/default/pacemaker
+    one_per_line /var/log/pacemaker/pacemaker.log /var/log/pacemaker.log /var/log/cluster/corosync.log
+}
+
 # Succeeds unless the path $1 has a line break, which would forge a line of a list.
 is_one_line() {
     case $1 in *"$newline"*) leave_out "$1" 'its name has a line break' ;; esac

@@ -212,13 +212,17 @@ recorded_lines() {
 
 # Their times are in UTC, and sort as text.
 records_of_period() {
-    local records_file records_from records_to
+    local records_file records_from records_to records_begin records_end
+    records_end=0
     records_from=$(date -u -d "@$1" +%Y-%m-%dT%H:%M:%S)
     records_to=$(date -u -d "@$(($2 + 1))" +%Y-%m-%dT%H:%M:%S)
     [ -r "$records" ] || { echo "$records: Permission denied" >&2; return 1; }
     for records_file in "$records"/*.txt; do
         [ -f "$records_file" ] || continue
-        [ "$(stat -c %Y -- "$records_file")" -ge "$1" ] || continue
+        records_begin=$records_end records_end=$(stat -c %Y -- "$records_file")
+        [ "$records_end" -ge "$1" ] || continue
+        # A file begins where its predecessor ends, unless they were copied or the clock has gone back.
+        [ "$records_begin" -le "$2" ] || [ "$records_end" -le $((records_begin + 60)) ] || continue
         read_file "$records_file" tr -d '\000' |
             awk -v from="$records_from" -v to="$records_to" '$1 == "format" || ($1 >= from && $1 < to)'
     done
@@ -241,12 +245,12 @@ jobs_that_ran() {
     fi
     if [ -r /var/log/cron ] || [ -r /var/log/cron.log ]; then
         recent_lines ' CMD (\|run-parts.* starting \|Job .* started' $max_jobs "$(one_per_line /var/log/cron /var/log/cron.log)" newest_of |
-            without_arguments
+            once_per_message without_arguments
     else
         set -- SYSLOG_IDENTIFIER=CRON SYSLOG_IDENTIFIER=CROND SYSLOG_IDENTIFIER=anacron ${1:++} "$@"
     fi
     [ $# = 0 ] || ! have journalctl ||
-        journal_in_periods -o short-iso "$@" 2>/dev/null | head -n $((max_jobs + 1)) | tac | newest_of $max_jobs | without_arguments
+        journal_in_periods -o short-iso "$@" 2>/dev/null | head -n $((max_jobs + 1)) | tac | newest_of $max_jobs | once_per_message without_arguments
 }
 
 # Keeps the lines that report a job run.  In a cron command, "..." replaces all but programs and paths.

@@ -40,7 +40,7 @@ FORMATS = {
 }
 
 
-@pytest.fixture(params=WAYS)
+@pytest.fixture(params=[pytest.param(way, marks=() if way == "by seeking" else pytest.mark.long) for way in WAYS])
 def cut(tmp_path, request):
     """Return a function that gives what of some lines is sent for a window, and whether that was all."""
     if program := shutil.which(request.param):

@@ -177,6 +177,37 @@ def test_the_lines_near_an_old_failure_are_found_early_in_a_long_log(node, reade
     assert [lines(second, second) in said for second in (499, 5000, 9499, 15000)] == [True, False, True, False]
 
 
+@pytest.mark.parametrize("odd_names", [[], ["a b"]])
+def test_of_many_files_in_a_directory_those_of_the_periods_are_chosen(node, odd_names):
+    for number, name in enumerate([*map(str, range(60)), "below/60", *odd_names]):
+        write(node.root / "inputs" / name, "x", number * 100)
+    said = node.sh(
+        f"box=$work periods='{T + 100}:{T + 150} {T + 5900}:{T + 7000}'; changed_in_window {node.root}/inputs"
+    )
+    assert [line.split()[-1] for line in said.splitlines()] == ["1", "2", "59", "60"]
+    assert (node.root / "work/left-out").exists() == bool(odd_names)
+
+
+def test_the_recorder_s_lines_are_those_of_the_periods_and_the_minutes_before(node):
+    for number in range(4):
+        write(node.root / f"records/{number}.txt", lines(number * 1000, number * 1000 + 999), number * 1000 + 999)
+    said = node.sh(f"records={node.root}/records periods='{T + 900}:{T + 1010} {T + 3500}:{T + 3501}'; recorded_lines")
+    assert said == lines(600, 1010) + lines(3200, 3501)
+
+
+@pytest.mark.parametrize("awk", ["command awk", "mawk", "original-awk", "busybox awk"])
+def test_a_repeated_message_is_filtered_once_with_the_same_result(node, awk):
+    texts = ["CRON[7]: (a) CMD (x hunter)", "systemd[1]: Started", "systemd[11]: Started", "cron CMD (y hunter: z)"]
+    log = node.write(
+        "cron", "".join(lines(second, second, text=text)[:-3] + "\n" for second in range(5) for text in texts)
+    )
+    start = f'awk() {{ {awk} "$@"; }}; counted() {{ tee $work/given | without_arguments; }}'
+    said = node.sh(f"{start}; once_per_message counted <{log}")
+    assert said == node.sh(f"without_arguments <{log}")
+    assert (said.count("\n"), "hunter" in said) == (15, False)
+    assert (node.root / "work/given").read_text().count("CRON") == 1
+
+
 def test_only_a_period_that_ends_with_the_window_is_extended(node):
     code = "to=9 periods='1:2 5:9' log_periods=5:6; extend_periods 12; echo $periods, $log_periods"
     assert node.sh(code) == "1:2 5:12, 5:6\n"

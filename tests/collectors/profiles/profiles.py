@@ -61,6 +61,11 @@ PROFILES = {
     "rule-with-template": Profile(layout=Layout(rule="local5.info /var/log/ha-events;RSYSLOG_FileFormat")),
     "rule-on-three-lines": Profile(layout=Layout(rule='local5.* action(\n  type="omfile"\n  File="/var/log/ha-events")')),
     "rule-by-program": Profile(layout=Layout(rule=':programname, startswith, "pacemaker" /var/log/ha-events')),
+    "olddir": Profile("mkdir /var/log/old; mv /var/log/syslog.* /var/log/old; echo olddir old >/etc/logrotate.conf"),
+    "zone-of-login": Profile(layout=RED_HAT, environment="TZ=Asia/Tokyo"),
+    "moved-detail-log": Profile(
+        "mv /var/log/pacemaker/pacemaker.log /srv; echo export PCMK_logfile=/srv/pacemaker.log >/etc/default/pacemaker"
+    ),
     "japanese": Profile(
         "use bash sh; localedef -i ja_JP -f EUC-JP ja_JP.eucJP", Layout("Asia/Tokyo", TRADITIONAL), "LANG=ja_JP.eucJP"
     ),
