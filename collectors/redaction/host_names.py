@@ -69,6 +69,7 @@ CERTAIN_HOST_PATTERNS = tuple(
         ),
         (rb"nodelist\.node\.\d{1,5}\.name" + _COROSYNC_SIGN, END),
         (rb"node ?\{[^{}]{0,1000}?\bname" + _COROSYNC_SIGN, END),
+        (rb'<fencedevice [^<>]{0,400}?\bipaddr="', rb'"'),  # of cluster.conf
         (rb"helo=<", rb">"),
         (rb",(?:domain|dom|workgroup)=" + _NO_DEFAULT_DOMAIN, END),  # options of mount.cifs
         (rb"domain=(?<![\w-]domain=)" + _NO_DEFAULT_DOMAIN, rb",\w+="),

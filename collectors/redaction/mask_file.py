@@ -13,6 +13,7 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING
 
 from collectors.redaction.block_reader import reader
+from collectors.redaction.comments import without_file_comments, without_network_comments
 from collectors.redaction.detect import MASK, Secret, SecretFinder, apply_masks, embedded_secrets
 from collectors.redaction.excerpts import Excerpts
 from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
@@ -40,6 +41,7 @@ MAX_SECRET_BYTES = 8 << 20  # bytes of a secret, at most
 HEAD_BYTES = 4096  # bytes that show whether a file is text
 CIB = lazy_compile(rb"<cib\b")
 WHOLE_FILE = "the whole file"
+COMMENT = "comment"
 POSITIONAL_KINDS = (
     UNIT_COMMAND,
     PROCESS_ARGUMENTS,
@@ -58,7 +60,8 @@ Read = Callable[[int], bytes]
 class Redactor:
     """Masks secrets in the files of all nodes; `patterns` are regexes for additional secret names, as in hb_report."""
 
-    def __init__(self, patterns: Sequence[str] = (), *, uses_run_id: bool = True) -> None:
+    def __init__(self, patterns: Sequence[str] = (), *, uses_run_id: bool = True, drops_comments: bool = False) -> None:
+        self._drops_comments = drops_comments  # of hosts and firewalls, even without pseudonyms
         self.known = KnownSecrets()
         self.excerpts = Excerpts()
         self.finder = SecretFinder(patterns)
@@ -182,12 +185,14 @@ class Redactor:
         self, name: str, read: Read, counts: Counter[str], pseudonymise: Callable[[bytes], bytes] | None
     ) -> Iterator[bytes]:
         """Yield a file as it is written into a bundle: after `second_pass`, and without digests of masked values."""
-        if pseudonymise:  # which replaces all digests
-            return map(pseudonymise, self.second_pass(name, read, counts, by_line=True))
-        if self.digests.are_present():
+        if pseudonymise:  # which replaces all digests, and drops the other comments
             blocks = self.second_pass(name, read, counts, by_line=True)
-            return map(self.digests.replace, blocks)
-        return self.second_pass(name, read, counts)
+            return (pseudonymise(without_file_comments(name, block, is_anonymous=True)) for block in blocks)
+        has_digests = self.digests.are_present()
+        blocks = self.second_pass(name, read, counts, by_line=has_digests or self._drops_comments)
+        if self._drops_comments:
+            blocks = (_uncommented(name, block, counts) for block in blocks)
+        return map(self.digests.replace, blocks) if has_digests else blocks
 
     def _mask_settings(self, name: str, head: bytes, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Yield a file with all configuration values masked, except those known to be harmless."""
@@ -227,6 +232,14 @@ class Redactor:
         counts: Counter[str] = Counter()
         data = apply_masks(data, self.find_and_remember(data), counts)
         return apply_masks(data, find_known(data, self.known.lookup()), counts).decode("utf-8", "replace")
+
+
+def _uncommented(name: str, text: bytes, counts: Counter[str]) -> bytes:
+    """Drop and count the comments of hosts and firewalls."""
+    rest = without_network_comments(without_file_comments(name, text, is_anonymous=False))
+    if rest != text:
+        counts[COMMENT] += sum(old != new for old, new in zip(text.split(b"\n"), rest.split(b"\n"), strict=True))
+    return rest
 
 
 def _peek_head(read: Read) -> tuple[bytes, Read]:

@@ -33,6 +33,14 @@ _BUNDLES = (
 _CONTAINER = lazy_compile(rb"-(?:docker|podman|rkt)-\d")
 _BEFORE_CONTAINER = lazy_compile(rb"(?<![\w.-])[\w.-]+\Z")
 _LONGEST_ID = 64
+_WITH_ADDRESS = lazy_compile(rb"(?!\d+\.)[^.]+(?:\.\d{1,3}){2,4}(?:[_-][^.]*)?(?![^.])")
+
+
+def host_and_domain(name: bytes) -> tuple[bytes, bytes]:
+    """Split a name, in lower case.  The dots of an address in it, as in web-192.0.2.7, belong to the host."""
+    name = name.lower()
+    host = match[0] if (match := _WITH_ADDRESS.match(name)) else name.partition(b".")[0]
+    return host, name[len(host) + 1 :]
 
 
 def matched_names(patterns: Iterable[bytes], text: bytes) -> Iterable[bytes]:

@@ -35,6 +35,7 @@ from collectors.redaction.node_names import (
     HOSTS_ANYWHERE,
     HOSTS_FILE,
     bundles_in,
+    host_and_domain,
     is_bundle_node,
     matched_names,
 )
@@ -222,12 +223,12 @@ class Pseudonyms:
 
     def learn_node(self, name: bytes) -> None:
         """Note a host of the cluster, after which other things are often named."""
-        self._nodes.add(name.lower().partition(b".")[0])
+        self._nodes.add(host_and_domain(name)[0])
         self.learn_host(name)
 
     def learn_host(self, name: bytes) -> None:
         """Note a host, and its domain if it has one."""
-        host, _, domain = name.strip(b".").lower().partition(b".")
+        host, domain = host_and_domain(name.strip(b"."))
         if KEPT_HOSTS.fullmatch(name) or not host or is_bundle_node(name.lower(), self._bundles):
             return
         if domain and not domain.replace(b".", b"").isdigit():
@@ -237,7 +238,7 @@ class Pseudonyms:
 
     def _learn_other_host(self, name: bytes) -> None:
         """Note a host that is not a node.  A plain word such as www is replaced only in front of its domain."""
-        host, _, domain = name.lower().partition(b".")
+        host, domain = host_and_domain(name)
         if b"." in domain and not is_registry(domain):
             self._learn_domain(domain)
         elif domain and host not in self.hosts:

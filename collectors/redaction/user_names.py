@@ -7,6 +7,7 @@ Each regex starts with a literal and only then uses a look-behind, which lets `r
 import re
 from collections.abc import Iterator
 
+from collectors.redaction.common_words import SYSTEM_USERS
 from ha_report.common.safe_regex import lazy_compile
 
 USER = rb"[\w-]{1,64}(?:\.[\w-]{1,64}){0,4}"
@@ -14,6 +15,11 @@ USER = rb"[\w-]{1,64}(?:\.[\w-]{1,64}){0,4}"
 ACCOUNT = rb"((?:[\w-]{1,32}\\{1,2})?" + USER + rb"(?:@[\w.-]{1,253})?)"
 OWNERS = rb"(" + USER + rb"(?::" + USER + rb")?)"
 OPTIONS = rb"(?: -[\w-]{1,30}){0,4}"
+# The instance of a unit may be a login, unless its template is known to take a device or a resource.
+INSTANCE = (
+    rb"(?!systemd-|drbd|[\w-]{0,16}getty@|(?:ifup|dhcpcd|dhclient|wpa_supplicant|wg-quick|modprobe)@)"
+    rb"[\w.-]{1,64}@(?=[A-Za-z])(" + USER + rb")\.service"
+)
 ACCOUNT_PATTERNS = tuple(
     lazy_compile(pattern, re.MULTILINE)
     for pattern in (
@@ -71,6 +77,13 @@ ACCOUNT_PATTERNS = tuple(
         rb"\n(?:user|account|group|no-group|id)\t\S{1,256}\t" + ACCOUNT,
         rb"\nstatus\t-\t\S{1,4096} (?!UNKNOWN )" + ACCOUNT,
         rb"\nstatus\t-\t\S{1,4096} \S{1,400} (?!UNKNOWN )" + ACCOUNT,
+        # Firewalls, and units.
+        rb"id-owner " + ACCOUNT,
+        rb"owner [UG]ID match " + ACCOUNT,
+        rb"SupplementaryGroups=([\w. -]{1,400})$",
+        rb"unit=" + INSTANCE,  # of listeners.txt and the recorder
+        rb"\n\d{1,8} \S{1,64} " + INSTANCE + rb" /",  # of pending.txt
+        rb"@(?:(?<=syncthing@)|(?<=code-server@)|(?<=vncserver@)|(?<=emacs@)|(?<=tmux@))(" + USER + rb")\.service",
         # Commands.
         rb"ch(?:own|grp)" + OPTIONS + rb" :?" + OWNERS + rb"(?::? (?:/|\.\.\.))",
         rb" -[uU] (?:(?<=kill -[uU] )|(?<=killall -u )|(?<=pgrep -[uU] )|(?<=sudo -u )|(?<=crontab -u )|(?<=runuser -u ))" + ACCOUNT,
@@ -81,6 +94,11 @@ ACCOUNT_PATTERNS = tuple(
     )
 )  # fmt: skip
 MYSQL_ACCOUNT = lazy_compile(rb"[ (,]['`](" + USER + rb")['`]@['`]")
+NFT_OWNERS = lazy_compile(rb'sk[ug]id (?:!= )?("[^"\n]{1,256}"|\{[^{}]{1,2000}\})')
+# A row of ps, with the columns that `collect` asks for, or of top.  Both end a name that is too long with a plus.
+PROCESS_OWNER = lazy_compile(
+    rb"\n {0,8}\d{1,8} {1,8}(?:\d{1,8} )?(" + USER + rb")(\+?) {1,16}(?:(?:TS|FF|RR|B|IDL) |(?:-?\d{1,3}|rt) {1,4}-?\d\d? {1,8}\d\S{0,9} {1,8}\d\S{0,9} {1,8}\d\S{0,9} [A-Z] )"
+)  # fmt: skip
 GROUPS = lazy_compile(rb"\) groups=([^\n]{1,2000})")  # of id(1)
 GROUP = lazy_compile(rb"\d\(([^()]{1,64})\)")
 LOGIN = lazy_compile(
@@ -116,3 +134,8 @@ def accounts_in(text: bytes) -> Iterator[bytes]:
             yield login[1] + b"@" + host[1]
     for match in GROUPS.finditer(text):
         yield from GROUP.findall(match[1])
+    for owners in NFT_OWNERS.findall(text):
+        yield from re.findall(rb'"%b"' % ACCOUNT, owners)
+    for name, is_cut in dict.fromkeys(PROCESS_OWNER.findall(text)):
+        if not (is_cut and any(user.startswith(name) for user in SYSTEM_USERS)):
+            yield name

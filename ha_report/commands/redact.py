@@ -67,7 +67,8 @@ def redact(
     _refuse_unreadable(source)
     try:
         with temporary_folder() as folder:
-            cleaner = BundleCleaner(Redactor(secrets), pseudonyms, folder, limits or UnpackLimits(), read_form)
+            redactor = Redactor(secrets, drops_comments=True)
+            cleaner = BundleCleaner(redactor, pseudonyms, folder, limits or UnpackLimits(), read_form)
             _write_redacted_copy(cleaner, source, out)
     except OSError as error:
         raise UserError(f"{out} could not be written: {error.strerror or error}.") from error

@@ -13,6 +13,7 @@ from itertools import groupby
 from pathlib import PurePath
 from typing import TYPE_CHECKING, TypeVar
 
+from collectors.redaction.comments import without_file_comments
 from collectors.redaction.detect import MASK
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.mask_texts import (
@@ -128,6 +129,7 @@ class Mask:
             from ha_report.masking.names import lines_with_pseudonyms  # noqa: PLC0415 - only with --anonymize
 
             self._pseudonyms.learn(name, text)
+            lines = without_file_comments(name, b"\n".join(lines), is_anonymous=True).split(b"\n")
             lines = lines_with_pseudonyms(self._pseudonyms, lines)
         return [line.decode("utf-8", "replace") for line in lines]
 

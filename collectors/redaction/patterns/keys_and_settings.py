@@ -6,6 +6,7 @@ Sources: RFC 7468 (PEM), RFC 3986 3.2.1, RFC 7617, RFC 6750, crypt(5), and the m
 from collectors.redaction.patterns.cloud_tokens import TOKENS
 from collectors.redaction.patterns.command_arguments import COMMANDS
 from collectors.redaction.patterns.command_lines import COMMAND_LINES
+from collectors.redaction.patterns.file_checksums import FILE_CHECKSUMS
 from collectors.redaction.patterns.labelled_passwords import LABELLED_PASSWORDS
 from collectors.redaction.patterns.logged_calls import LOGGED_CALLS
 from collectors.redaction.patterns.model import SecretPattern
@@ -28,6 +29,7 @@ SECRET_PATTERNS = (
     *COMMANDS,
     *AUDITED_COMMANDS,
     *SERVICES,
+    *FILE_CHECKSUMS,
     *COMMAND_LINES,
     *RESOURCE_ARGUMENTS,
     *LOGGED_CALLS,

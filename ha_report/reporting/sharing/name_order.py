@@ -12,6 +12,7 @@ from itertools import accumulate, groupby, pairwise
 from string import ascii_lowercase, ascii_uppercase
 from typing import Any
 
+from collectors.redaction.node_names import host_and_domain
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, configured_resources, known_nodes
@@ -83,7 +84,7 @@ def _keeps_node_order(published: Mapping[str, str]) -> bool:
 
 def _renumber_nodes(pseudonyms: Pseudonyms, nodes: set[str]) -> None:
     def host_of(node: str) -> bytes:
-        return encoded(node).lower().partition(b".")[0]
+        return host_and_domain(encoded(node))[0]
 
     movable = {node for node in nodes if host_of(node) in pseudonyms.hosts}
     names = _published(pseudonyms, nodes) | _numbered(movable)
