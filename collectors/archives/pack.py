@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from functools import partial
+from io import BytesIO
 from pathlib import Path
 from queue import SimpleQueue
 from threading import Event
@@ -22,12 +23,13 @@ from ha_report.files import bundle_format
 from ha_report.files.destination import atomic_file, create_private_file
 from ha_report.files.zstandard import zstd
 
-XZ_PRESET = 2  # of logs, 9 saves a tenth and takes five times as long
+# In a busy log, the preset's own depth of search saves a tenth, and takes three times as long.
+_XZ_FILTERS = ({"id": lzma.FILTER_LZMA2, "preset": 2, "depth": 2},)
 _COMPRESSION_BY_SUFFIX = {".gz": "gzip", ".bz2": "bzip2", ".xz": "xz", ".zst": "zstd"}
 _WRITERS: dict[str | None, Callable[[BinaryIO], Any]] = {
     "gzip": lambda file: gzip.GzipFile("", "wb", 6, file, mtime=0),  # reproducible output
     "bzip2": partial(bz2.BZ2File, mode="wb"),
-    "xz": partial(lzma.LZMAFile, mode="wb", preset=XZ_PRESET),
+    "xz": partial(lzma.LZMAFile, mode="wb", filters=_XZ_FILTERS),
     "zstd": partial(zstd.ZstdFile, mode="wb"),
     None: nullcontext,
 }
@@ -36,6 +38,14 @@ _WRITERS: dict[str | None, Callable[[BinaryIO], Any]] = {
 def compressing(file: BinaryIO, compression: str | None) -> AbstractContextManager[BinaryIO]:
     """Return a writer that compresses into `file`, unless `compression` is None; `file` stays open."""
     return cast("AbstractContextManager[BinaryIO]", _WRITERS[compression](file))
+
+
+def compressed(data: bytes, compression: str | None) -> bytes:
+    """Return what `compressing` would write."""
+    file = BytesIO()
+    with compressing(file, compression) as writer:
+        writer.write(data)
+    return file.getvalue()
 
 
 def pack(bundle: Path, archive: Path) -> None:
