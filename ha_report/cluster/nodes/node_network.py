@@ -106,7 +106,7 @@ def network_of(address: str, prefix: int | str | None) -> Network | None:
     return _parse_network(f"{address}/{prefix}")
 
 
-@lru_cache(maxsize=1024)  # each address is compared with each route
+@lru_cache(maxsize=1 << 15)  # each address is compared with each route, and each interface adds several
 def _parse_network(text: str) -> Network | None:
     try:
         return ipaddress.ip_network(text, strict=False)
