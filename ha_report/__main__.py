@@ -10,7 +10,7 @@ import sys
 # reaches this threshold.
 GC_THRESHOLD = 300_000
 # These commands keep nearly all that they allocate, and end soon.  A collection takes 0.2 s.
-_REPORT_COMMANDS, _REPORT_GC_THRESHOLD = ("analyze", "collect", "show", "status"), 2_000_000
+_REPORT_COMMANDS, _REPORT_GC_THRESHOLD = ("analyze", "collect", "share", "show", "status"), 2_000_000
 
 # Nothing here multiplies matrices; numpy's library for it would start a thread for each core, and they spin.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")

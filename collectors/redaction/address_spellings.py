@@ -20,24 +20,31 @@ _PART_OF_JOINED = lazy_compile(rb"-0{1,3}-0{1,3}-0")
 _JOINED = lazy_compile(rb"(?<!\d)\d{1,3}([_-])\d{1,3}(?:\1\d{1,3}){2,8}(?!\d)")
 _CISCO_MAC = lazy_compile(rb"(?i)(?<![\w.])[0-9a-f]{4}\.[0-9a-f]{4}\.[0-9a-f]{4}(?!\w|\.\w)")
 _REVERSED_IPV6 = lazy_compile(rb"(?i)(?<![\w.])(?:[0-9a-f]\.){4,32}(?=ip6\.arpa)")
+_VALID_IPV4 = lazy_compile(rb"\.".join([rb"(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)"] * 4))
 _HIGH_BIT, _ALL_NUMBERS = 1 << 31, 1 << 32
 _IPV4_PARTS, _IPV4_DIGITS, _MAC_DIGITS, _IPV6_DIGITS = 4, 8, 12, 32
+_NUMBER_OF_HOME = lazy_compile(rb"32322(?:(?<![0-9a-fA-F]32322)|(?<=#0[0-3][0-7]32322))\d{5}(?![0-9a-fA-F])")
 _HOME_NETWORK = 0xC0A8  # 192.168; few other numbers begin so
 
 
-def _numbers_of(address: bytes) -> tuple[bytes, ...]:
+def packed_ipv4(address: bytes) -> bytes:
+    """Return the four bytes of an address, or none if it is invalid.  `ipaddress` takes five times as long."""
+    return bytes(map(int, address.split(b"."))) if _VALID_IPV4.fullmatch(address) else b""
+
+
+def addresses_in_node_ids(text: bytes) -> bytes:
+    """Return the addresses of 192.168 that a text has as numbers, with blanks between them."""
+    numbers = sorted(map(int, set(_NUMBER_OF_HOME.findall(text))))
+    return " ".join(str(IPv4Address(number)) for number in numbers if number >> 16 == _HOME_NETWORK).encode()
+
+
+def _numbers_of(address: bytes) -> list[bytes]:
     """Return an IPv4 address as a number in both byte orders: unsigned, without its highest bit, signed, and in hex."""
-    packed = IPv4Address(address.decode()).packed
-    return tuple(
-        spelling
-        for number in (int.from_bytes(packed, "big"), int.from_bytes(packed, "little"))
-        for spelling in (
-            b"%d" % number,
-            b"%d" % (number % _HIGH_BIT),
-            b"%d" % (number - _ALL_NUMBERS if number >= _HIGH_BIT else number),
-            b"%08x" % number,
-        )
-    )
+    packed, spellings = packed_ipv4(address), list[bytes]()
+    for number in (int.from_bytes(packed, "big"), int.from_bytes(packed, "little")):
+        signed = number - _ALL_NUMBERS if number >= _HIGH_BIT else number
+        spellings += (b"%d %d %d %08x" % (number, number % _HIGH_BIT, signed, number)).split()
+    return spellings
 
 
 class AddressSpellings:
@@ -50,15 +57,11 @@ class AddressSpellings:
 
     def learn_ipv4(self, address: bytes) -> None:
         """Note four numbers with dots.  A network's address is a round number, like many sizes."""
-        if address in self._addresses or address.startswith((b"0.", b"255.")):
-            return
-        try:
-            numbers = _numbers_of(address)
-        except ValueError:
+        if address in self._addresses or address.startswith((b"0.", b"255.")) or not _VALID_IPV4.fullmatch(address):
             return
         self._addresses.add(address)
         if not address.endswith(b".0"):
-            self._address_by_number |= dict.fromkeys(numbers, address)
+            self._address_by_number |= dict.fromkeys(_numbers_of(address), address)
 
     def learn_mac(self, address: bytes) -> None:
         """Note a MAC address."""

@@ -6,8 +6,9 @@ import os
 import tempfile
 from collections import Counter, deque
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -21,13 +22,16 @@ from collectors.redaction.block_reader import reader
 from collectors.redaction.check.finished_files import FOUND_BY_CHECK, FinalCheck, count_in
 from collectors.redaction.check.searches import NameSearch, SecretSearch
 from collectors.redaction.file_forms import FileForm, FormReader, notes_on
+from collectors.redaction.found_names import FoundNames, names_in
 from collectors.redaction.hold_until_masked import BlockStore
-from collectors.redaction.mask_file import BLOCK, Redactor
+from collectors.redaction.mask_file import BLOCK, Read, Redactor
 from collectors.redaction.originals import original_names, original_secrets
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
 from collectors.redaction.pseudonyms import SCANNED_BYTES, Pseudonyms
 from collectors.redaction.settings.sections import Sections, has_configuration
 from collectors.redaction.settings.shapes import KnownNames
+from collectors.redaction.shared_renaming import SharedRenaming, shared_renaming
+from ha_report.common.workers import Workers
 from ha_report.files import bundle_format
 from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, open_decompressed
 from ha_report.files.destination import write_private
@@ -50,6 +54,9 @@ class BundleCleaner:
     scratch: Path
     limits: UnpackLimits = LIMITS
     read_form: FormReader = field(default=lambda _path, _into: None)  # by default, all files are taken for plain text
+    jobs: int = 1  # processes that may share the work
+    searched_bytes: int = 0  # for names
+    real_names: NameSearch | None = None  # what the check has searched the copy for
     check: FinalCheck = field(default_factory=FinalCheck)
     redacted: dict[str, Counter[str]] = field(default_factory=dict)  # file -> name -> how often
     left_out: dict[str, str] = field(default_factory=dict)  # file -> why
@@ -61,6 +68,8 @@ class BundleCleaner:
     _numbers: Iterator[int] = field(default_factory=itertools.count)
     _unreadable: set[Path] = field(default_factory=set)  # files that could not be read, and are left out
     _without_secrets: set[Path] = field(default_factory=set)  # files without secrets by name or pattern
+    _name_search: Workers[bytes, FoundNames] = field(default_factory=lambda: Workers(names_in, 1))
+    _renaming: SharedRenaming | None = None
 
     def clean(self, source: Path, into: Path, before_writing: Callable[[], object] = lambda: None) -> None:
         """Copy `source`, a directory or a single file, into the directory `into` with secrets masked.
@@ -70,9 +79,10 @@ class BundleCleaner:
         self.ours = bundle_format.is_bundle(source)
         if self.ours:
             self.learn_names(source / bundle_format.MANIFEST, bundle_format.MANIFEST)
-        self.learn(source, "", 0)
+        with self.searching_in_parallel():
+            self.learn(source, "", 0)
         before_writing()
-        self.write(source, into, "")
+        self._write_all(source, into)
         self._check_copies()
         for folder, archive, compression in self._to_pack:
             pack.pack_folder(folder, archive, compression)
@@ -87,10 +97,32 @@ class BundleCleaner:
         record = {"schema": SCHEMA, "redacted": redacted, "left_out": left_out}
         write_private(into / RECORD, json.dumps(record, indent=1) + "\n")
 
+    @contextmanager
+    def searching_in_parallel(self) -> Iterator[None]:
+        """Let other processes search for names, which are then only known at the end of the context."""
+        serial = self._name_search
+        try:
+            with Workers(names_in, self.jobs) as self._name_search:
+                yield
+        finally:
+            self._name_search = serial
+
+    def _write_all(self, source: Path, into: Path) -> None:
+        with ExitStack() as stack:
+            if self.pseudonyms and self.jobs > 1:
+                self._renaming = stack.enter_context(shared_renaming(self.pseudonyms, self.jobs, self.searched_bytes))
+            self.write(source, into, "")
+        self._renaming = None
+
+    def _finish_earlier_files(self) -> None:
+        if self._renaming:
+            self._renaming.workers.wait()
+
     def _check_copies(self) -> None:
         """Let the second reader go over the copies.  One whose form hides something from the masking becomes plain text."""
         known, files = self.redactor.known, {file: copy for file, (_, copy) in self._copies.items()}
         secrets, names = SecretSearch(original_secrets(known)), original_names(self.pseudonyms)
+        self.real_names = names
         for file, form in self._forms.items():
             if form.text and not form.is_opaque and file in files and self._hides(files[file], secrets, names):
                 self._forms[file] = form._replace(is_opaque=True)
@@ -207,24 +239,32 @@ class BundleCleaner:
         counts: Counter[str] = Counter()
         with self.recording_read_errors(path, file), open_decompressed(path) as plain:
             blocks = self.redactor.first_pass(file, plain.read, counts)
-            deque(self.redactor.digests.learn_from(file, blocks), maxlen=0)
+            # With pseudonyms, all digests are replaced.
+            deque(blocks if self.pseudonyms else self.redactor.digests.learn_from(file, blocks), maxlen=0)
             if not counts:
                 self._without_secrets.add(path)
 
     def learn_names(self, path: Path, file: str) -> None:
         """Read a file for hosts, users and networks, if they get pseudonyms."""
-        if self.pseudonyms:
-            with self.recording_read_errors(path, file), open_decompressed(path) as plain:
-                text = plain.read(SCANNED_BYTES)
-                self.pseudonyms.learn(file, text)
-                sections = Sections(text, KnownNames()) if has_configuration(file, text) else None
-                while text:
-                    text += plain.readline(BLOCK)
-                    if sections:
-                        for _, begin, end in sections.within(text.decode("latin-1")):
-                            self.pseudonyms.learn_configuration(text[begin:end])
-                    self.pseudonyms.learn_anywhere(text)
-                    text = plain.read(BLOCK)
+        if (pseudonyms := self.pseudonyms) is None:
+            return
+
+        def learn_block(head: bytes, configurations: list[bytes], found: FoundNames) -> None:
+            pseudonyms.learn(file, head)
+            for configuration in configurations:
+                pseudonyms.learn_configuration(configuration)
+            pseudonyms.learn_found(found)
+
+        with self.recording_read_errors(path, file), open_decompressed(path) as plain:
+            head = text = plain.read(SCANNED_BYTES)
+            sections = Sections(text, KnownNames()) if has_configuration(file, text) else None
+            while text:
+                text += plain.readline(BLOCK)
+                spans = sections.within(text.decode("latin-1")) if sections else ()
+                configurations = [text[begin:end] for _, begin, end in spans]
+                self.searched_bytes += len(text)
+                self._name_search.put(text, len(text), partial(learn_block, head, configurations))
+                head, text = b"", plain.read(BLOCK)
 
     def learn_archive(self, path: Path, file: str, depth: int) -> None:
         """Unpack an archive that is in the bundle, and search its files."""
@@ -276,6 +316,7 @@ class BundleCleaner:
                 return
             self._copies[file] = path, target
         except Unreadable as problem:
+            self._finish_earlier_files()
             target.unlink(missing_ok=True)
             self.left_out[file] = str(problem)
 
@@ -310,25 +351,43 @@ class BundleCleaner:
     def copy_file(self, path: Path, target: Path, file: str, compression: str | None = None) -> None:
         """Write a file without its secrets, compressed as before or with `compression`; a damaged one up to the damage."""
         counts: Counter[str] = Counter()
-        renamed = self.pseudonyms.pseudonymise_file if self.pseudonyms else None
         blocks = _blocks(path)
         head = next(blocks, b"")
         if head.startswith(UNSUPPORTED_ARCHIVES):
             raise Unreadable("an archive in an unsupported format")
         read, mtime = reader(itertools.chain([head], blocks)), path.stat().st_mtime
         if compression_of(head):
-            with closing(BlockStore(self.scratch)) as store:
-                received = compressed_files.receive(self.redactor, store, file, read, mtime)
-                compressed_files.write_masked(self.redactor, received, target, renamed)
-            counts = received.redacted
-            if received.problem:
-                self.left_out[file] = f"a part: {received.problem}"
+            counts = self._copy_compressed(read, target, file, mtime, has_secrets=path not in self._without_secrets)
         else:
             if path not in self._without_secrets:
                 read = reader(self.redactor.first_pass(file, read, counts))
-            compressed_files.write(target, self.redactor.last_pass(file, read, counts, renamed), mtime, compression)
+            if self._renaming and not compression:
+                append = _new_file(target, mtime)
+                for block in self.redactor.last_pass(file, read, counts, lambda text: text):
+                    self._renaming.put(block, append)
+            else:
+                masked = self.redactor.last_pass(file, read, counts, self._renaming_here())
+                compressed_files.write(target, masked, mtime, compression)
         if counts:
             self.redacted[file] = counts
+
+    def _copy_compressed(self, read: Read, target: Path, file: str, mtime: float, *, has_secrets: bool) -> Counter[str]:
+        with closing(BlockStore(self.scratch)) as store:
+            received = compressed_files.receive(self.redactor, store, file, read, mtime, needs_search=has_secrets)
+            if self._renaming and received.plain.size <= BLOCK:  # such as a scheduler's input
+                plain = reader(received.plain.take())
+                text = b"".join(self.redactor.last_pass(file, plain, received.redacted, lambda text: text))
+                self._renaming.put(text, _new_file(target, mtime), received.compression)
+            else:
+                compressed_files.write_masked(self.redactor, received, target, self._renaming_here())
+        if received.problem:
+            self.left_out[file] = f"a part: {received.problem}"
+        return received.redacted
+
+    def _renaming_here(self) -> Callable[[bytes], bytes] | None:
+        """Return what puts pseudonyms into the next file in this process.  They are numbered in the order of the files."""
+        self._finish_earlier_files()
+        return self.pseudonyms.pseudonymise_file if self.pseudonyms else None
 
 
 class Unreadable(Exception):  # the file is skipped and reported
@@ -338,6 +397,18 @@ class Unreadable(Exception):  # the file is skipped and reported
 def unreadable_reason(error: OSError) -> str:
     """Return why a file or a directory is left out."""
     return f"{UNREADABLE}: {error.strerror or error}"
+
+
+def _new_file(path: Path, mtime: float) -> Callable[[bytes], None]:
+    """Create an empty file, and return a function that appends to it."""
+
+    def append(block: bytes) -> None:
+        with path.open("ab") as file:
+            file.write(block)
+        os.utime(path, (mtime, mtime))
+
+    compressed_files.write(path, iter(()), mtime)
+    return append
 
 
 def _blocks(path: Path) -> Iterator[bytes]:

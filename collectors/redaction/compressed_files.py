@@ -33,9 +33,15 @@ class ReceivedFile:
 
 
 def receive(
-    redactor: Redactor | None, store: BlockStore, name: str, read: Callable[[int], bytes], mtime: float
+    redactor: Redactor | None,
+    store: BlockStore,
+    name: str,
+    read: Callable[[int], bytes],
+    mtime: float,
+    *,
+    needs_search: bool = True,
 ) -> ReceivedFile:
-    """Return the file `name`, with the contents that `read` returns."""
+    """Return the file `name`, with the contents that `read` returns.  One that had no secret in `first_pass` needs no search."""
     head = read(BLOCK)
     contents: Iterator[bytes] = chain([head], iter(lambda: read(BLOCK), b""))
     received = ReceivedFile(name, HeldFile(store, mtime), None, compression_of(head) if redactor else None)
@@ -43,7 +49,7 @@ def receive(
         received.packed = HeldFile(store, mtime)
         received.packed.fill(contents)
         contents = _unpacked(received.packed, received.compression, received)
-    if redactor:
+    if redactor and needs_search:
         contents = redactor.digests.learn_from(name, redactor.first_pass(name, reader(contents), received.redacted))
     received.plain.fill(contents)
     return received

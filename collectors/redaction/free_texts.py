@@ -44,18 +44,27 @@ _PSEUDONYM = lazy_compile(rb"description\d+")
 _MAX_LINE_BYTES = 4000
 
 
+def descriptions_in(text: bytes) -> list[bytes]:
+    """Return the texts that are certain to be descriptions."""
+    if b"description" not in text:
+        return []
+    return [match[match.lastindex or 0] for pattern in _CERTAIN for match in pattern.finditer(text)]
+
+
 @dataclass
 class Descriptions:
     """The descriptions of one bundle."""
 
     _pseudonyms: dict[bytes, bytes] = field(default_factory=dict)
 
-    def learn(self, text: bytes) -> None:
-        """Note the descriptions in a text."""
-        if b"description" in text:
-            for pattern in _CERTAIN:
-                for match in pattern.finditer(text):
-                    self.pseudonym_of(match[match.lastindex or 0])
+    @property
+    def count(self) -> int:
+        """How many have a pseudonym."""
+        return len(self._pseudonyms)
+
+    def copy(self) -> "Descriptions":
+        """Return the same descriptions, to which further ones are added separately."""
+        return Descriptions(dict(self._pseudonyms))
 
     def pseudonym_of(self, description: bytes) -> bytes:
         """Return the pseudonym of a description, however it is escaped."""

@@ -58,20 +58,20 @@ class HiddenWords:
         unique = {word.lower(): unicodedata.normalize("NFC", word) for word in words}
         self.pseudonyms = {word.encode(): b"word%d" % number for number, word in enumerate(unique, 1)}
         self._patterns = [_pattern_of(word) for word in unique.values()]
-        self._used: set[bytes] = set()
+        self.used: set[bytes] = set()
 
     def spans_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
         """Yield the span and pseudonym of each occurrence.  The case stays, so that Shop and shop remain two resources."""
         for pattern, pseudonym in zip(self._patterns, self.pseudonyms.values(), strict=True):
             for match in pattern.finditer(text):
                 if not _is_coincidence(match):
-                    self._used.add(pseudonym)
+                    self.used.add(pseudonym)
                     yield match.start(), match.end(), _in_case_of(match[0], pseudonym)
 
     def warnings(self) -> Iterator[str]:
         """Yield a message for each word that has not been replaced so far."""
         for word, pseudonym in self.pseudonyms.items():
-            if pseudonym not in self._used:
+            if pseudonym not in self.used:
                 yield f'--hide replaced nothing for "{word.decode()}"; give it as it is in the original files'
 
 

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 from collectors.redaction.common_words import is_common
 from collectors.redaction.name_positions import is_telling
+from collectors.redaction.possible_patterns import matches_of
 from collectors.redaction.pseudonymous_addresses import IPV6
 from ha_report.common.safe_regex import lazy_compile
 
@@ -139,14 +140,12 @@ PUBLIC_NAME = lazy_compile(
 
 def hosts_in(text: bytes) -> Iterator[bytes]:
     """Yield the host names in a text; a plain word counts only where its context proves it to be a host."""
-    names = [name for match in HOST_ASSIGNMENT.finditer(text) for name in _names_in_list(match[1] or match[2])]
-    names += [match[1] for pattern in LIKELY_HOST_PATTERNS for match in pattern.finditer(text)]
+    names = [name for match in matches_of([HOST_ASSIGNMENT], text) for name in _names_in_list(match[1] or match[2])]
+    names += [match[1] for match in matches_of(LIKELY_HOST_PATTERNS, text)]
     yield from (
         name for name in (*names, *_hosts_by_tld(text)) if HOST_NAME_CHARACTER.search(name) and is_private(name)
     )
-    certain_hosts = [
-        match[1] for pattern in (*CERTAIN_HOST_PATTERNS, DOMAIN_COMPONENTS) for match in pattern.finditer(text)
-    ]
+    certain_hosts = [match[1] for match in matches_of((*CERTAIN_HOST_PATTERNS, DOMAIN_COMPONENTS), text)]
     certain_hosts += [name for hosts in DRBD_HOSTS.findall(text) for name in re.findall(NAME, hosts)]
     certain_hosts += filter(is_telling, PEER.findall(text))
     yield from (name for name in (*certain_hosts, *_export_hosts(text)) if not is_common(name) and is_private(name))

@@ -6,7 +6,7 @@ from collections.abc import Container, Iterable
 from ha_report.common.safe_regex import lazy_compile
 
 HOSTS = (
-    rb"""\buname=["']([^"'<>\s]{1,253})["']""",
+    rb"""uname=(?<=\buname=)["']([^"'<>\s]{1,253})["']""",
     rb"""<(?:cluster)?node\b[^<>]{0,1000}\bname=["']([^"'<>\s]{1,253})["']""",
     rb"^[ \t]*(?:name|ring\d_addr|[Ss]tatic [Hh]ostname|[Hh]ostname):[ \t]*(\S{1,253})[ \t\r]*$",
     rb"^node\s+([^#\n]{1,2000})",
@@ -46,7 +46,11 @@ def host_and_domain(name: bytes) -> tuple[bytes, bytes]:
 def matched_names(patterns: Iterable[bytes], text: bytes) -> Iterable[bytes]:
     """Yield the names that the patterns find, each word by itself."""
     for pattern in patterns:
-        for names in dict.fromkeys(re.findall(pattern, text, re.MULTILINE)):
+        if pattern.startswith(b"^"):  # `re` finds a line break much faster
+            found = re.findall(rb"\n" + pattern[1:], b"\n" + text, re.MULTILINE)
+        else:
+            found = re.findall(pattern, text, re.MULTILINE)
+        for names in dict.fromkeys(found):
             yield from names.split()
 
 

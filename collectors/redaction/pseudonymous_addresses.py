@@ -14,8 +14,9 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
+from typing import NamedTuple
 
-from collectors.redaction.address_spellings import AddressSpellings
+from collectors.redaction.address_spellings import AddressSpellings, packed_ipv4
 from collectors.redaction.near_search import matches_near, replaced
 from ha_report.common.safe_regex import lazy_compile
 
@@ -65,11 +66,31 @@ RELEASE = re.compile(rb"-(\d{1,3})(?:\.\d{1,6}){0,2}(?![\w-]|\.\d)")
 PACKAGE = re.compile(rb"(?:\A|\n)(?:ii +[\w.+:-]+ +|[\w.+:-]+\t)(?:\d:)?\Z")  # a line of dpkg -l or dpkg-query -W
 ADDRESS_LABEL = lazy_compile(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
 PRIVATE = (b"10.", b"172.", b"192.168.")
-PRIVATE_172 = ipaddress.IPv4Network("172.16.0.0/12")
+PRIVATE_PREFIXES = ((0xC0A8, 16), (0xAC1, 12))  # 192.168.0.0/16 and 172.16.0.0/12
+KEPT_IPV4 = lazy_compile(rb"(?:0|127|169\.254|22[4-9]|23\d|255)\.")  # also loopback, link-local, multicast and netmasks
 CONTEXT_BYTES = 100  # bytes before an address
 IPV6_BYTES = 39
 KEPT_MACS = (b"000000000000", b"ffffffffffff")
 MULTICAST = (b"3333", b"01005e", b"0180c2")
+
+
+class FoundAddresses(NamedTuple):
+    """What one text says about addresses."""
+
+    ipv4: list[bytes]
+    macs: set[bytes]
+    prefix_lengths: set[int]
+
+
+def addresses_in(text: bytes) -> FoundAddresses:
+    """Search a text for what must be known before any address is replaced."""
+    written = {int(length) for pattern in PREFIX_LENGTHS for length in pattern.findall(text)}
+    lengths = {length for length in written if 8 <= length <= 30}  # noqa: PLR2004 - longer ones name one address or two
+    for match in NETMASK.finditer(text):
+        bits = "".join(f"{min(255, int(part)):08b}" for part in match[1].split(b"."))
+        lengths.add(min(30, max(8, bits.rstrip("0").count("1"))))
+    ipv4 = [b".".join(filter(None, numbers)) for numbers in set(NUMBERS_OF_IPV4.findall(text))]
+    return FoundAddresses(ipv4, {match[0] for match in _macs_in(text)}, lengths)
 
 
 @dataclass
@@ -88,22 +109,20 @@ class Addresses:
 
     def learn(self, text: bytes) -> None:
         """Note the addresses and the prefix lengths that `text` names."""
-        for address in set(NUMBERS_OF_IPV4.findall(text)):
-            self._spellings.learn_ipv4(b".".join(filter(None, address)))
-        for address in {match[0] for match in _macs_in(text)}:
+        self.learn_found(addresses_in(text))
+
+    def learn_found(self, found: FoundAddresses) -> None:
+        """Like `learn`, for a text that has been searched."""
+        for address in found.ipv4:
+            self._spellings.learn_ipv4(address)
+        for address in found.macs:
             self._spellings.learn_mac(address)
-        for pattern in PREFIX_LENGTHS:
-            for length in map(int, pattern.findall(text)):
-                if 8 <= length <= 30:  # noqa: PLR2004 - longer ones name one address or two
-                    self.boundaries.add(length)
-        for match in NETMASK.finditer(text):
-            bits = "".join(f"{min(255, int(part)):08b}" for part in match[1].split(b"."))
-            self.boundaries.add(min(30, max(8, bits.rstrip("0").count("1"))))
+        self.boundaries |= found.prefix_lengths
 
     def keep_range(self, first: ipaddress.IPv4Address, count: int) -> None:
         """Give successive addresses successive pseudonyms in their subnet, if it has room.  Call it after `learn`."""
         size = 1 << (32 - max(self.boundaries))
-        numbers = [self._permuted(first + offset) for offset in range(min(count, size))]
+        numbers = [self._permuted(int(first + offset)) for offset in range(min(count, size))]
         subnet, host = divmod(numbers[0], size)
         starts = (subnet * size + 1 + (host + step) % (size - 1 - count) for step in range(size - 1 - count))
         start = next((each for each in starts if self._in_ranges.isdisjoint(range(each, each + count))), None)
@@ -131,28 +150,26 @@ class Addresses:
         return self.known[address]
 
     def _pseudonym(self, original: bytes) -> bytes:
+        if packed := packed_ipv4(original):
+            return original if KEPT_IPV4.match(original) else self._ipv4(int.from_bytes(packed, "big"))
         try:
-            address = ipaddress.ip_address(original.decode())
+            address = ipaddress.IPv6Address(original.decode())
         except ValueError:
             return original
-        if isinstance(address, ipaddress.IPv6Address) and address.is_link_local:
+        if address.is_link_local:
             return self._ipv6(int(address), kept_bits=64)
-        if address.is_loopback or address.is_multicast or address.is_unspecified or address.is_link_local:
+        if address.is_loopback or address.is_multicast or address.is_unspecified:
             return original
-        if address.version == 6:  # noqa: PLR2004
-            return self._ipv6(int(address), kept_bits=16)
-        if original.startswith((b"255.", b"0.")):
-            return original
-        return self._ipv4(address)
+        return self._ipv6(int(address), kept_bits=16)
 
-    def _ipv4(self, address: ipaddress.IPv4Address) -> bytes:
+    def _ipv4(self, address: int) -> bytes:
         number = self._permuted(address)
-        return str(ipaddress.IPv4Address(self._swapped.get(number, number))).encode()
+        return b"%d.%d.%d.%d" % tuple(self._swapped.get(number, number).to_bytes(4, "big"))
 
-    def _permuted(self, address: ipaddress.IPv4Address) -> int:
+    def _permuted(self, address: int) -> int:
         kept_bits = _kept_bits(address)
         bounds = sorted({position for position in self.boundaries if position > kept_bits} | {kept_bits, 32})
-        return self._permute_segments(int(address), 32, bounds, kept_bits)
+        return self._permute_segments(address, 32, bounds, kept_bits)
 
     def _ipv6(self, number: int, kept_bits: int) -> bytes:
         bits = self._permute_segments(number, 128, [*range(kept_bits, 128, 16), 128], kept_bits)
@@ -173,7 +190,7 @@ class Addresses:
         highest = (1 << width) - 1
         if part in (0, highest) or highest < 3:  # noqa: PLR2004 - two values, and both stay
             return part
-        shuffled = _permutation(hmac.new(self.key, repr(prefix).encode(), hashlib.sha256).digest(), width)
+        shuffled = _permutation(self.key, prefix, width)
         if shuffled:
             return shuffled[part - 1] + 1
         return self._feistel(part, width, prefix)
@@ -217,8 +234,10 @@ def _is_version(match: re.Match[bytes]) -> bool:
     """Return whether four numbers are a version; where that is in doubt, they are an address."""
     text, begin = match.string, match.start()
     before = text[max(0, begin - CONTEXT_BYTES) : begin]
-    lower = before.lower()
-    has_label = (b"version" in lower or b"release" in lower) and VERSION_LABEL.search(before)
+    has_label = before.rstrip(b" \t\"':=")[-len("version") :].lower() in {
+        b"version",
+        b"release",
+    } and VERSION_LABEL.search(before)
     if has_label or VENDORS_RELEASE.match(text, match.end()):
         return True
     release = RELEASE.match(text, match.end())
@@ -229,10 +248,11 @@ def _is_version(match: re.Match[bytes]) -> bool:
 
 
 @lru_cache(1024)
-def _permutation(seed: bytes, width: int) -> list[int] | None:
+def _permutation(key: bytes, prefix: tuple[int, int, int], width: int) -> list[int] | None:
     """Return a seeded permutation of the 2**width - 2 usable values; None if there are too many."""
     if width > 12:  # noqa: PLR2004 - 4096 of them are made in a millisecond
         return None
+    seed = hmac.digest(key, repr(prefix).encode(), "sha256")
     order = list(range((1 << width) - 2))
     random.Random(seed).shuffle(order)  # noqa: S311 - the seed is the secret, and only a permutation is wanted
     if len(order) == 2:  # noqa: PLR2004 - a swap that is certain would hide nothing
@@ -241,8 +261,6 @@ def _permutation(seed: bytes, width: int) -> list[int] | None:
     return [following[value] for value in range(len(order))]
 
 
-def _kept_bits(address: ipaddress.IPv4Address) -> int:
+def _kept_bits(address: int) -> int:
     """Return how many leading bits are unchanged, so that a private address stays private."""
-    if str(address).startswith("192.168."):
-        return 16
-    return 12 if address in PRIVATE_172 else 8
+    return next((length for prefix, length in PRIVATE_PREFIXES if address >> (32 - length) == prefix), 8)

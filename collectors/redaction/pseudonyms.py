@@ -12,19 +12,18 @@ from dataclasses import dataclass, field
 from itertools import count
 
 from collectors.redaction import name_positions, parameter_names
-from collectors.redaction.alike_lines import AlikeLines
 from collectors.redaction.comments import without_comments
 from collectors.redaction.common_words import COMMON, SYSTEM_USERS
 from collectors.redaction.detect import Secret
 from collectors.redaction.digests import DigestReplacer, with_changed_parameters_marked
+from collectors.redaction.found_names import FoundNames, names_in
 from collectors.redaction.free_texts import Descriptions
-from collectors.redaction.full_names import full_names_in, names_from_login
+from collectors.redaction.full_names import names_from_login
 from collectors.redaction.hidden_words import HiddenWords
 from collectors.redaction.host_names import (
     HOST_NAME_CHARACTER,
     MAX_HOST_LENGTH,
     NAME_BYTES,
-    hosts_in,
     hosts_in_setting,
     is_private,
 )
@@ -32,21 +31,18 @@ from collectors.redaction.near_search import replaced
 from collectors.redaction.node_names import (
     DOMAINS,
     HOSTS,
-    HOSTS_ANYWHERE,
     HOSTS_FILE,
-    bundles_in,
     host_and_domain,
     is_bundle_node,
     matched_names,
 )
 from collectors.redaction.ordered_names import PrefixedNames
 from collectors.redaction.organisations import is_registry, organisation_of
-from collectors.redaction.pseudonymous_addresses import SIGN_OF_ADDRESS, Addresses
+from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
 from collectors.redaction.settings.keywords import is_in_vocabulary
 from collectors.redaction.structure.documents import outside_markup
 from collectors.redaction.system_accounts import SystemAccounts
-from collectors.redaction.user_names import accounts_in, mail_addresses_in
 from ha_report.common.literal_search import Match, text_finder
 from ha_report.common.safe_regex import lazy_compile
 
@@ -60,7 +56,6 @@ QUALIFIED = lazy_compile(rb"(?<![\w.-])(?P<host>[\w.-]{1,253}?)\.(?P<domain>doma
 PSEUDONYM = lazy_compile(rb"(?<![A-Za-z0-9])host\d+(?![A-Za-z0-9])")
 CERTIFICATE = lazy_compile(rb"(-----BEGIN CERTIFICATE(?: REQUEST)?-----\s?)[A-Za-z0-9+/=\s\\]{1,65536}?(\s?-----END )")
 FINGERPRINT = lazy_compile(rb"SHA256:[A-Za-z0-9+/]{43}(?![A-Za-z0-9+/])")  # of an ssh key, which identifies its owner
-RESOURCE = lazy_compile(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})["']""")
 PSEUDONYM_WORD = r"(?:host|user|domain|cluster|org|account|word|description)\d+"
 DOMAIN_PSEUDONYM = lazy_compile(rb"\.domain\d+\.example")
 ISCSI_NAME = lazy_compile(rb"iqn\.\d{4}-\d\d\.([^:]+)")
@@ -92,7 +87,7 @@ class Pseudonyms:
     _users: dict[bytes, bytes] = field(default_factory=dict)
     _accounts: dict[bytes, None] = field(default_factory=dict)  # without a pseudonym so far
     _full_names: dict[bytes, bytes] = field(default_factory=dict)  # in lower case, each with its account
-    _qualified_hosts: dict[bytes, bytes] = field(
+    qualified_hosts: dict[bytes, bytes] = field(
         default_factory=dict
     )  # other hosts, each with the pseudonym of its domain
     _host_names: Iterator[bytes] = field(default_factory=lambda: (b"host%d" % number for number in count(1)))
@@ -118,30 +113,37 @@ class Pseudonyms:
 
     def learn_anywhere(self, text: bytes) -> None:
         """Note what any part of a file can name: users, other hosts, and how long the prefixes of networks are."""
-        lines = AlikeLines(text)
-        self.addresses.learn(lines.with_any(SIGN_OF_ADDRESS))
-        self.system_accounts.learn(lines)
-        self.descriptions.learn(text)
-        self.learn_bundles(bundles_in(lines.samples))
-        self.agents |= parameter_names.agents_in(lines.samples)
-        self.resources.update(RESOURCE.findall(text))
-        for name in lines.search(accounts_in):
+        self.learn_found(names_in(text))
+
+    def learn_found(self, found: FoundNames) -> None:
+        """Like `learn_anywhere`, for a text that has been searched."""
+        self.addresses.learn_found(found.addresses)
+        self.system_accounts.learn(found.kinds_of_accounts)
+        for description in found.descriptions:
+            self.descriptions.pseudonym_of(description)
+        self.learn_bundles(found.bundles)
+        self.agents |= found.agents
+        self.resources |= found.resources
+        self._learn_people(found)
+        for name in found.logging_hosts:
+            self.learn_host(name)
+        for name, value in found.parameters:
+            self._learn_parameter(name, value)
+        for name in found.other_hosts:
+            self._learn_other_host(name)
+        for name in found.cloud_accounts:
+            self._learn_cloud_account(name)
+
+    def _learn_people(self, found: FoundNames) -> None:
+        for name in found.accounts:
             self.learn_account(name)
-        for mailbox, domain in lines.search(mail_addresses_in):
+        for mailbox, domain in found.mail_addresses:
             if mailbox.lower() not in COMMON:  # info@, support@
                 self._learn_user(mailbox)
             if is_private(domain):
                 self._learn_other_host(domain)
-        for account, full_name in lines.search(full_names_in):
+        for account, full_name in found.full_names:
             self._learn_full_name(account, full_name)
-        for name in dict.fromkeys(matched_names(HOSTS_ANYWHERE, b"\n" + text)):
-            self.learn_host(name)
-        for name, value in lines.search(parameter_names.parameters_in):
-            self._learn_parameter(name, value)
-        for name in lines.search(hosts_in):
-            self._learn_other_host(name)
-        for name in lines.search(parameter_names.cloud_accounts_in):
-            self._learn_cloud_account(name)
 
     def learn_configuration(self, text: bytes) -> None:
         """Note the hosts and accounts that the settings of a service name."""
@@ -265,19 +267,32 @@ class Pseudonyms:
 
     def pseudonymise(self, text: bytes) -> bytes:
         """Replace all known names, addresses and digests, and mask the fingerprints of keys and the bodies of certificates."""
+        text = self.with_known_names(self.without_free_texts(text))
+        return self.with_other_addresses(self.with_qualified_hosts(text))
+
+    def without_free_texts(self, text: bytes) -> bytes:
+        """Take the first step of `pseudonymise`: comments, digests, fingerprints and descriptions."""
         text = self._digests.replace(without_comments(text))
         if b"SHA256:" in text:
             text = FINGERPRINT.sub(b"SHA256:******", text)
-        text = self.descriptions.replaced(text, self.hosts)
+        return self.descriptions.replaced(text, self.hosts)
+
+    def with_known_names(self, text: bytes) -> bytes:
+        """Take the second step: the names that were learnt, and the hidden words."""
         spans = outside_markup(text, [*self._names_in(text), *self.hidden_words.spans_in(text)])
         pieces, copied_to = [], 0
         for begin, end, pseudonym in sorted(spans, key=lambda span: (span[0], -span[1])):
             if begin >= copied_to:
                 pieces += [text[copied_to:begin], pseudonym]
                 copied_to = end
-        text = b"".join((*pieces, text[copied_to:]))
-        if self.domains:
-            text = replaced(text, _qualified_names(text), self._replace_qualified_host)
+        return b"".join((*pieces, text[copied_to:]))
+
+    def with_qualified_hosts(self, text: bytes) -> bytes:
+        """Take the third step: the other hosts of known domains, which are numbered as they come."""
+        return replaced(text, _qualified_names(text), self._replace_qualified_host) if self.domains else text
+
+    def with_other_addresses(self, text: bytes) -> bytes:
+        """Take the last step: certificates, addresses, and the prefixes of resources."""
         return self.prefixed.applied_to(self.addresses.pseudonymise(CERTIFICATE.sub(rb"\1******\2", text)))
 
     def pseudonymise_file(self, text: bytes) -> bytes:
@@ -343,13 +358,11 @@ class Pseudonyms:
         return self._users.get(self._full_names.get(name, name))
 
     def _replace_qualified_host(self, match: re.Match[bytes]) -> bytes:
-        """Return a name in a known domain with a pseudonym for its host, unless it has one."""
-        if PSEUDONYM.search(match["host"]):
-            return match[0]
+        """Return a name in a known domain with a pseudonym for its host."""
         name = match[0].lower()
-        if name not in self._qualified_hosts:
-            self._qualified_hosts[name] = self._new_host() + b"." + match["domain"]
-        return self._qualified_hosts[name]
+        if name not in self.qualified_hosts:
+            self.qualified_hosts[name] = self._new_host() + b"." + match["domain"]
+        return self.qualified_hosts[name]
 
     def as_json(self) -> str:
         """Return the map from real names to pseudonyms, which only its owner may read."""
@@ -358,7 +371,7 @@ class Pseudonyms:
             QUALIFIED.sub(
                 lambda match: match["host"] + b"." + real_domains.get(match["domain"], match["domain"]), name
             ): pseudonym
-            for name, pseudonym in self._qualified_hosts.items()
+            for name, pseudonym in self.qualified_hosts.items()
         }
         tables = {
             "hosts": self.hosts | others,
@@ -385,11 +398,20 @@ class Pseudonyms:
         return json.dumps({"schema": SCHEMA, **decoded_tables}, indent=1) + "\n"
 
 
+def with_known_qualified_hosts(text: bytes, known: dict[bytes, bytes]) -> bytes | None:
+    """Like `Pseudonyms.with_qualified_hosts`; None if a host would need a new number."""
+    try:
+        return replaced(text, _qualified_names(text), lambda match: known[match[0].lower()])
+    except KeyError:
+        return None
+
+
 def _qualified_names(text: bytes) -> Iterator[re.Match[bytes]]:
-    """Yield the matches of QUALIFIED, which is slow to search for."""
+    """Yield the matches of QUALIFIED, which is slow to search for, whose hosts have no pseudonym."""
     done = 0
     for domain in DOMAIN_PSEUDONYM.finditer(text):
         first = max(done, domain.start() - MAX_HOST_LENGTH)
         if match := QUALIFIED.match(text, first + len(text[first : domain.start()].rstrip(NAME_BYTES + b"_"))):
             done = match.end()
-            yield match
+            if not PSEUDONYM.search(match["host"]):
+                yield match

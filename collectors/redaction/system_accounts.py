@@ -4,10 +4,9 @@ useradd(8) gives system accounts IDs below 1000; see login.defs(5).  Older syste
 sign of a person outweighs a low ID.  A directory in /home is a weak sign: useradd names one for a service, too.
 """
 
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterable, Iterator
 from dataclasses import dataclass, field
 
-from collectors.redaction.alike_lines import AlikeLines
 from collectors.redaction.user_names import USER
 from ha_report.common.safe_regex import lazy_compile
 
@@ -37,7 +36,8 @@ _HOME = lazy_compile(rb"/home/" + _NAME)
 _LOW_ID, _PERSON, _HAS_HOME = b"low", b"person", b"home"
 
 
-def _kinds_of_accounts(text: bytes) -> Iterator[tuple[bytes, bytes]]:
+def kinds_of_accounts(text: bytes) -> Iterator[tuple[bytes, bytes]]:
+    """Yield each account of which a text shows something, for `SystemAccounts.learn`."""
     text = b"\n" + text
     for pattern in _IDS:
         for match in pattern.finditer(text):
@@ -56,10 +56,10 @@ class SystemAccounts:
     _with_low_id: set[bytes] = field(default_factory=set)
     _people: set[bytes] = field(default_factory=set)
 
-    def learn(self, lines: AlikeLines) -> None:
+    def learn(self, kinds: Iterable[tuple[bytes, bytes]]) -> None:
         """Note the IDs of accounts, and which of them act like people."""
         names_by_kind = {_LOW_ID: self._with_low_id, _PERSON: self._people, _HAS_HOME: self._with_home}
-        for name, kind in lines.search(_kinds_of_accounts):
+        for name, kind in kinds:
             names_by_kind[kind].add(name)
 
     def learn_id(self, name: bytes, number: int) -> None:

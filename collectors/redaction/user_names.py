@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 
 from collectors.redaction.common_words import SYSTEM_USERS
+from collectors.redaction.possible_patterns import matches_of
 from ha_report.common.safe_regex import lazy_compile
 
 USER = rb"[\w-]{1,64}(?:\.[\w-]{1,64}){0,4}"
@@ -116,7 +117,7 @@ MAX_MAILBOX_BYTES = 64
 
 def mail_addresses_in(text: bytes) -> Iterator[tuple[bytes, bytes]]:
     """Yield the mailbox and the domain of each mail address, also of one that is encoded for a URL."""
-    for domain in MAIL_DOMAIN.finditer(text):
+    for domain in MAIL_DOMAIN.finditer(text) if b"@" in text or b"%40" in text else ():
         if mailbox := MAILBOX.search(text, max(0, domain.start() - MAX_MAILBOX_BYTES), domain.start()):
             yield mailbox[1], domain[1]
 
@@ -124,9 +125,8 @@ def mail_addresses_in(text: bytes) -> Iterator[tuple[bytes, bytes]]:
 def accounts_in(text: bytes) -> Iterator[bytes]:
     """Yield the users and groups in any text, each with its domain or host if it has one."""
     text = b"\n" + text
-    for pattern in (*ACCOUNT_PATTERNS, LOGIN):
-        for match in pattern.finditer(text):
-            yield from match[match.lastindex or 0].replace(b":", b" ").split()
+    for match in matches_of((*ACCOUNT_PATTERNS, LOGIN), text):
+        yield from match[match.lastindex or 0].replace(b":", b" ").split()
     if b"'@'" in text or b"`@`" in text:
         yield from MYSQL_ACCOUNT.findall(text)
     for host in REMOTE_PATH.finditer(text):

@@ -18,6 +18,7 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.share_destination import DEFAULT_NAME, check_destination, result_paths, write_shared_files
 from ha_report.commands.share_summary import ArchiveContents, summary_lines
+from ha_report.common.processes import cores
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import first_names
 from ha_report.files.destination import temporary_folder, write_private
@@ -140,7 +141,7 @@ def share(
             progress.opening("Replacing names")
             window = asked.for_logs(data.window_us, data.zone)
             pseudonyms = pseudonyms_for(data, hidden_words)
-            cleaner = BundleCleaner(redactor_for(data, secrets), pseudonyms, scratch)
+            cleaner = BundleCleaner(redactor_for(data, secrets), pseudonyms, scratch, jobs=jobs or cores())
             copy = _anonymise(data, roots, window, choice, zone, cleaner, bundle)
         progress.writing()
         analysed = _add_report(bundle, copy, zone, language, logs, scratch)
@@ -179,7 +180,7 @@ def _anonymise(
         learn_from_originals(cleaner, files.files)
         reordered = write_anonymous_copy(data, cleaner, scratch / "copy", copy.shortened, bundle)
         suspects = mask_suspects(bundle, data, cleaner, zone)
-        unknown_digests = publish_digests(scratch / "copy", bundle, cleaner.pseudonymised)
+        unknown_digests = publish_digests(scratch / "copy", bundle, cleaner.pseudonymised, cleaner.jobs)
     except OSError as error:
         raise UserError(
             f"The copy could not be written in {scratch.parent}: {error.strerror or error}.\nSet TMPDIR to another directory."

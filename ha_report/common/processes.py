@@ -4,9 +4,13 @@ import os
 import signal
 import sys
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from functools import cache
 from threading import Thread, active_count
-from typing import TypeVar
+from typing import TYPE_CHECKING, TypeVar
+
+if TYPE_CHECKING:
+    from concurrent.futures import Executor
 
 Task = TypeVar("Task")
 Result = TypeVar("Result")
@@ -44,13 +48,9 @@ def map_in_processes(
 
     If a worker is killed, for example for lack of memory, this process runs the remaining tasks.
     """
-    # Only large inputs need them, and they load 25 modules.
-    from concurrent.futures.process import BrokenProcessPool, ProcessPoolExecutor  # noqa: PLC0415
-    from multiprocessing import active_children, get_context  # noqa: PLC0415
+    from concurrent.futures.process import BrokenProcessPool  # noqa: PLC0415 - as in `forked_pool`
 
-    others = active_children()  # a notebook may have some
-    pool = ProcessPoolExecutor(processes, get_context("fork"), initializer=_initialise_worker)
-    try:
+    with forked_pool(processes) as pool:
         futures = {number: pool.submit(work, tasks[number]) for number in order}
         for number, task in enumerate(tasks):
             try:
@@ -58,6 +58,19 @@ def map_in_processes(
             except BrokenProcessPool:
                 result = work(task)
             yield result
+
+
+@contextmanager
+def forked_pool(processes: int) -> Iterator["Executor"]:
+    """Yield a pool whose processes are forked for its first task, and end with the context."""
+    # Only large inputs need them, and they load 25 modules.
+    from concurrent.futures.process import ProcessPoolExecutor  # noqa: PLC0415
+    from multiprocessing import active_children, get_context  # noqa: PLC0415
+
+    others = active_children()  # a notebook may have some
+    pool = ProcessPoolExecutor(processes, get_context("fork"), initializer=_initialise_worker)
+    try:
+        yield pool
     finally:
         # After Ctrl-C a worker may have a minute of work left, and shutdown would wait for it.
         for worker in active_children():

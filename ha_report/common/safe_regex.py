@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Collection, Iterator
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Any, AnyStr, cast
 
 # A repeated character class at the start of a regex, possibly after an optional word such as "(?:Node )?".
@@ -59,6 +59,20 @@ def always_contains(regex: str, texts: Collection[str]) -> bool:
         or any(always_contains(group, texts) for group in _required_groups(alternative))
         for alternative in _alternatives(regex)
     )
+
+
+Requirement = list[tuple[list[str], list["Requirement"]]]
+
+
+@cache
+def requirement_of(regex: str) -> Requirement:
+    """Return, for each alternative of `regex`, the literals that its matches contain, and what its groups require."""
+    if _FLAGS.match(regex):
+        return [([], [])]
+    return [
+        ([*filter(None, _literal_runs(alternative))], [*map(requirement_of, _required_groups(alternative))])
+        for alternative in _alternatives(regex)
+    ]
 
 
 def _required_groups(regex: str) -> Iterator[str]:

@@ -4,7 +4,6 @@ import html
 import json
 import re
 from collections.abc import Collection, Iterable, Iterator
-from ipaddress import IPv4Address
 from urllib.parse import quote_from_bytes
 
 from ha_report.common.literal_search import literal_finder
@@ -13,6 +12,7 @@ Span = tuple[int, int]
 MIN_LENGTH = 5  # shorter words occur by chance
 _MIN_LENGTH_INSIDE_WORDS = 8
 _ESCAPE = re.compile(rb"(?:\\[nrt]|\\x[0-9a-f]{2}|\\u[0-9a-f]{4}|#0[0-3][0-7]|%[0-9A-F]{2}|\[[\d;]{0,4}m)\Z")
+_MAC, _IPV4_OF_HOST = re.compile(rb"\w\w(?:[:-]\w\w){5}"), re.compile(rb"(?:\d+\.){3}[1-9]\d*")
 _WORD_BYTES = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"
 _CONTEXT_BYTES = 40
 
@@ -42,7 +42,7 @@ class NameSearch:
         self._addresses = {spelling for address in addresses for spelling in _spellings(address.lower())}
         wanted = {name.lower() for name in names if len(name) >= MIN_LENGTH} | self._addresses
         self._usual_words = set(usual_words) - wanted
-        self._literals = sorted(wanted | self._usual_words)  # the longest match wins
+        self._literals = [*wanted, *self._usual_words]  # the longest match wins
         self._find = literal_finder(self._literals)
 
     def spans_in(self, text: bytes) -> Iterator[Span]:
@@ -80,8 +80,8 @@ def _escaped(value: bytes) -> Iterator[bytes]:
 
 def _spellings(address: bytes) -> Iterator[bytes]:
     yield address
-    if re.fullmatch(rb"\w\w(?:[:-]\w\w){5}", address):
+    if _MAC.fullmatch(address):
         yield from (re.sub(rb"[:-]", separator, address) for separator in (b"", b":", b"-", b"_"))
-    elif re.fullmatch(rb"(?:\d+\.){3}[1-9]\d*", address):
-        number = int(IPv4Address(address.decode()))
+    elif _IPV4_OF_HOST.fullmatch(address):
+        number = int.from_bytes(map(int, address.split(b".")), "big")
         yield from (address.replace(b".", b"_"), address.replace(b".", b"-"), b"%d" % number, b"0x%08x" % number)

@@ -29,6 +29,10 @@ _QUOTED = lazy_compile(r"""(?<![^ ])["'](\S{8,100})["'] (?:[a-z]{1,12} ){0,5}\Z"
 _ARGUMENT = lazy_compile(
     r"""(?: --?[A-Za-z][a-z-]{0,30}[ =]|(?:export|\+) \w{1,40}=|(?:user\d{1,9}|admin|root)[:/%]| admin |[?&][a-z]{1,20}=)["']?([^\s"'-]\S{7,400})"""
 )
+# Where it can begin.  Each starts with a literal, so that all are found in a fifth of the time.
+_ARGUMENT_STARTS = tuple(
+    map(lazy_compile, (" --?[A-Za-z]", "export ", r"\+ ", r"user\d", "admin", "root", " admin", r"\?[a-z]", "&[a-z]"))
+)
 # A plain word or a number counts only right after a certain label, and at the end of its clause.
 _LABELLED = lazy_compile(
     r"(?:(?i:passwor[dt]|passphrase|kennwort|secret|\bpin)(?: for \S{1,64})?(?: (?:is|was|now|set|reset|changed|to)){0,3}"
@@ -60,7 +64,7 @@ _LONGEST_QUALIFIER, _LONGEST_LEAD = 16, 140  # characters before a hint
 def hinted_words_in(text: str) -> set[str]:
     """Return the possible secrets that follow a word such as "key" or an option, or are in the path of a URL."""
     words = {word for passage in set(_passages_at_hints(text)) for word in _words_of(passage)}
-    words.update(word for argument in set(_ARGUMENT.findall(text)) for word in _words_of(argument))
+    words.update(word for argument in set(_arguments_in(text)) for word in _words_of(argument))
     words.update(
         word
         for path in set(_URL_PATH.findall(text))
@@ -68,6 +72,14 @@ def hinted_words_in(text: str) -> set[str]:
         if len(word) >= _MIN_KEY_LENGTH and not _PHRASE.fullmatch(word)
     )
     return {*filter(_may_be_key, words), *_labelled_words(text), *_typed_words(text)}
+
+
+def _arguments_in(text: str) -> Iterator[str]:
+    done = 0
+    for begin in sorted(start.start() for pattern in _ARGUMENT_STARTS for start in pattern.finditer(text)):
+        if begin >= done and (match := _ARGUMENT.match(text, begin)):
+            done = match.end()
+            yield match[1]
 
 
 def _typed_words(text: str) -> Iterator[str]:

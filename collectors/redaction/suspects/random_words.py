@@ -3,9 +3,10 @@
 import re
 from collections.abc import Iterator
 from functools import lru_cache
-from itertools import groupby, pairwise
+from itertools import compress, groupby, pairwise
 from typing import NamedTuple
 
+from collectors.redaction.alike_lines import DIGITS_AS_ZERO
 from collectors.redaction.settings.keywords import is_keyword
 from collectors.redaction.suspects.word_shapes import (
     MIN_LENGTH,
@@ -58,13 +59,29 @@ class OddWords(NamedTuple):
 
 def odd_words_in(text: str) -> OddWords:
     """Search a text, in which each byte is a character."""
-    distinct = set(_REQUEST_ROOT.sub(" ", text).split())
-    tokens = (token for token in distinct if len(token) >= MIN_LENGTH and _CANDIDATE.search(token))
-    found = [*map(_odd_words_of, tokens)]
+    found = [*map(_odd_words_of, _candidates_in(text))]
     random = {word for words in found for word in words.random}
     if random:
         random.update(_lines_of_blocks(text))
     return OddWords(frozenset(random), frozenset(word for words in found for word in words.doubtful))
+
+
+def _candidates_in(text: str) -> set[str]:
+    """Return the tokens that may be odd.  That does not depend on their digits, and few differ in anything else."""
+    if " /dev" in text or " /sys" in text:
+        text = _REQUEST_ROOT.sub(" ", text)
+    line_shapes = text.encode("latin-1").translate(DIGITS_AS_ZERO).decode("latin-1").split("\n")
+    words_by_shape = {shape: shape.split() for shape in set(line_shapes)}
+    odd = {
+        word
+        for word in set[str]().union(*words_by_shape.values())
+        if len(word) >= MIN_LENGTH and _CANDIDATE.search(word)
+    }
+    selectors = {
+        shape: [word in odd for word in words] for shape, words in words_by_shape.items() if not odd.isdisjoint(words)
+    }
+    lines = zip(text.split("\n"), line_shapes, strict=True)
+    return {word for line, shape in lines if shape in selectors for word in compress(line.split(), selectors[shape])}
 
 
 def _lines_of_blocks(text: str) -> Iterator[str]:

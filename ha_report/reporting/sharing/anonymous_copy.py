@@ -11,7 +11,7 @@ from collectors.redaction.clean_bundle import RECORD, BundleCleaner
 from collectors.redaction.hidden_words import HiddenWords
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.mask_texts import is_secret, learn_setting
-from collectors.redaction.originals import original_names, original_secrets
+from collectors.redaction.originals import original_secrets
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, configured_resources, known_nodes, parents_of
@@ -81,9 +81,10 @@ def write_anonymous_copy(
         if cleaner.pseudonyms:
             reordered.extend(keep_order_of_names(data, cleaner.pseudonyms))
 
-    for file in shortened:
-        cleaner.learn_names(file.text, file.name)
-        cleaner.learn_secrets(file.text, file.name)
+    with cleaner.searching_in_parallel():
+        for file in shortened:
+            cleaner.learn_names(file.text, file.name)
+            cleaner.learn_secrets(file.text, file.name)
     cleaner.clean(copy, into, before_writing=order_names)
     cleaner.check.refuse_secrets()
     (into / RECORD).unlink()  # it would be one more file that a report cannot read
@@ -104,7 +105,7 @@ def check_reports(cleaner: BundleCleaner, page: Path, *texts: Path) -> list[str]
     check_page(check, page, secrets)
     check.check_texts({path.name: path for path in texts}, secrets)
     check.refuse_secrets()
-    if names := original_names(cleaner.pseudonyms):
+    if names := cleaner.real_names:
         note_names_in_reports(check, page, texts, names)
     for word in cleaner.check.staying_names:
         check.staying_names.pop(word, None)

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from html import unescape
 from pathlib import Path
+from typing import NamedTuple
 
 from collectors.redaction.alike_lines import AlikeLines
 from collectors.redaction.check.finished_files import blocks_of, regular_files
@@ -16,11 +17,12 @@ from collectors.redaction.parameter_names import parameters_in
 from collectors.redaction.settings.shapes import KnownNames
 from collectors.redaction.suspects.hinted_words import hinted_words_in
 from collectors.redaction.suspects.parameter_values import Standing, is_near_secret, suspect_parts
-from collectors.redaction.suspects.random_words import odd_words_in
+from collectors.redaction.suspects.random_words import OddWords, odd_words_in
 from collectors.redaction.suspects.word_shapes import PART, looks_random
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations, configured_resources, known_nodes
 from ha_report.cluster.config.typos import similar_names
+from ha_report.common.workers import Workers
 from ha_report.diagnosis.checks.agent_metadata import agent_metadata
 from ha_report.diagnosis.engine import findings_of
 from ha_report.knowledge.stock_agents import stock_parameters
@@ -45,11 +47,26 @@ def suspects_in(copy: Path, data: ClusterData, cleaner: BundleCleaner) -> Suspec
     files = regular_files(copy)
     names = _with_parts([*files, *cleaner.pseudonymised("\n".join(_identifiers(data))).split("\n")])
     search = _Search(data, cleaner, KnownNames(others=names))
-    search.read(encoded("\n".join(files)))
-    for path in files.values():
-        for block in blocks_of(path):
-            search.read(block)
+    search.sort(_words_in(encoded("\n".join(files))))
+    with Workers(_words_in, cleaner.jobs, cleaner.searched_bytes) as workers:
+        for path in files.values():
+            for block in blocks_of(path):
+                workers.put(block, len(block), search.sort)
     return search.suspects
+
+
+class _Words(NamedTuple):
+    """What may be a secret in one block, whatever the cluster's names."""
+
+    odd: OddWords
+    hinted: set[str]
+    settings: set[tuple[bytes, bytes]]
+
+
+def _words_in(block: bytes) -> _Words:
+    text = block.decode("latin-1")
+    settings = {*AlikeLines(block).search(parameters_in), *re.findall(_OF_CONTAINERS, block)}
+    return _Words(odd_words_in(text), hinted_words_in(text), settings)
 
 
 class _Search:
@@ -68,21 +85,19 @@ class _Search:
             if standing is not self._standings[name, None]:
                 self._standings[name, _as_in_files(cleaner.pseudonymised(value))] = standing
 
-    def read(self, block: bytes) -> None:
-        """Note the suspects in whole lines of a file."""
-        text = block.decode("latin-1")
-        odd = odd_words_in(text)
-        self.suspects.to_list |= odd.doubtful
-        for word in odd.random:
+    def sort(self, words: _Words) -> None:
+        """Note the suspects among the words of a block."""
+        self.suspects.to_list |= words.odd.doubtful
+        for word in words.odd.random:
             parts = PART.findall(word)
             if all(self._known.has(part) or part.isdigit() for part in parts):
                 self.suspects.to_list.update(filter(looks_random, parts))
             else:
                 self.suspects.to_mask.add(word)
-        for word in hinted_words_in(text):
+        for word in words.hinted:
             if not self._known.has(word):
                 self._note(word, stays=False)
-        settings = {*AlikeLines(block).search(parameters_in), *re.findall(_OF_CONTAINERS, block)} - self._seen
+        settings = words.settings - self._seen
         self._seen |= settings
         for name, value in settings:
             self._read_setting(name.decode("latin-1"), _as_in_files(unescape(value.decode("utf-8", "replace"))))
