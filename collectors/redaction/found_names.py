@@ -39,7 +39,7 @@ def names_in(text: bytes) -> FoundNames:
     """Search whole lines from any part of a file."""
     lines = AlikeLines(text)
     return FoundNames(
-        addresses=addresses_in(lines.with_any(SIGN_OF_ADDRESS) + b"\n" + addresses_in_node_ids(text)),
+        addresses=addresses_in(lines.with_any(SIGN_OF_ADDRESS) + b"\n" + addresses_in_node_ids(text), lines.samples),
         kinds_of_accounts=lines.search(kinds_of_accounts),
         descriptions=descriptions_in(text),
         bundles=bundles_in(lines.samples),

@@ -25,6 +25,7 @@ SAP_INSTANCE = lazy_compile(rb"(?:.*/)?[A-Z][A-Z0-9]{2}_[A-Z]{1,8}\d\d_(" + NAME
 HOST_ASSIGNMENT = lazy_compile(
     rb"""(?<![A-Za-z0-9])""" + PARAMETER + rb"""=(?:"([^"\n]{1,1000})"|([^\s"',;]{1,1000}))"""
 )
+_ASSIGNED_PARAMETER, _LONGEST_PARAMETER = lazy_compile(PARAMETER + b"="), 16
 # Settings of services whose value is a host; HAProxy's `server` has a label first.
 SETTING = (
     rb"\n[ \t]{0,16}(?:(?:[\w.-]{0,30}(?:host|hostname|hosts)|password server|netbios name|workgroup)[ \t]*=[ \t]*[\"'\[]?"
@@ -140,7 +141,7 @@ PUBLIC_NAME = lazy_compile(
 
 def hosts_in(text: bytes) -> Iterator[bytes]:
     """Yield the host names in a text; a plain word counts only where its context proves it to be a host."""
-    names = [name for match in matches_of([HOST_ASSIGNMENT], text) for name in _names_in_list(match[1] or match[2])]
+    names = [name for match in _assignments_in(text) for name in _names_in_list(match[1] or match[2])]
     names += [match[1] for match in matches_of(LIKELY_HOST_PATTERNS, text)]
     yield from (
         name for name in (*names, *_hosts_by_tld(text)) if HOST_NAME_CHARACTER.search(name) and is_private(name)
@@ -149,6 +150,13 @@ def hosts_in(text: bytes) -> Iterator[bytes]:
     certain_hosts += [name for hosts in DRBD_HOSTS.findall(text) for name in re.findall(NAME, hosts)]
     certain_hosts += filter(is_telling, PEER.findall(text))
     yield from (name for name in (*certain_hosts, *_export_hosts(text)) if not is_common(name) and is_private(name))
+
+
+def _assignments_in(text: bytes) -> Iterator[re.Match[bytes]]:
+    """Yield the matches of HOST_ASSIGNMENT, which is slow to search for; most texts have no such name."""
+    ends = {piece[-_LONGEST_PARAMETER:] for piece in text.translate(None, b"0123456789").split(b"=")}
+    if _ASSIGNED_PARAMETER.search(b"=".join(ends) + b"="):
+        yield from HOST_ASSIGNMENT.finditer(text)
 
 
 def hosts_in_setting(name: bytes, value: bytes) -> Iterator[bytes]:

@@ -76,7 +76,7 @@ def parameters_in(text: bytes) -> Iterator[tuple[bytes, bytes]]:
 def _changed_parameters(text: bytes) -> Iterator[tuple[bytes, bytes]]:
     for tag, pair_id, name, value in dict.fromkeys(_CHANGED_VALUE.findall(text)):
         yield name or (_SET_OF_ID.sub(b"", pair_id, count=1) if tag == b"nvpair" else b"host"), value.rstrip()
-    commands = b"\n".join(_CHANGING_COMMAND.findall(text))
+    commands = b"\n".join(_CHANGING_COMMAND.findall(text)) if b"pcs " in text or b"crm " in text else b""
     for name, *values in (
         *_PRINTED_PAIR.findall(commands),
         *_SET_BY_CRM.findall(commands),

@@ -82,15 +82,16 @@ class FoundAddresses(NamedTuple):
     prefix_lengths: set[int]
 
 
-def addresses_in(text: bytes) -> FoundAddresses:
-    """Search a text for what must be known before any address is replaced."""
-    written = {int(length) for pattern in PREFIX_LENGTHS for length in pattern.findall(text)}
+def addresses_in(text: bytes, samples: bytes) -> FoundAddresses:
+    """Search a text for what must be known before any address is replaced; `samples` has each of its lines, up to digits."""
+    written = {int(length) for pattern in PREFIX_LENGTHS if pattern.search(samples) for length in pattern.findall(text)}
     lengths = {length for length in written if 8 <= length <= 30}  # noqa: PLR2004 - longer ones name one address or two
     for match in NETMASK.finditer(text):
         bits = "".join(f"{min(255, int(part)):08b}" for part in match[1].split(b"."))
         lengths.add(min(30, max(8, bits.rstrip("0").count("1"))))
     ipv4 = [b".".join(filter(None, numbers)) for numbers in set(NUMBERS_OF_IPV4.findall(text))]
-    return FoundAddresses(ipv4, {match[0] for match in _macs_in(text)}, lengths)
+    macs = {match[0] for match in _macs_in(text)} if any(_macs_in(samples)) else set()
+    return FoundAddresses(ipv4, macs, lengths)
 
 
 @dataclass
@@ -109,7 +110,7 @@ class Addresses:
 
     def learn(self, text: bytes) -> None:
         """Note the addresses and the prefix lengths that `text` names."""
-        self.learn_found(addresses_in(text))
+        self.learn_found(addresses_in(text, text))
 
     def learn_found(self, found: FoundAddresses) -> None:
         """Like `learn`, for a text that has been searched."""

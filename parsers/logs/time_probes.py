@@ -37,6 +37,7 @@ class Prober:
         self._line_reader = LineReader()
         self._clock = FileClock()
         self._probes_left = _MAX_PROBES
+        self._timeless_from: int | None = None  # no line after this offset has a time
 
     def probe_after(self, offset: int) -> Probe | None:
         """Return the first line with a time that begins after the byte `offset`; None if there is none near."""
@@ -47,6 +48,8 @@ class Prober:
 
     def _lines_with_time(self, offset: int) -> Iterator[tuple[int, bytes]]:
         """Yield the offset and text of each following line that contains a time of day."""
+        if self._timeless_from is not None and offset >= self._timeless_from:
+            return
         size, end = _FIRST_READ_BYTES, 0
         while size <= _MAX_READ_BYTES:
             piece = self._read(offset, size)
@@ -54,6 +57,9 @@ class Prober:
             while (clock := _TIME_OF_DAY.search(piece, end)) and (newline := piece.find(b"\n", clock.end())) >= 0:
                 begin, end = piece.rfind(b"\n", 0, clock.end()) + 1, newline + 1
                 yield offset + begin, piece[begin:newline]
+            if len(piece) < size:
+                self._timeless_from = offset + end
+                return
             size *= 2
 
     def last_before(self, end: int) -> LineTime | None:

@@ -21,7 +21,8 @@ _MAX_SETTINGS_BYTES = 1 << 18  # of YAML and TOML, whose parsers are slow
 _JSON_START = lazy_compile(rb'(?:\xef\xbb\xbf)?\s*(?:\{\s*"|\[\s*[\[{"])')
 _SETTINGS_NAME = lazy_compile(r"\.(ya?ml|toml)(?:\.(?:gz|bz2|xz|zst))?$")
 _PLAIN_NAME = lazy_compile(rb"[\w.-]*")
-_MAX_NAME_BYTES = 200
+_UP_TO_VALUE = lazy_compile(rb'<\w[\w-]*(?: [\w-]+="[^"]*")* [\w-]+="[^"]*')
+_MAX_NAME_BYTES, _MAX_TAG_BYTES = 200, 2000
 _UTF_8_CHARACTER = rb"[\xc0-\xff][\x80-\xbf]{1,3}"
 
 
@@ -51,7 +52,9 @@ def mask_document(name: str, text: bytes, secrets: Sequence[Secret], counts: Cou
 def outside_markup(text: bytes, names: Iterable[tuple[int, int, bytes]]) -> list[tuple[int, int, bytes]]:
     """Drop the plain words that are names of XML's elements and attributes; a user may be called "epoch"."""
     spans = [*names]
-    has_words = may_be_document(text) and any(text[begin:end].isalpha() for begin, end, _ in spans)
+    has_words = may_be_document(text) and any(
+        text[begin:end].isalpha() and not _is_in_attribute(text, begin) for begin, end, _ in spans
+    )
     slots = _xml_value_spans(text) if has_words else None
     if slots is None:
         return spans
@@ -61,6 +64,12 @@ def outside_markup(text: bytes, names: Iterable[tuple[int, int, bytes]]) -> list
         for begin, end, pseudonym in spans
         if slots[bisect_right(ends, begin)].begin <= begin or not text[begin:end].isalpha()
     ]
+
+
+def _is_in_attribute(text: bytes, offset: int) -> bool:
+    """Return whether an offset is plainly in a value, as most names are; the document then need not be parsed."""
+    tag = text.rfind(b"<", max(0, offset - _MAX_TAG_BYTES), offset)
+    return tag >= 0 and _UP_TO_VALUE.fullmatch(text, tag, offset) is not None
 
 
 def _xml_value_spans(text: bytes) -> list[Slot] | None:

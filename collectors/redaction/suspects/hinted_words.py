@@ -63,7 +63,8 @@ _LONGEST_QUALIFIER, _LONGEST_LEAD = 16, 140  # characters before a hint
 
 def hinted_words_in(text: str) -> set[str]:
     """Return the possible secrets that follow a word such as "key" or an option, or are in the path of a URL."""
-    words = {word for passage in set(_passages_at_hints(text)) for word in _words_of(passage)}
+    lower = _in_lower_case(text)
+    words = {word for passage in set(_passages_at_hints(text, lower)) for word in _words_of(passage)}
     words.update(word for argument in set(_arguments_in(text)) for word in _words_of(argument))
     words.update(
         word
@@ -71,7 +72,7 @@ def hinted_words_in(text: str) -> set[str]:
         for word in _words_of(path)
         if len(word) >= _MIN_KEY_LENGTH and not _PHRASE.fullmatch(word)
     )
-    return {*filter(_may_be_key, words), *_labelled_words(text), *_typed_words(text)}
+    return {*filter(_may_be_key, words), *_labelled_words(text, lower), *_typed_words(text)}
 
 
 def _arguments_in(text: str) -> Iterator[str]:
@@ -89,8 +90,8 @@ def _typed_words(text: str) -> Iterator[str]:
             yield word
 
 
-def _labelled_words(text: str) -> Iterator[str]:
-    for _, begin, _ in _find_labels(_in_lower_case(text)):
+def _labelled_words(text: str, lower: str) -> Iterator[str]:
+    for _, begin, _ in _find_labels(lower):
         match = _LABELLED.match(text, begin)
         if match and not is_keyword(match[1]) and not _LIKE_A_MESSAGE.fullmatch(match[1]):
             yield match[1]
@@ -100,9 +101,8 @@ def _in_lower_case(text: str) -> str:
     return text.encode("latin-1").lower().decode("latin-1")
 
 
-def _passages_at_hints(text: str) -> Iterator[str]:
+def _passages_at_hints(text: str, lower: str) -> Iterator[str]:
     """Yield the words after each hint, and one in quotes before it."""
-    lower = _in_lower_case(text)
     for _, begin, end in _find_hints(lower):
         if not _NO_HINT.search(lower, max(0, begin - _LONGEST_QUALIFIER), end):
             matches = _NEXT_WORDS.match(text, end), _QUOTED.search(text, max(0, begin - _LONGEST_LEAD), begin)

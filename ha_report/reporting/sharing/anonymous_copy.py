@@ -19,7 +19,6 @@ from ha_report.cluster.model.core import base_name
 from ha_report.masking.names import learn_names
 from ha_report.masking.text_fields import encoded
 from ha_report.reporting.sharing.chosen_files import SharedFile
-from ha_report.reporting.sharing.manifest_updates import note_changes
 from ha_report.reporting.sharing.name_order import keep_order_of_names
 
 _STOCK_AGENT = r"ocf:+(?:heartbeat|pacemaker|linbit|suse):.*|(?:systemd|service|lsb):+\w+"
@@ -88,7 +87,6 @@ def write_anonymous_copy(
     cleaner.clean(copy, into, before_writing=order_names)
     cleaner.check.refuse_secrets()
     (into / RECORD).unlink()  # it would be one more file that a report cannot read
-    note_changes(into)
     return reordered
 
 

@@ -40,6 +40,7 @@ def _mask_all_but_needed(
     copy: Path, words: list[str], cleaner: BundleCleaner, zone: tzinfo | None
 ) -> tuple[list[str], bool]:
     """Return the words that stay, and whether the copy tells the same story in the end."""
+    note_changes(copy)
     story = _story_of(copy, zone)
     unmasked = copy.rename(cleaner.scratch / "unmasked")
 

@@ -65,7 +65,10 @@ class _Words(NamedTuple):
 
 def _words_in(block: bytes) -> _Words:
     text = block.decode("latin-1")
-    settings = {*AlikeLines(block).search(parameters_in), *re.findall(_OF_CONTAINERS, block)}
+    lines = AlikeLines(block)
+    settings = set(lines.search(parameters_in))
+    if re.search(_OF_CONTAINERS, lines.samples):
+        settings.update(re.findall(_OF_CONTAINERS, block))
     return _Words(odd_words_in(text), hinted_words_in(text), settings)
 
 
