@@ -9,7 +9,6 @@ from pathlib import Path
 from ha_report.cluster.cluster_data import SecretSource
 from ha_report.cluster.model.core import (
     CLUSTER_STOPPED,
-    COLLECTED_BY,
     OUTSIDE_WINDOW,
     PARTLY_READ,
     SAME_FILE_AS,
@@ -250,13 +249,15 @@ def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
             single_node_bundles.setdefault(bundle, []).append(file)
         else:
             cluster_layouts.update(bundle.layout for bundle in file.found.bundles)
-    notes = [f"{name}{COLLECTED_BY}{layout.name}" for layout in bundle_layouts.LAYOUTS if layout in cluster_layouts][:1]
+    notes = [f"{name}: collected by {layout.name}" for layout in bundle_layouts.LAYOUTS if layout in cluster_layouts][
+        :1
+    ]
     for bundle, bundle_files in single_node_bundles.items():
         node = _node_of(bundle.layout, bundle_files)
         for file in bundle_files:
             file.layout_node = node
         on_node = f" on {node}" if node else ""
-        notes.append(f"{Path(name, bundle.folder)}{COLLECTED_BY}{bundle.layout.name}{on_node}")
+        notes.append(f"{Path(name, bundle.folder)}: collected by {bundle.layout.name}{on_node}")
     return notes
 
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES, FileFacts, Readings, Window
 from ha_report.cluster.model.configuration import BANS_OF_STATUS, TYPED_COMMANDS, Configuration
-from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, Source
+from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, NoteKind, Source
 from ha_report.cluster.model.node_system import SudoCommand, SystemFacts
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import instant
@@ -84,6 +84,7 @@ def read(
     Lines can be quoted for as long as the directory `options.scratch` exists.
     """
     files, notes = _recognise_files(sources, options)
+    note_kinds = dict.fromkeys(notes, NoteKind.ORIGIN)
     window = ReadWindow(options.window.begin_us, options.window.end_us, zone)
     _skip_rotated_logs(files, window)
     _read_logs([file for file in files if file.log is not None], window, options)
@@ -105,6 +106,7 @@ def read(
         fields_of=fields_of,
         is_harmless=is_harmless,
         notes=notes,
+        note_kinds=note_kinds,
         line_maps={
             file.found.name: file.restored.lines for file in files if file.restored and file.restored.lines.is_needed
         },

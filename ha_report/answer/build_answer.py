@@ -76,6 +76,8 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         course = account.course._replace(replication=()) if covers_replicas else account.course
         main_events = events.events_of(data, account, answer.state_lines, answer.findings)
         answer = answer._replace(events=main_events, notes=recovery_notes(course, main_events))
+    elif unnoticed := events.unnoticed_events(data, answer.headline.finding):
+        answer = answer._replace(events=unnoticed)
     elif answer.headline.severity != "error":
         answer = answer._replace(events=events.planned_events(data, answer.headline.finding))
     only = subject.down_resources if choice.is_chosen else None

@@ -5,6 +5,7 @@ from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.model.changes import COMMAND
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.times import microseconds
@@ -25,8 +26,10 @@ from ha_report.incidents.account.model import (
     main_links,
     position_of,
 )
+from ha_report.incidents.account.of_lapses import client_service_name, lapse_links, services_named_by
 from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.cause_objects import objects_of_cause
+from ha_report.incidents.lapses import lapses_of
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Basis, Finding, Topic
 from ha_report.wording.statements import Statement, describe_start
@@ -55,7 +58,7 @@ def events_of(
 
 
 def _without_strangers(data: ClusterData, account: IncidentAccount) -> list[ExplainedLink]:
-    """If all causes are known, leave out the supposed repairs that share an object with none of them."""
+    """If all causes are known, leave out the supposed repairs that share an object with none of them, except commands."""
     causes = [objects_of_cause(data, finding) for _, finding in account.explained_links if finding]
     known = [objects for objects in causes if objects]
     if account.fault.finding is None or len(known) < len(causes):
@@ -65,7 +68,7 @@ def _without_strangers(data: ClusterData, account: IncidentAccount) -> list[Expl
         if (link.role, link.tie, link.kind) != (LinkRole.REPAIR, Tie.TIME, FactKind.CHANGED):
             return False
         change = change_of(data, fact_with_id(data, link.statement.facts[0]))
-        return not any(objects.shares_change(change) for objects in known)
+        return change.kind != COMMAND and not any(objects.shares_change(change) for objects in known)
 
     return [each for each in account.explained_links if not is_stranger(each.link)]
 
@@ -103,6 +106,20 @@ def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Colle
         return False
     has_reason = finding.basis is not Basis.NONE or finding.open_question is not None
     return has_reason and not _is_worded_as_finding(link)
+
+
+def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
+    """Return the events of a finding's outage that the cluster has not noticed, if they add to the headline."""
+    if finding is None or not finding.claim.outages:
+        return ()
+    services = services_named_by(data, finding)
+    lasting = (
+        lapse
+        for lapse in lapses_of(data)
+        if lapse.end is None and client_service_name(data, lapse.resource) in services
+    )
+    links = next((lapse_links(data, lapse) for lapse in lasting), ())
+    return tuple(main_links(links, MAX_EVENTS)) if len(links) > 1 else ()
 
 
 def planned_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:

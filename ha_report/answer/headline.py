@@ -1,6 +1,6 @@
 """Words the headline on the chosen subject: the fault of its account, and the later troubles that are not over."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from ha_report.answer.subject import Subject
 from ha_report.cluster.cluster_data import ClusterData
@@ -11,10 +11,11 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.build_account import account_of
-from ha_report.incidents.account.fault import explanatory_findings, fault_finding, is_about_fault, root_of
+from ha_report.incidents.account.fault import fault_finding, is_about_fault, root_of
+from ha_report.incidents.account.later_troubles import lasting_troubles
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.course import course_of
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.results.finding import Finding, Topic
 from ha_report.wording.statements import Statement
 from reports.summary.answer_data import Headline, RelatedTrouble
 
@@ -77,7 +78,7 @@ def related_troubles_of(data: ClusterData, subject: Subject, fault: Finding | No
     if subject.incident is None:
         return
     explained = set(fault.claim.outages) if fault else set()
-    for finding in _unresolved(subject.findings, fault):
+    for finding in lasting_troubles(subject.findings, fault):
         explains_more = not explained.issuperset(finding.claim.outages)
         explained.update(finding.claim.outages)
         if not is_about_fault(data, subject.incident, finding):
@@ -85,17 +86,3 @@ def related_troubles_of(data: ClusterData, subject: Subject, fault: Finding | No
         elif explains_more and root_of(finding, subject.findings) is not fault:  # else it repeats the headline
             is_obstacle = finding.claim.topic is Topic.HELD_BACK
             yield RelatedTrouble(Phrase("Also blocking") if is_obstacle else Phrase("Also"), finding)
-
-
-def _unresolved(findings: Sequence[Finding], fault: Finding | None) -> list[Finding]:
-    lasting = (each for each in explanatory_findings(findings) if each.claim.over_us is None and each is not fault)
-    return sorted(filter(_needs_attention, lasting), key=lambda finding: not finding.claim.outages)
-
-
-def _needs_attention(finding: Finding) -> bool:
-    claim = finding.claim
-    # A service is down, or would be after one more failure, or runs and keeps logging an error.
-    affects_service = claim.outages or claim.at_end.lacks_redundancy or claim.at_end.is_live_warning
-    if affects_service:
-        return True
-    return finding.severity == "error" and claim.depth < Depth.QUOTATION

@@ -97,7 +97,7 @@ def outage_lines(data: ClusterData, outages: Sequence[Outage]) -> Iterator[State
         if named := named_outages(data, outages, trouble):
             facts = {name: [fact for each in own for fact in _outage_facts(data, each)] for name, own in named.items()}
             kind = "bad" if trouble in CERTAIN_TROUBLES else "doubtful"
-            yield _line_with_start_times(data, kind, label, facts)
+            yield _line_with_start_times(data, kind, label, facts)._replace(trouble=trouble)
 
 
 def _outage_facts(data: ClusterData, outage: Outage) -> list[Fact]:

@@ -21,6 +21,7 @@ from ha_report.cluster.model.core import (
     InputFile,
     LineFields,
     NodeState,
+    NoteKind,
     OperationRecord,
     ResourceState,
     Snapshot,
@@ -179,6 +180,7 @@ class Readings:
     fields_of: Callable[[str], LineFields] = LineFields  # splits a line as the reader of logs does
     is_harmless: Callable[[str], bool] = _knows_no_message  # whether healthy clusters log an error, too
     notes: list[str] = field(default_factory=list)
+    note_kinds: dict[str, NoteKind] = field(default_factory=dict, kw_only=True)
     caveats: list[str] = field(default_factory=list)  # short notes without which the answer would mislead
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     offsets: Counter[timedelta] = field(default_factory=Counter)  # the number of events for each UTC offset
@@ -216,6 +218,7 @@ class ClusterData:
     has_zone: bool = True
     clock_shifts: dict[str, int] = field(default_factory=dict)  # microseconds that were added to the times of nodes
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
+    note_kinds: dict[str, NoteKind] = field(default_factory=dict, kw_only=True)
     caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     collected: frozenset[str] = frozenset()  # the inputs that a collector collected; a person selected the others

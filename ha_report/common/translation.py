@@ -119,6 +119,20 @@ def without_lead_in(text: str) -> str:
     return Phrase.joined([*text.parts[:-1], *map(without_lead_in, text.parts[-1:])], text.gap)
 
 
+def without_colon(text: str) -> str:
+    """Like `without_lead_in`, but keep the last sentence."""
+    if not isinstance(text, Phrase):
+        return text.removesuffix(":")
+    if text.template is None:
+        return Phrase.joined([*text.parts[:-1], *map(without_colon, text.parts[-1:])], text.gap)
+    last = {
+        name: without_colon(word)
+        for name, word in text.words.items()
+        if text.template.endswith(f"{{{name}}}") and isinstance(word, Phrase)
+    }
+    return with_template(text, without_colon, {**text.words, **last, _WHOLE_TEMPLATE: text.template})
+
+
 def _template_without_lead_in(template: str) -> str:
     if not template.endswith(":"):
         return template
@@ -136,6 +150,17 @@ def words_in(texts: Iterable[object]) -> list[str]:
         elif isinstance(text, str):
             words.append(text)
     return words
+
+
+def values_in(text: str) -> Iterator[str]:
+    """Yield the values that were put into a phrase, without those for which its template has no place."""
+    if not isinstance(text, Phrase):
+        yield text
+        return
+    used = set(re.findall(r"\{(\w+)", text.template or ""))
+    for value in (*text.parts, *(word for name, word in text.words.items() if name in used)):
+        if isinstance(value, str):
+            yield from values_in(value)
 
 
 def _unpickle_phrase(text: str, attributes: Mapping[str, Any]) -> Phrase:
@@ -167,7 +192,8 @@ def pieces(text: str, translate: Translate, gap: str = "") -> Iterator[Piece]:
             template = translate(_as_clause(text.template), text.plural and _as_clause(text.plural), text.number)
         if template is None and _WHOLE_TEMPLATE in text.words:
             whole = translate(text.words[_WHOLE_TEMPLATE], text.plural, text.number)
-            template = whole and _template_without_lead_in(whole)
+            lacks_only_colon = text.words[_WHOLE_TEMPLATE] == f"{text.template}:"
+            template = whole and (without_colon(whole) if lacks_only_colon else _template_without_lead_in(whole))
         wording = str(text) if template is None else _fill_translation(template, text.words, translate)
         yield Piece(wording, template is not None, gap)
 

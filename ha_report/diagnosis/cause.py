@@ -9,6 +9,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.symptom_match import error_class_symptom
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence, weakest
+from ha_report.knowledge.error_classes import Error
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_form import LogLevel, clarity_at_level, is_complaint, is_generic_error
 from ha_report.logs.reader.message import LogMessage
@@ -123,6 +124,15 @@ class Cause(NamedTuple):
         """The steps that remove a fault which the evidence proves."""
         is_proved = self.basis.names_cause and self.confidence == CERTAIN and not self.rests_on_rule
         return self.fix if is_proved else ()
+
+    @property
+    def defect(self) -> Error | None:
+        """What kind of thing is wrong: the class that its row declares, or that of the error which a probe confirms."""
+        row = self.symptom
+        if self.kind is CauseKind.PROBE and self.message and self.confidence == CERTAIN:
+            row = error_class_symptom(self.message.words)
+        declared = row and (row.defect or row.error_class)
+        return Error(declared) if declared and self.basis.names_cause else None
 
     @property
     def rests_on_rule(self) -> bool:

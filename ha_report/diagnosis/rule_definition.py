@@ -13,7 +13,7 @@ from ha_report.results.step import without_void
 class Rule(NamedTuple):
     """A rule, and how the engine treats its findings.
 
-    `ha-report rules` shows the docstring of `find`, and the texts in `ha_report/knowledge/data/rules.toml`.
+    `ha-report rules` shows the docstring of `find` after its first line, and the texts in `ha_report/knowledge/data/rules.toml`.
     """
 
     id: str  # stable: it is in report.json

@@ -1,13 +1,11 @@
 """Describes rules and symptoms in general terms, for lists in which their ids would be too cryptic."""
 
-import inspect
 import re
-from functools import cache
 
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
+from ha_report.knowledge.toml_files import rule_texts
 
 _PLACEHOLDER = lazy_compile(r"\{(\w+)(?:\|([^{}]*))?\}")
 # A placeholder that does not follow its noun.
@@ -18,13 +16,12 @@ _GENERIC_TERMS = {
     "nodes": "the nodes",
     "peer": "the peer",
 }
-_DETAILS = lazy_compile(r", (?:and )?(?:which|whether|why|what|with the|so that|if|where)\b.*")
 
 
 def summary(rule: Rule) -> str:
     """Return what a rule concludes, in one sentence."""
-    first = inspect.cleandoc(rule.find.__doc__ or "").partition("\n")[0]
-    return first.removeprefix("Say that ").removeprefix("Say ").removeprefix("Yield ").rstrip(".")
+    texts = rule_texts()[rule.id]
+    return ", ".join(texts[key] for key in ("summary", "details") if key in texts)
 
 
 def command_synopsis(template: str) -> str:
@@ -46,7 +43,7 @@ def cause_in_words(rule: str, symptom: str | None = None) -> str:
     """Describe a finding's symptom or rule. The id of an unknown rule is returned unchanged."""
     if symptom and (title := _symptom_titles().get(symptom)):
         return title
-    return _rule_summaries().get(rule, rule)
+    return str(rule_texts()[rule]["summary"]) if rule in rule_texts() else rule
 
 
 def without_values(template: str) -> str:
@@ -54,11 +51,6 @@ def without_values(template: str) -> str:
     while (plain := _PLACEHOLDER.sub(lambda match: "…" if match[2] is None else match[2], template)) != template:
         template = plain
     return " ".join(template.split())
-
-
-@cache
-def _rule_summaries() -> dict[str, str]:
-    return {rule.id: _DETAILS.sub("", summary(rule)) or summary(rule) for rule in rules()}
 
 
 @cached_by_site()

@@ -28,7 +28,7 @@ from ha_report.incidents.decided_troubles import as_decided, trouble_of_finding
 from ha_report.knowledge.base import symptoms
 from ha_report.logs.lines.message_form import LogLevel, level_of
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.results.finding import Aspect, Basis, Finding, Topic
+from ha_report.results.finding import Basis, Finding, Topic
 from ha_report.results.trouble_evidence import Clue
 
 NETWORK = "network"  # the faulty object of a node that was cut off
@@ -212,8 +212,7 @@ class CauseObjects:
 
     @cached_property
     def _paths(self) -> frozenset[str]:
-        explanation = (part.sentence for part in self._finding.parts if part.aspect is Aspect.CAUSE)
-        texts = self._culprit, self._clause, self._message.words, *explanation
+        texts = self._culprit, self._clause, self._message.words, *self._finding.claim.reasoning.paths
         resolver = _RESOLVER_FILES if Error.UNRESOLVED in self._message.errors or self._is_of_network else ()
         return frozenset((*(path for text in texts for path in Message(text).paths), *resolver))
 

@@ -126,6 +126,7 @@ class Symptom:
     in_use: str = ""  # a path; the processes that use it are filled in for {users}
     error_class: str = ""  # such as "no-such-file"; selects the facts that are checked on the node
     similar: str = ""  # regex in lower case for vaguer messages of the same class
+    defect: str = ""  # the same classes, for a row that selects no facts; it chooses the postmortem's safeguard
     changed_by: str = ""  # regex for the commands, files and packages whose change can cause it
     # For symptoms of daemons
     programs: tuple[str, ...] = ()

@@ -36,7 +36,7 @@ _MESSAGE_KEYS = (
 # The key that defines each kind of symptom, and the further keys that this kind allows.
 _KEYS_BY_KIND = {
     "agents": frozenset(
-        f"{_MESSAGE_KEYS} operations rcs system_log waits time_helps in_use error_class similar changed_by explained_by".split()
+        f"{_MESSAGE_KEYS} operations rcs system_log waits time_helps in_use error_class defect similar changed_by explained_by".split()
     ),
     "programs": frozenset(
         f"{_MESSAGE_KEYS} severity down follows least expected_near lasting departure needs_network".split()

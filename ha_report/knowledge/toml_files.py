@@ -74,7 +74,7 @@ def shared_candidates() -> dict[str, list[Table]]:
 
 @cache
 def rule_texts() -> dict[str, Table]:
-    """Return what each rule looks at, and an example, by the rule's id."""
+    """Return what each rule concludes and looks at, and an example, by the rule's id."""
     return read_data_file("rules.toml")
 
 
@@ -84,4 +84,5 @@ def with_class_texts(row: Table) -> Table:
         return row
     classes = (built_in_rows(name).get(row["explained_by"]) for name in _CLASS_FILES)
     class_row = next(filter(None, classes))
-    return {**{key: class_row[key] for key in _INHERITED_KEYS if key in class_row}, **row}
+    inherited = {key: class_row[key] for key in _INHERITED_KEYS if key in class_row}
+    return {**inherited, "defect": class_row["error_class"], **row}

@@ -78,6 +78,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         has_zone=readings.has_zone,
         clock_shifts=readings.clock_shifts,
         notes=readings.notes,
+        note_kinds=readings.note_kinds,
         other_hosts=readings.other_hosts,
         caveats=readings.caveats,
         quotes=Quotes(readings.paths, readings.line_offsets),

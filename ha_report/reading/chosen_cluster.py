@@ -58,6 +58,7 @@ def select_cluster(readings: Readings, window: Window, wanted: str | None) -> Re
     )
     selected.caveats = [caveat, *readings.caveats]
     selected.notes = [*(_note(cluster, severities[cluster]) for cluster in others), *readings.notes]
+    selected.note_kinds = readings.note_kinds
     return selected
 
 

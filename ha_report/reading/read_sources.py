@@ -8,7 +8,15 @@ from pathlib import Path
 
 from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Readings, Window
-from ha_report.cluster.model.core import EMPTY_FILE, NOT_IN_BUNDLE, NOT_NEEDED, OUTSIDE_WINDOW, PARTLY_READ, InputFile
+from ha_report.cluster.model.core import (
+    EMPTY_FILE,
+    NOT_IN_BUNDLE,
+    NOT_NEEDED,
+    OUTSIDE_WINDOW,
+    PARTLY_READ,
+    InputFile,
+    NoteKind,
+)
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.common.phrases import listed
 from ha_report.common.processes import cores
@@ -112,7 +120,9 @@ def read_cluster_data(
         _annotate_archives(opened, is_only_folder, readings.inputs)
         for source in opened:
             readings.inputs += _refused_members(source, is_only_folder)
-            readings.notes += _unopened_notes(source)
+            unopened = dict.fromkeys(_unopened_notes(source), NoteKind.UNOPENED)
+            readings.notes += unopened
+            readings.note_kinds |= unopened
             problems += source.problems
         manifests = list(_manifests(readings))
         readings.manifests = {file.removesuffix(bundle_format.MANIFEST): manifest for file, manifest, _ in manifests}

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
+from ha_report.knowledge.error_classes import Error
 from ha_report.results.step import Purpose, StepKind, Steps, lines_of
 from ha_report.results.trouble_evidence import TroubleEvidence, TroubleId
 
@@ -99,6 +100,8 @@ class Reasoning(NamedTuple):
     quoted_messages: tuple[str, ...] = ()  # those that the cause contains, and that the explanation need not repeat
     triggers: tuple[str, ...] = ()  # ids of the changes that the files connect with the fault
     earlier: EarlierDecision | None = None
+    paths: tuple[str, ...] = ()  # those that the explanation is about
+    defect: Error | None = None  # what kind of thing is wrong
 
 
 class StateAtEnd(NamedTuple):
@@ -299,6 +302,11 @@ class Finding(NamedTuple):
     def restores_only_nodes(self) -> bool:
         """Whether a step starts a node, and no affected service is down."""
         return any(step.purpose is Purpose.REJOIN for step in self.steps)
+
+    @property
+    def is_explained(self) -> bool:
+        """Whether it names a cause that is certain or likely."""
+        return self.basis.names_cause and self.confidence != "possible"
 
     @property
     def is_cause_certain(self) -> bool:

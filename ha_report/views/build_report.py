@@ -204,6 +204,7 @@ def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, q
         time_to_look_at=None,
         inputs=tuple(data.inputs),
         notes=(*data.notes, *notes_on_limits(data)),
+        note_kinds=data.note_kinds,
         timeline=None,
         incident_count=len(incidents_of(data)),
         # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.

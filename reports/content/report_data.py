@@ -16,6 +16,7 @@ from ha_report.cluster.model.core import (
     FailedOperation,
     InputFile,
     NodeState,
+    NoteKind,
     ResourceState,
     Source,
 )
@@ -191,21 +192,34 @@ class Timeline(NamedTuple):
         return (*self.nodes, *self.resources, *self.quiet_lanes, *self.cluster)
 
 
-class PostmortemBlock(NamedTuple):
-    """A paragraph, a list or a table of the postmortem, or a gap for people to fill in."""
+class FormRow(NamedTuple):
+    """A row of the postmortem's form.  It has contents, a gap, or both."""
 
-    kind: str  # "summary", "paragraph", "list", "table", "gap"
-    # Each row has one text, except in a table, whose first row is its head, and in a gap: a label and a question.
-    # A row of the summary has a sentence, and then the label and the question of its gap; either may be empty.
-    rows: tuple[tuple[str, ...], ...]
-    facts: tuple[tuple[str, ...], ...] = ()  # for each row, the ids of the facts that it states
+    label: str
+    contents: str
+    question: str = ""  # for the author, on what the files leave open
+
+
+class PostmortemEvent(NamedTuple):
+    """A row of the postmortem's timeline."""
+
+    when: str
+    what: str
+    facts: tuple[str, ...]  # ids of the facts that it states
 
 
 class Postmortem(NamedTuple):
     """The draft of an account of an incident, for people who do not run the cluster."""
 
     title: str
-    sections: tuple[tuple[str, tuple[PostmortemBlock, ...]], ...]  # each with its heading
+    opening: str
+    timeline_heading: str
+    timeline: tuple[PostmortemEvent, ...]
+    form: tuple[FormRow, ...] = ()  # empty if nothing went wrong
+    questions: tuple[str, ...] = ()  # that no file can answer
+    proposals: tuple[str, ...] = ()
+    quotations: tuple[tuple[str, str, Evidence | None], ...] = ()  # who said it, if that is known; the words; the line
+    notes: tuple[str, ...] = ()  # what the files lack, and the terms
 
 
 class SoftwareVersion(NamedTuple):
@@ -254,6 +268,7 @@ class Report(Summary):
     time_to_look_at: datetime | None  # in the logs, if the cause is open to doubt
     inputs: tuple[InputFile, ...]
     notes: tuple[str, ...]
+    note_kinds: Mapping[str, NoteKind]
     timeline: Timeline | None  # None: no event has a time
     contexts: Mapping[Evidence, LineContext]  # by the quoted line
     excerpt: Excerpt  # for a terminal it is empty, unless there is no story

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.core import COLLECTED_BY, HARMLESS_SKIPS, NOT_NEEDED, InputFile
+from ha_report.cluster.model.core import HARMLESS_SKIPS, NOT_NEEDED, InputFile, NoteKind
 from ha_report.common.numerals import natural_sort_key
 from reports.content.report_data import Report
 
@@ -49,7 +49,7 @@ def file_list(report: Report) -> FileList:
     by_node = [
         NodeLogs(node, sorted((row.file for row in dated.get(node, ())), key=lambda log: -log.events)) for node in nodes
     ]
-    origins = [note for note in report.notes if COLLECTED_BY in note]
+    origins = [note for note in report.notes if report.note_kinds.get(note) is NoteKind.ORIGIN]
     return FileList(by_node, rows, [note for note in report.notes if note not in origins], origins)
 
 

@@ -54,7 +54,6 @@ from reports.incident_list.entry_texts import downtime_text, services_text
 from reports.markdown import ticket
 from reports.markdown.first_screen import first_screen_text
 from reports.postmortem.as_markdown import text_of
-from reports.postmortem.plain_english import for_readers
 from reports.text.formatting import (
     clock_text,
     common_day,
@@ -131,7 +130,6 @@ def render(
         logs=logs,
         markdown=as_markdown,
         postmortem_markdown=partial(text_of, say=language_of(language)),
-        for_readers=partial(for_readers, say=language_of(language)),
         first_screen=partial(first_screen_text, say=language_of(language)),
         downtime_text=partial(downtime_text, compact=True),
         services_text=services_text,

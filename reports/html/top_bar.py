@@ -31,7 +31,7 @@ def top_bar(answer: Answer) -> TopBar:
     is_down = any(line.kind == "bad" for line in told)
     risks = [line for line in alerts if is_down and line in answer.risk_lines]
     alerts = [line for line in alerts if line not in risks]
-    are_all_told = {line.label for line in told}.isdisjoint(line.label for line in alerts)
+    are_all_told = {line.trouble for line in told if line.trouble}.isdisjoint(line.trouble for line in alerts)
     return TopBar(
         tone=_tone(answer, worst),
         services_down=sum(len(block.services) for block in answer.blocks) if are_all_told else 0,
@@ -51,7 +51,7 @@ def _tone(answer: Answer, worst: StateLine | None) -> str:
 
 
 def _is_told(line: StateLine, told: Sequence[StateLine]) -> bool:
-    names = {name for each in told if each.label == line.label for name in each.names}
+    names = {name for each in told if (each.kind, each.trouble) == (line.kind, line.trouble) for name in each.names}
     return names.issuperset(line.names) if line.names else line in told
 
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Literal, NamedTuple
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.history.time_bounds import Bounds
-from ha_report.incidents.account.model import AccountLink
+from ha_report.incidents.account.model import AccountLink, Recovery
 from ha_report.incidents.course_model import RecoveryCourse
 from reports.findings.labelled_parts import short_title
 
@@ -23,24 +23,6 @@ class ServiceDowntime(NamedTuple):
 
     service: str
     length: Bounds
-
-
-class Recovery(NamedTuple):
-    """Who brought a service back, and how."""
-
-    is_by_hand: bool
-    text: str
-    facts: tuple[str, ...]
-
-    @property
-    def by(self) -> str:
-        """Who did it, in JSON and CSV."""
-        return "hand" if self.is_by_hand else "cluster"
-
-    @property
-    def label(self) -> str:
-        """Who did it, for readers."""
-        return Phrase("By hand") if self.is_by_hand else Phrase("By the cluster")
 
 
 class IncidentEntry(NamedTuple):
@@ -98,6 +80,7 @@ class UnnoticedEntry(NamedTuple):
     is_certain: bool
     cause: str
     proof: tuple[Evidence, ...]  # masking needs the lines that the cause quotes
+    account: tuple[AccountLink, ...] = ()
 
     @property
     def sentence(self) -> str:

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from reports.content.report_data import Postmortem, PostmortemBlock, Report
-from reports.markdown.escaping import header, row
+from ha_report.common.translation import Phrase
+from reports.content.report_data import FormRow, Postmortem, Report
+from reports.markdown.escaping import escaped, header, row
 from reports.markdown.finding import prose
-from reports.postmortem.plain_english import for_readers
 from reports.text.language import Language, language_of
 
 
@@ -18,28 +18,36 @@ def text_of(postmortem: Postmortem | None, say: Language) -> str:
     """Return the Markdown for a postmortem whose times are already in the cluster's zone."""
     if postmortem is None:
         return ""
-    postmortem = for_readers(postmortem, say)
-    paragraphs = [f"# {prose(postmortem.title, say)}"]
-    for heading, blocks in postmortem.sections:
-        paragraphs += [f"## {prose(heading, say)}", *("\n".join(_lines(block, say)) for block in blocks)]
-    return "\n\n".join(paragraphs) + "\n"
+    return "\n\n".join(_paragraphs(postmortem, say)) + "\n"
 
 
-def _lines(block: PostmortemBlock, say: Language) -> Iterator[str]:
-    rows = [[prose(cell, say) for cell in cells] for cells in block.rows]
-    if block.kind == "summary":
-        yield " ".join(_summary_pieces(rows))
-    elif block.kind == "table":
-        yield from (*header(rows[0]), *map(row, rows[1:]))
-    elif block.kind == "gap":
-        yield from (f"> **\\[{label}\\]** {question}" for label, question in rows)
-    else:
-        yield from (f"- {text}" if block.kind == "list" else text for (text,) in rows)
+def _paragraphs(postmortem: Postmortem, say: Language) -> Iterator[str]:
+    yield f"# {prose(postmortem.title, say)}"
+    yield prose(postmortem.opening, say)
+    if postmortem.form:
+        yield "\n".join([*header(["", ""]), *(_form_line(each, say) for each in postmortem.form)])
+        yield "## " + say("For the team to complete")
+        items = [_gap(question, say) for question in postmortem.questions]
+        items += (prose(proposal, say) for proposal in postmortem.proposals)
+        yield "\n".join(f"- {item}" for item in items)
+    if postmortem.timeline:
+        yield f"## {prose(postmortem.timeline_heading, say)}"
+        events = (row([prose(event.when, say), prose(event.what, say)]) for event in postmortem.timeline)
+        yield "\n".join([*header([say("Time"), say("Event")]), *events])
+    if postmortem.quotations:
+        yield "## " + say("Evidence, for engineers")
+    for label, words, line in postmortem.quotations:
+        quoted = Phrase('"{words}"', words=words)
+        text = Phrase("{label}: {text}", label=label, text=quoted) if label else quoted
+        yield prose(text, say) + (f" ({escaped(line.file)}:{line.line})" if line else "")
+    yield from (prose(note, say) for note in postmortem.notes)
 
 
-def _summary_pieces(rows: list[list[str]]) -> Iterator[str]:
-    for number, (sentence, label, question) in enumerate(rows):
-        if sentence:
-            yield sentence if number else f"**{sentence}**"
-        if question:
-            yield f"**\\[{label}\\]** *{question}*"
+def _form_line(form_row: FormRow, say: Language) -> str:
+    label, contents, question = form_row
+    return row([prose(label, say), f"{prose(contents, say)} {_gap(question, say)}".strip()])
+
+
+def _gap(question: str, say: Language) -> str:
+    mark = say("To be completed")
+    return f"**\\[{mark}\\]** {prose(question, say)}" if question else ""

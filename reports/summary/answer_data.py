@@ -25,6 +25,7 @@ class StateLine(NamedTuple):
     since: str | None = None  # what `text` adds to them, if that is the same for all
     basis: str | None = None  # what an all-clear rests on
     lists_checks: bool = False  # too long for a monitoring system
+    trouble: str | None = None  # of a line on services that are down, or may be: that of their `Outage`
 
     @property
     def full_text(self) -> str:

@@ -3,13 +3,12 @@
 from collections import defaultdict
 from collections.abc import Iterable
 
-from ha_report.cluster.model.core import COLLECTED_BY, HARMLESS_SKIPS, NOT_NEEDED, InputFile
+from ha_report.cluster.model.core import HARMLESS_SKIPS, NOT_NEEDED, InputFile, NoteKind
 from ha_report.common.translation import Phrase
 from reports.content.report_data import Report
 from reports.text.formatting import list_text
 
 _MAX_FILES = 3  # that are named for each reason
-_UNOPENED = "not about the cluster"  # in the note on such files
 
 
 def unread_file_notes(report: Report, folder: str = "") -> list[str]:
@@ -23,12 +22,12 @@ def notes_on_answer(report: Report) -> list[str]:
     notes = _input_notes(report)
     causes = [block.headline.finding for block in report.answer.blocks]
     if all(finding and finding.basis.names_cause for finding in causes):
-        notes = [note for note in notes if _UNOPENED not in note]
+        notes = [note for note in notes if report.note_kinds.get(note) is not NoteKind.UNOPENED]
     return [*_skipped_lines(needed, ""), *notes]
 
 
 def _input_notes(report: Report) -> list[str]:
-    return [note for note in report.notes if COLLECTED_BY not in note]
+    return [note for note in report.notes if report.note_kinds.get(note) is not NoteKind.ORIGIN]
 
 
 def _skipped_lines(files: Iterable[InputFile], folder: str) -> list[str]:

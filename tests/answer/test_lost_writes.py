@@ -68,7 +68,7 @@ def test_a_shared_copy_must_keep_both_the_loss_and_the_cause_of_the_fault(tmp_pa
 
 def test_the_postmortem_opens_with_it(tmp_path):
     text = as_markdown.text_of(report_on(tmp_path, restarted()).postmortem, ENGLISH)
-    assert text.index("data may have been lost") < text.index("db failed its health check")
+    assert text.index("changes may be lost") < text.index("| Cause")
     assert text.count("changes may be lost") == 1
 
 

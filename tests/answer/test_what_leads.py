@@ -12,7 +12,7 @@ from reports.exports import verdict_json
 from tests.incidents.pacemaker_lines import idle, result, said
 from tests.incidents.small_cluster import cluster, fenced, lost, recovery
 from tests.support.all_cases import Diagnosed
-from tests.support.outputs import postmortem, printed, screen, section
+from tests.support.outputs import form_row, postmortem, printed, screen
 from tests.support.timed_logs import MIDNIGHT, line, logs
 
 
@@ -45,7 +45,7 @@ def test_what_keeps_a_service_down_leads_and_the_records_keep_the_first_fault(tm
     assert report.findings[report.main_incident.finding].resource == verdict["cause"]["resource"] == "disk"
     for text in (verdict["headline"], report.main_incident.title):
         assert text.startswith("disk could not start")
-    assert "** disk could not start" in section(postmortem(case), "Summary")
+    assert case.report.main_incident.cause in form_row(postmortem(case), "Cause")
     assert "then shop could not start" in report.main_incident.title
 
 

@@ -257,7 +257,7 @@ def test_the_postmortem_is_printed_alone(no_scripts, pages, tmp_path):
     no_scripts.get(pages["demo nic"])
     on_paper(no_scripts, "postmortem")
     text = text_of(printed(no_scripts, tmp_path, "A4"))
-    assert text.startswith("Incident report")
+    assert "Incident of" in text[:300]
     assert "To be completed" in text
     assert "What happened" not in text
 

@@ -84,7 +84,7 @@ def test_analyze_writes_the_report_on_the_chosen_incident(number, cause, time, t
     assert json.loads((tmp_path / "report.json").read_text())["incident"] == number
     headline = (tmp_path / "report.md").read_text().split("\n\n")[1]
     assert cause in headline
-    assert time in (tmp_path / "postmortem.md").read_text().splitlines()[0]
+    assert time in (tmp_path / "postmortem.md").read_text().splitlines()[2]
 
 
 @pytest.mark.parametrize("choice", ["3", "04:00", "soon"])

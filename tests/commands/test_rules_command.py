@@ -52,8 +52,8 @@ def test_a_rule_is_explained_with_what_it_looks_at_and_an_example(rule):
 
 
 def test_each_rule_has_its_texts_and_each_text_its_rule():
-    filled = {name: {key for key, text in texts.items() if text} for name, texts in rule_texts().items()}
-    assert filled == {rule.id: {"looks_at", "example"} for rule in every()}
+    filled = {name: {key for key, text in texts.items() if text} - {"details"} for name, texts in rule_texts().items()}
+    assert filled == {rule.id: {"summary", "looks_at", "example"} for rule in every()}
 
 
 def test_an_unknown_rule_is_refused():

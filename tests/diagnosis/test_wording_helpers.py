@@ -1,3 +1,6 @@
+import re
+
+from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.rule_summaries import cause_in_words
 
 
@@ -9,3 +12,8 @@ def test_a_cause_is_named_as_it_is_true_for_all_clusters():
 
 def test_a_rule_of_another_version_keeps_its_name():
     assert cause_in_words("rule-of-2031", "symptom-of-2031") == "rule-of-2031"
+
+
+def test_the_summary_of_a_rule_is_a_clause_of_its_own_and_no_piece_of_a_docstring():
+    summaries = [cause_in_words(rule.id) for rule in rules()]
+    assert [text for text in summaries if re.search(r"^(Say|Quote|Name) |, (or |and )?that ", text)] == []

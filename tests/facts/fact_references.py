@@ -19,11 +19,7 @@ def sentences_with_facts(report):
     for lane in with_members(report.timeline.lanes) if report.timeline else ():
         yield from (("timeline", mark.kind, mark.facts) for mark in lane.marks if mark.kind not in NO_FACTS)
         yield from ((f"bar of {lane.name}", bar.state, bar.facts) for bar in lane.bars if bar.state == "down")
-    tables = (block for _, blocks in report.postmortem.sections for block in blocks if block.kind == "table")
-    for table in tables:  # the rest of a postmortem is the state lines and the findings
-        yield from (
-            ("postmortem", " ".join(row), ids) for row, ids in zip(table.rows[1:], table.facts[1:], strict=True)
-        )
+    yield from (("postmortem", event.what, event.facts) for event in report.postmortem.timeline)
 
 
 def is_about_files(report, part):

@@ -71,3 +71,8 @@ def links(case, role, kind=None, incident=1):
 def clock(link):
     """Return the time of day of a link, in UTC."""
     return f"{instant(link.time.time_us):%T}"
+
+
+def form_row(markdown, label):
+    """Return the row of a postmortem's form whose label begins with some words."""
+    return only_line(markdown.partition("\n## ")[0], f"| {label}")

@@ -222,7 +222,7 @@ def test_the_postmortem_begins_with_the_reason_for_the_takeover(tmp_path):
     log = [sudo(580, "ha1adm", "HDB stop"), *TAKEOVER, result(610, "start", "hana", outcome="not running")]
     with data_of(write(tmp_path, cluster(FORMER, PRIMARY, log))) as data:
         text = render(build_report(data, findings_of(data), version=""))
-    assert text.index("stopped it outside") < text.index("was not registered")
+    assert text.index("stopped it outside") < text.index("is not registered")
 
 
 @pytest.mark.parametrize(

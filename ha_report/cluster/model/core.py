@@ -7,7 +7,7 @@ Names are those of Pacemaker's documentation.  Times of frequent rows are intege
 import re
 from dataclasses import dataclass, field
 from datetime import datetime
-from enum import IntEnum
+from enum import Enum, IntEnum
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -334,7 +334,15 @@ SAME_FILE_AS, UNPACKED_AS = "the same file as", "an archive: its files follow as
 CONTAINED_IN = "all its lines are in"  # a file of another bundle
 NOT_NEEDED = "the report can do without it"
 HARMLESS_SKIPS = (EMPTY_FILE, NO_CONTENT, WRITTEN_BY_HA_REPORT, OUTSIDE_WINDOW, SAME_FILE_AS, UNPACKED_AS, CONTAINED_IN)
-COLLECTED_BY = ": collected by "  # in the note that names the collector of a bundle
+
+
+class NoteKind(Enum):
+    """What a note on the input is about, where an output treats it differently from the others."""
+
+    ORIGIN = "which program collected a bundle"
+    UNOPENED = "files of other programs"
+
+
 PARTLY_READ = "not read to its end"  # begins the reason why only part of a file was read
 
 

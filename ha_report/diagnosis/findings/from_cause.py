@@ -10,7 +10,7 @@ from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.common.message_clarity import Clarity
 from ha_report.common.phrases import listed
 from ha_report.common.times import utc
-from ha_report.common.translation import Phrase
+from ha_report.common.translation import Phrase, values_in
 from ha_report.diagnosis.advice import status_check
 from ha_report.diagnosis.cause import WHY_IT_CRASHED, Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.decide import decide
@@ -26,6 +26,7 @@ from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.confidence import CERTAIN, POSSIBLE, shown_confidence
 from ha_report.logs.lines.citations import cite
 from ha_report.logs.lines.message_form import is_mentioned, without_varying_numbers
+from ha_report.logs.lines.named_things import Message
 from ha_report.results.finding import Aspect, Basis, Depth, Finding, Gist, Part, Tested
 from ha_report.results.step import Steps
 
@@ -132,7 +133,11 @@ def completed(
         )
     parts = (*quotations, *parts, *_supporting_parts(decision), *_uncollected_files_note(data, decision))
     reasoning = claim.reasoning._replace(
-        basis=cause.basis, tested=tuple(tested), quoted_messages=_messages_in_cause(decision, parts)
+        basis=cause.basis,
+        paths=_paths_of(cause, parts),
+        defect=cause.defect,
+        tested=tuple(tested),
+        quoted_messages=_messages_in_cause(decision, parts),
     )
     told = _messages_in_cause(without_message(decision), parts)
     return draft._replace(
@@ -147,6 +152,13 @@ def completed(
         checks=checks,
         claim=claim._replace(reasoning=reasoning, repair=claim.repair._replace(cure=cause.cure)),
     )
+
+
+def _paths_of(cause: Cause, parts: Sequence[Part]) -> tuple[str, ...]:
+    """Return the paths among the values from which a cause is explained, however that is worded."""
+    texts = cause.details, *(part.sentence for part in parts if part.aspect is Aspect.CAUSE)
+    values = (value for text in texts for value in values_in(text) if "/" in value)
+    return tuple(dict.fromkeys(path for value in values for path in Message(value).paths))
 
 
 def _messages_in_cause(decision: Decision, parts: Sequence[Part]) -> tuple[str, ...]:

@@ -16,6 +16,7 @@ from ha_report.incidents.account.commands import leaving_command
 from ha_report.incidents.account.consequences import consequences_of
 from ha_report.incidents.account.delays import recorded_delays
 from ha_report.incidents.account.interventions import is_uncorrected, repair_links, trigger_links
+from ha_report.incidents.account.later_troubles import with_setback_marked
 from ha_report.incidents.account.model import (
     AccountLink,
     ExplainedLink,
@@ -25,6 +26,7 @@ from ha_report.incidents.account.model import (
     position_of,
     recurrence_link,
 )
+from ha_report.incidents.account.recovery import recovery_of, response_of
 from ha_report.incidents.account.trouble_links import stop_link, trouble_links
 from ha_report.incidents.course import with_trigger
 from ha_report.incidents.course_model import RecoveryCourse
@@ -43,7 +45,8 @@ def account_of(
     if incident.is_planned:
         opening = list(trigger_links(data, incident, None)) or [stop_link(incident, LinkRole.RESPONSE)]
         links = *opening, *consequences_of(data, incident).links
-        return IncidentAccount(tuple(map(ExplainedLink, links)))
+        work = IncidentAccount(tuple(map(ExplainedLink, links)))
+        return work._replace(response=response_of(data, work))
     fault, *troubles = trouble_links(data, incident, findings)
     triggers = sorted(_with_new_facts(trigger_links(data, incident, fault.finding), []), key=position_of)
     repairs = list(_with_new_facts(repair_links(data, incident, course, findings), triggers))
@@ -68,7 +71,9 @@ def account_of(
     if course.phases:
         course = course._replace(delays=tuple(recorded_delays(data, incident)))
     chain = _with_restated_marked([*map(ExplainedLink, triggers), fault, *later])
-    return IncidentAccount(tuple(chain), course, is_uncorrected(data, incident))
+    account = with_setback_marked(IncidentAccount(tuple(chain), course, is_uncorrected(data, incident)))
+    account = account._replace(response=response_of(data, account))
+    return account._replace(recovery=recovery_of(data, incident, account))
 
 
 def _with_restated_marked(chain: Sequence[ExplainedLink]) -> Iterator[ExplainedLink]:

@@ -30,7 +30,7 @@ from ha_report.incidents.account.commands import (
     reconnecting_command,
 )
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of
-from ha_report.incidents.account.repairing_changes import repairing_changes
+from ha_report.incidents.account.repairing_changes import repairing_changes, with_commands_before
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.incidents.nowhere_to_run import change_at
@@ -142,7 +142,8 @@ def repair_links(
         yield from _ending_links(data, ending)
     recovered_us = main.end.latest_us if main and main.end else None
     if course.obstacles and recovered_us:
-        for fact, tie in repairing_changes(data, incident, findings, recovered_us)[-_MAX_CHANGES:]:
+        changes = repairing_changes(data, incident, findings, recovered_us)
+        for fact, tie in with_commands_before(data, incident, ending, changes)[-_MAX_CHANGES:]:
             yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=tie)
     for fact in _fencing_repairs(data, incident)[-_MAX_CHANGES:]:
         yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=Tie.OBJECT)

@@ -80,6 +80,7 @@ class AccountLink(NamedTuple):
     claim: int | None = None  # the number of that finding's claim
     proof: tuple[Evidence, ...] = ()  # of the title; masking needs the lines that it quotes
     was_in_vain: bool = False  # of a repair: the resource failed again
+    is_setback: bool = False  # the later trouble that prolonged the outage; an account has at most one
 
     @property
     def is_outage(self) -> bool:
@@ -94,12 +95,32 @@ class ExplainedLink(NamedTuple):
     finding: Finding | None = None
 
 
+class Recovery(NamedTuple):
+    """Who brought a service back, and how."""
+
+    is_by_hand: bool
+    text: str
+    facts: tuple[str, ...]
+
+    @property
+    def by(self) -> str:
+        """Who did it, in JSON and CSV."""
+        return "hand" if self.is_by_hand else "cluster"
+
+    @property
+    def label(self) -> str:
+        """Who did it, for readers."""
+        return Phrase("By hand") if self.is_by_hand else Phrase("By the cluster")
+
+
 class IncidentAccount(NamedTuple):
     """The links of an incident, from its trigger to what it left behind."""
 
     explained_links: tuple[ExplainedLink, ...] = ()
     course: RecoveryCourse = RecoveryCourse()  # of its longest outage
     is_uncorrected: bool = False  # nothing that could remove the cause was changed after the last trouble
+    response: str = ""  # what the cluster did, in a few words
+    recovery: Recovery | None = None  # None if the main service is still down, or no record tells
 
     @property
     def links(self) -> tuple[AccountLink, ...]:
@@ -110,6 +131,11 @@ class IncidentAccount(NamedTuple):
     def fault(self) -> ExplainedLink:
         """The first trouble.  Planned work has none."""
         return next(each for each in self.explained_links if each.link.role is LinkRole.FAULT)
+
+    @property
+    def setback(self) -> Finding | None:
+        """The finding on the later trouble that prolonged the outage."""
+        return next((finding for link, finding in self.explained_links if link.is_setback), None)
 
     @property
     def has_trigger(self) -> bool:
@@ -189,9 +215,9 @@ def main_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
     return [links[index]._replace(weight=kept.index(index)) for index in sorted(kept)]
 
 
-def _merit_in_role(link: AccountLink) -> tuple[bool, bool, bool]:
-    """Prefer what ended the outage, then what has a cause of its own, then what more than its time connects."""
-    return not link.is_decisive, link.title is None, link.tie is Tie.TIME
+def _merit_in_role(link: AccountLink) -> tuple[bool, ...]:
+    """Prefer what ended or prolonged the outage, then what has a cause of its own, then what more than its time connects."""
+    return not link.is_decisive, not link.is_setback, link.title is None, link.tie is Tie.TIME
 
 
 def _ends_of_longest_wait(links: Sequence[AccountLink]) -> tuple[int, ...]:

@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.changes import BOOT, CONFIGURATION_KINDS, KERNEL, NODE_KINDS, TICKET, Change
+from ha_report.cluster.model.changes import BOOT, COMMAND, CONFIGURATION_KINDS, FILE, KERNEL, NODE_KINDS, TICKET, Change
+from ha_report.cluster.time_tolerances import SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.used_things import concerns_network
 from ha_report.evidence.validity.changes import can_repair, touches
@@ -17,6 +18,7 @@ from ha_report.incidents.client_services import family_of
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding
 
+_MAX_COMMANDS = 2  # the latest
 _CLUSTER_SOFTWARE = lazy_compile(r"corosync|pacemaker|heartbeat|\bsbd\b|fence|drbd|booth")
 
 
@@ -39,6 +41,30 @@ def repairing_changes(
         elif any(_touches_subject(data, change, trouble, said) for trouble in near):
             repairs.append((fact, Tie.TIME if change.kind in NODE_KINDS else Tie.OBJECT))
     return repairs
+
+
+def with_commands_before(
+    data: ClusterData, incident: Incident, ending: Fact | None, repairs: list[tuple[Fact, Tie]]
+) -> list[tuple[Fact, Tie]]:
+    """If no repair has a known author, add what the person who ended the outage had run since the fault.
+
+    Only their time ties these commands.  They stand for the files that changed as they ran.
+    """
+    if ending is None or not incident.troubles:
+        return repairs
+    person = change_of(data, ending).user if ending.kind is FactKind.CHANGED else None
+    if person is None or any(change_of(data, fact).user for fact, _ in repairs):
+        return repairs
+    changes = facts_during(data, (order_of(incident.troubles[0]), order_of(ending)), FactKind.CHANGED)
+    own = (fact for fact in changes if fact.change_kind == COMMAND and change_of(data, fact).user == person)
+    commands = [fact for fact in own if not is_cluster_command(data, fact)][-_MAX_COMMANDS:]
+    kept = [(fact, tie) for fact, tie in repairs if tie is not Tie.TIME or not _changed_during(fact, commands)]
+    return sorted([*kept, *((fact, Tie.TIME) for fact in commands)], key=lambda repair: order_of(repair[0]))
+
+
+def _changed_during(change: Fact, commands: Sequence[Fact]) -> bool:
+    delays_us = (order_of(change) - order_of(command) for command in commands if command.node == change.node)
+    return change.change_kind == FILE and any(0 <= delay_us <= SLOW_COMMAND for delay_us in delays_us)
 
 
 def _is_near(data: ClusterData, change: Fact, trouble: Fact) -> bool:

@@ -1,11 +1,11 @@
 """Extracts paths, addresses, ports, accounts and other names from the message of any program."""
 
 import posixpath
-from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.nodes.node_network import Ip, ip_of
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.knowledge.error_classes import Error as Error  # noqa: PLC0414 - used together with Message
 
 _HIGHEST_PORT = 65535
 _PATH_CHARACTER = r"[\w.+@%~/-]|&(?![a-z]+;)(?=\w)"  # R&D, but no entity of XML and no operator of the shell
@@ -35,26 +35,6 @@ _HOST = lazy_compile(
     r"(?i)(?:\b(?:host(?: ?name)?|resolve|lookup|connect to|reach|upstream|address)[:=]? ?['\"]?|://)([a-z][\w-]*(?:\.[\w-]+)+)"
 )
 _LIBRARY = lazy_compile(r"(?<![\w/])lib[\w+.-]{1,60}?\.so\b(?:\.\d+)*")
-
-
-class Error(Enum):
-    """The classes of errors; the symptoms with that `error_class` recognise their messages."""
-
-    MISSING = "no-such-file"
-    DENIED = "permission-denied"
-    NO_SPACE = "no-space"
-    READ_ONLY = "read-only"
-    EXHAUSTED = "limit-reached"
-    IN_USE = "address-in-use"
-    NOT_LOCAL = "address-not-available"
-    NO_ANSWER = "no-connection"
-    UNRESOLVED = "name-not-resolved"
-    LOGIN = "login-rejected"
-    KEY = "key-rejected"
-    LIBRARY = "library-missing"
-    LOCKED = "lock-held"
-    UNSET = "setting-missing"
-    SYNTAX = "syntax-error"
 
 
 class Message(NamedTuple):

@@ -5,18 +5,14 @@ from collections.abc import Mapping, Sequence
 from ha_report.answer.headline import opening_statement
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
-from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.facts.all_facts import fact_with_id
-from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import FailureMode, OperationFailure
-from ha_report.facts.unwatched_stops import lines_of_restarts_by_hand
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.interventions import was_carrying_out
-from ha_report.incidents.account.model import IncidentAccount, LinkRole
+from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.course import course_of, other_courses_of
 from ha_report.incidents.course_model import RecoveryCourse
@@ -24,12 +20,10 @@ from ha_report.incidents.model import Incident
 from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import services_without_downtime
 from ha_report.incidents.their_findings import findings_by_number
-from ha_report.results.finding import Basis, Finding
-from ha_report.views.incident_list.recovery import recovery_of
+from ha_report.results.finding import Finding
 from ha_report.wording.statements import describe_start, group_similar
 from reports.incident_list.model import IncidentEntry, ServiceDowntime
 
-_FENCING_KINDS = (*FENCING_RESULTS, FactKind.FENCING_REQUESTED, FactKind.ABSENT)
 MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
 
 
@@ -93,7 +87,7 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
         end_us=incident.end_us,
         lasts=incident.lasts,
         downtimes=tuple(sorted(by_service, key=lambda each: not main or each.service != main.service)),
-        response=_response(data, account),
+        response=account.response,
         course=account.course,
         full_title=title,
         finding=None,
@@ -107,12 +101,12 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
 def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAccount) -> IncidentEntry:
     """Shorten an account to its fault, and a later one that prolonged the outage."""
     fault = account.fault.finding
-    setback = _setback(account)
+    setback = account.setback
     title = fault.title if fault else opening_statement(account).text
     entry = _entry(data, incident, account, title)
     return entry._replace(
         cause=fault.headline if fault else title,
-        recovery=recovery_of(data, incident, account, entry.response),
+        recovery=account.recovery,
         proof=tuple(line for finding in (fault, setback) if finding for line in finding.evidence),
         setback=setback.title if setback else None,
         other_failures=_other_failures(incident, account, setback),
@@ -136,39 +130,9 @@ def _other_failures(incident: Incident, account: IncidentAccount, setback: Findi
     return tuple(describe_start(alike, None).text for alike in group_similar(facts[0] for facts in others.values()))
 
 
-def _setback(account: IncidentAccount) -> Finding | None:
-    """Return a later fault with a reason of its own, or else the failure of something else that held the recovery up."""
-    fault = account.fault.finding
-    place = (fault.rule, fault.resource, fault.node) if fault else None
-    later = [(link, each) for link, each in account.later_causes if (each.rule, each.resource, each.node) != place]
-    explained = [each for link, each in later if link.role is not LinkRole.AFTERMATH and _gives_reason(each)]
-    failed = (each for link, each in later if (link.role, link.kind) == (LinkRole.OBSTACLE, FactKind.FAILED))
-    unexplained = [each for each in failed if fault is None or each.resource != fault.resource]
-    return min([*explained, *unexplained], key=lambda each: not each.claim.outages, default=None)
-
-
-def _gives_reason(finding: Finding) -> bool:
-    return finding.basis is Basis.QUOTED or (finding.basis.names_cause and finding.confidence != "possible")
-
-
 def _planned_entry(data: ClusterData, work: Incident, incident_by_request: Mapping[str, int | None]) -> IncidentEntry:
     account = account_of(data, work, (), RecoveryCourse())
     entry = _entry(data, work, account, account.links[0].statement.text)
     if not entry.response and work.request and (number := incident_by_request.get(work.request.id)):
         return entry._replace(response=Phrase("see incident {number}", number=str(number)))
     return entry
-
-
-def _response(data: ClusterData, account: IncidentAccount) -> str:
-    """Say in a few words whom the cluster fenced, and where it brought the main service back."""
-    ids = (fact for link in account.links if link.kind in _FENCING_KINDS for fact in link.statement.facts)
-    facts = [fact_with_id(data, fact_id) for fact_id in ids]
-    fenced = [str(fact.node) for fact in facts if fact.kind is FactKind.FENCED]
-    unfenced = [str(fact.node) for fact in facts if fact.kind is FactKind.FENCING_FAILED]
-    words = []
-    if fenced:
-        words.append(Phrase("fenced {nodes}", nodes=listed(fenced)))
-    elif unfenced:
-        words.append(Phrase("could not fence {nodes}", nodes=listed(unfenced)))
-    by_cluster = (link for link in account.links if lines_of_restarts_by_hand(data).isdisjoint(link.statement.sources))
-    return Phrase.joined([*words, *(link.brief for link in by_cluster if link.brief)], ", ")

@@ -9,6 +9,7 @@ from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.facts.lapse import Lapse
 from ha_report.history.coverage.spans import SpanUs
 from ha_report.history.time_bounds import Bounds, last_of
+from ha_report.incidents.account.of_lapses import lapse_links
 from ha_report.incidents.client_services import services_of
 from ha_report.incidents.segments.model import Segment, Served, clipped, downtime_of
 from ha_report.incidents.segments.of_services import service_segments
@@ -47,4 +48,5 @@ def _entry(
         is_certain=lapse.is_certain,
         cause=lapse.why,
         proof=quotes(data, lapse.sources),
+        account=lapse_links(data, lapse),
     )

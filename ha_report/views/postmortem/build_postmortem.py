@@ -1,109 +1,121 @@
 """Puts the draft of a postmortem together: without commands to run and people's names, and with gaps to fill in."""
 
-from collections.abc import Iterator, Mapping
-from dataclasses import replace
+from collections.abc import Iterator
+from functools import partial
 
+from ha_report.answer.events import MAX_EVENTS
+from ha_report.answer.headline import headline_on
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.common.phrases import abbreviated_list
+from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import TimeWord
 from ha_report.common.translation import Phrase
-from ha_report.views.postmortem.blocks import Blocks, ListItem, bullets, labelled, paragraph, summary
-from ha_report.views.postmortem.cause import cause_section, cause_sentence
-from ha_report.views.postmortem.ending import ending_sentence, open_items, state_items
-from ha_report.views.postmortem.follow_ups import follow_up_section
-from ha_report.views.postmortem.impact import impact_section, impact_sentence
+from ha_report.incidents.account.model import LinkRole
+from ha_report.results.finding import Aspect, Basis, Finding
+from ha_report.views.postmortem.form import form_of, labelled, paragraph
 from ha_report.views.postmortem.internal_details import without_user_names
+from ha_report.views.postmortem.proposals import proposals_for
 from ha_report.views.postmortem.review import Review, review_of
 from ha_report.views.postmortem.terms import explanations_for
-from ha_report.views.postmortem.timeline import planned_work_table, timeline_table
-from reports.content.report_data import Postmortem, PostmortemBlock, Report
-from reports.postmortem.plain_english import plain
+from ha_report.views.postmortem.timeline import timeline_of
+from ha_report.wording.times import for_how_long
+from reports.content.report_data import Postmortem, Report
+from reports.findings.block_parts import quote_of
+from reports.findings.labelled_parts import speaker_label
+
+_MAX_FINDINGS = 3  # that get a quotation and proposals
 
 
 def postmortem_of(data: ClusterData, report: Report) -> Postmortem:
     """Return the postmortem on what the answer of a report is about."""
-    report = replace(report, answer=report.answer.from_first_fault)
     review = review_of(data, report)
-    sections = _quiet_sections(data, report) if _is_quiet(report) else _trouble_sections(review)
-    return Postmortem(
-        _title(review),
-        tuple(
-            (heading, tuple(_for_outsiders(data, block) for block in blocks))
-            for heading, blocks in sections.items()
-            if blocks
-        ),
+    has_trouble = review.entry or review.fault or report.state.has_trouble
+    draft = _on_trouble(review) if has_trouble else _on_quiet_period(review)
+    caveats = (line.full_text for line in report.answer.state_lines if line.kind == "caveat")
+    doubts = paragraph(labelled(Phrase("Note"), text) for text in (*caveats, *report.answer.gaps))
+    terms = explanations_for(" ".join([*(row.contents for row in draft.form), *(row.what for row in draft.timeline)]))
+    return _for_outsiders(data, draft._replace(notes=tuple(filter(None, (*draft.notes, doubts, Phrase.joined(terms))))))
+
+
+def _for_outsiders(data: ClusterData, draft: Postmortem) -> Postmortem:
+    hidden = partial(without_user_names, data)
+    return draft._replace(
+        title=hidden(draft.title),
+        opening=hidden(draft.opening),
+        form=tuple(row._replace(contents=hidden(row.contents)) for row in draft.form),
+        proposals=tuple(map(hidden, draft.proposals)),
+        timeline=tuple(event._replace(what=hidden(event.what)) for event in draft.timeline),
+        quotations=tuple((label, hidden(words), line) for label, words, line in draft.quotations),
+        notes=tuple(map(hidden, draft.notes)),
     )
 
 
-def _is_quiet(report: Report) -> bool:
-    return not (report.main_incident or report.headline.finding or report.state.has_trouble)
+def _on_quiet_period(review: Review) -> Postmortem:
+    answer, headline = review.report.answer, review.report.headline
+    details = headline.cause if headline.is_healthy else None
+    counts = (line.full_text for line in answer.state_lines if not line.label and line.kind != "caveat")
+    state = *(line.full_text for line in answer.news), Phrase.joined(counts, ", ")
+    return Postmortem(
+        title=Phrase("Report on the cluster {name|}", name=review.report.cluster.name),
+        opening=paragraph([headline.sentence, details or "", *state]),
+        timeline_heading=Phrase("Planned work"),
+        timeline=timeline_of(review)[0],
+        notes=(Phrase("These are the latest events."),) if len(answer.events) == MAX_EVENTS else (),
+    )
 
 
-def _for_outsiders(data: ClusterData, block: PostmortemBlock) -> PostmortemBlock:
-    return block._replace(rows=tuple(tuple(without_user_names(data, cell) for cell in row) for row in block.rows))
+def _on_trouble(review: Review) -> Postmortem:
+    findings = [each for each in (review.fault, *review.setbacks) if each][:_MAX_FINDINGS]
+    proposals = dict.fromkeys(text for finding in findings for text in proposals_for(finding))
+    timeline, remark = timeline_of(review)
+    return Postmortem(
+        title=_title(review),
+        opening=paragraph(_opening(review)),
+        form=form_of(review),
+        questions=tuple(_questions(review)),
+        proposals=tuple(paragraph([labelled(Phrase("Proposed"), text)]) for text in proposals),
+        timeline_heading=Phrase("Timeline"),
+        timeline=timeline,
+        quotations=tuple(dict.fromkeys(each for finding in findings for each in _quotation(review, finding))),
+        notes=(remark,),
+    )
 
 
 def _title(review: Review) -> str:
-    title: str = Phrase("Incident report")
-    if review.entry and review.entry.downtimes:
-        title = labelled(title, abbreviated_list([service for service, _ in review.entry.downtimes]))
-    elif name := review.report.cluster.name:
-        title = Phrase("Incident report for the cluster {name}", name=name)
+    main = review.main
+    if main is None or not main.is_certain:
+        return labelled(Phrase("Incident report"), review.cause)
+    length = for_how_long(main.length) if main.end else ""
+    return labelled(Phrase("{service} down {length|}", service=main.service, length=length), review.cause)
+
+
+def _opening(review: Review) -> Iterator[str]:
     if review.onset_us:
-        return Phrase("{title}, {time}", title=title, time=TimeWord(review.onset_us, dated=True))
-    return title
+        time = TimeWord(review.onset_us, dated=True)
+        yield Phrase("Incident of {time} ({zone})", time=time, zone=review.report.zone.tzname(None))
+    else:
+        yield Phrase("The records do not show when this began")
+    main = review.main
+    if main and main.end is None and main.is_certain:
+        words = {"service": main.service, "time": review.end_time}
+        yield Phrase("Interim report: {service} was still down at {time|the end of the records}", **words)
+    elif review.end_time:
+        yield Phrase("This report rests on the cluster's records up to {time}", time=review.end_time)
 
 
-def _quiet_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
-    answer, headline = report.answer, report.headline
-    details = headline.cause if headline.is_healthy else None
-    lines = (*answer.state_lines, *answer.risk_lines)
-    items = state_items([line for line in lines if line.full_text.casefold() != headline.sentence.casefold()])
-    notes = map(ListItem, _doubts_about_files(report))
-    return {
-        Phrase("Summary"): (
-            *paragraph(headline.sentence, details or ""),
-            *bullets([*items, *map(ListItem, answer.data_warnings), *notes]),
-        ),
-        Phrase("Planned work"): planned_work_table(data, report),
-    }
+def _questions(review: Review) -> Iterator[str]:
+    yield Phrase("What did users notice, and how many were affected?")
+    if review.entry and review.links(LinkRole.TRIGGER):
+        yield Phrase("What was the change meant to do?")
+    yield Phrase("Why was this possible, and who will do what by when to prevent it?")
 
 
-def _trouble_sections(review: Review) -> dict[str, Blocks]:
-    still_open = Phrase(
-        "Still open at {time|the end of the records}", time=review.end_us and review.clock(review.end_us)
-    )
-    sections: dict[str, Blocks] = {
-        Phrase("Summary"): summary(impact_sentence(review), cause_sentence(review), ending_sentence(review)),
-        Phrase("Impact"): impact_section(review),
-        Phrase("Cause"): cause_section(review),
-        Phrase("Timeline"): timeline_table(review),
-        Phrase("Planned work"): () if review.entry else planned_work_table(review.data, review.report),
-        still_open: bullets(open_items(review)),
-        Phrase("Follow-up actions"): follow_up_section(review),
-    }
-    sections[Phrase("About this report")] = (
-        *paragraph(*_scope_sentences(review), *_doubts_about_files(review.report)),
-        *paragraph(*explanations_for(_whole_text(sections))),
-    )
-    return sections
-
-
-def _whole_text(sections: Mapping[str, Blocks]) -> str:
-    return " ".join(
-        plain(cell) for blocks in sections.values() for block in blocks for row in block.rows for cell in row
-    )
-
-
-def _doubts_about_files(report: Report) -> list[str]:
-    caveats = (line.full_text for line in report.answer.state_lines if line.kind == "caveat")
-    return [labelled(Phrase("Note"), text) for text in (*caveats, *report.answer.gaps)]
-
-
-def _scope_sentences(review: Review) -> Iterator[str]:
-    report = review.report
-    if review.end_us:
-        words = {"name": report.cluster.name, "time": TimeWord(review.end_us, dated=True)}
-        yield Phrase("This report rests on the records of the cluster {name|} up to {time}.", **words)
-    if review.onset_us:
-        yield Phrase("All times are in {zone}.", zone=report.zone.tzname(None))
+def _quotation(review: Review, finding: Finding) -> Iterator[tuple[str, str, Evidence | None]]:
+    """Yield the message that the screen quotes, unless it is that of a change: the timeline has those, without names."""
+    quote = quote_of(headline_on(finding), review.report)
+    if quote is None or quote.speaker == "sudo":
+        return
+    changes = {line for part in finding.parts if part.aspect is Aspect.CHANGED for line in part.proof}
+    if quote.part:
+        yield speaker_label(quote.part), quote.words, quote.line
+    elif finding.basis is not Basis.NONE and not quote.is_told and quote.line not in changes:
+        yield "", quote.words, quote.line

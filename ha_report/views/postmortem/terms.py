@@ -12,6 +12,8 @@ TERMS = (
         "maintenance unmanaged",
         Phrase("The cluster does not restart a service that is unmanaged or in maintenance."),
     ),
+    ("replica replicas", Phrase("A replica is a spare copy of the data.")),
+    ("monitor", Phrase("A monitor is the cluster's regular health check of a service.")),
     ("quorum", Phrase("Quorum is the majority of votes that nodes need in order to run services.")),
     ("promoted promotion", Phrase("To promote a copy of a service is to make it the primary.")),
     ("agent", Phrase("An agent is the script with which the cluster starts, stops and checks a service.")),

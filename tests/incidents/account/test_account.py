@@ -1,6 +1,7 @@
 """The roles and the order of links, and that the outputs tell the same account."""
 
 import json
+import re
 
 from click.testing import CliRunner
 
@@ -88,7 +89,7 @@ def test_planned_work_that_went_wrong_points_to_its_incident():
 
 
 def test_a_blocked_service_is_said_to_be_blocked():
-    assert "had blocked fs" in render(report_of(LIVE / "fs-held-by-loop-mount/in"))
+    assert "fs is blocked on node01" in render(report_of(LIVE / "fs-held-by-loop-mount/in"))
 
 
 def test_time_that_the_files_do_not_cover_is_told_beside_the_totals():
@@ -97,7 +98,10 @@ def test_time_that_the_files_do_not_cover_is_told_beside_the_totals():
 
 
 def test_the_downtime_of_a_service_that_is_still_down_is_that_so_far():
-    assert ", counted up to 21:24:06 |" in render(report_of(LIVE / "starts-then-dies/in"))
+    assert re.search(
+        r"(?s)still down at 21:24:06.*g_c has been down for [^|]+ so far",
+        render(report_of(LIVE / "starts-then-dies/in")),
+    )
 
 
 def test_the_loss_of_a_second_node_is_a_link_of_its_own():

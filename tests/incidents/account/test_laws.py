@@ -17,8 +17,8 @@ from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import total_length
 from ha_report.incidents.their_findings import incidents_about
-from ha_report.wording.times import for_how_long, length_text
-from reports.incident_list.entry_texts import downtime_text
+from ha_report.wording.times import for_how_long
+from tests.reports.postmortem.form_law import differences_from_list
 from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases
 from tests.support.exceptions import hold_to_list
 
@@ -96,13 +96,7 @@ def figure(case):
         for line in (line.full_text for line in report.state_lines):
             if "Was down" in line and "planned stop" not in line and length not in line:
                 yield f"{line!r}, but the list has {length!r}"
-    if entry and entry.downtimes:
-        row = dict(report.postmortem.sections)["Impact"][0].rows[1]
-        service, length = entry.downtimes[0]
-        if entry.so_far:  # no upper bound holds for an outage that is not over
-            length = entry.so_far._replace(latest_us=None)
-        if (row[0], row[1].partition(", counted")[0]) != (service, length_text(length)):
-            yield f"the postmortem has {row}, but the list has {downtime_text(entry)!r}"
+    yield from differences_from_list(report)
 
 
 def unseen(case):

@@ -6,7 +6,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from tests.support.all_cases import staged
-from tests.support.outputs import clock, links, only_line, postmortem, section
+from tests.support.outputs import clock, form_row, links, only_line, postmortem, section
 
 pytestmark = pytest.mark.bulk
 
@@ -38,7 +38,7 @@ def test_maintenance_mode_hides_a_crash_from_the_cluster_but_not_from_the_report
     assert [link.kind for link in links(case, LinkRole.OBSTACLE)] == [FactKind.MAINTENANCE]
     assert "out of maintenance mode" in section(postmortem(case, 1), "Timeline")
     assert "checked every" not in str(case.report.incidents[0].course)
-    assert "SIGSEGV" in section(postmortem(case, 1), "Summary")
+    assert "SIGSEGV" in form_row(postmortem(case, 1), "Cause")
 
 
 @staged("power-loss-costs-quorum")

@@ -6,7 +6,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from tests.support.all_cases import staged
-from tests.support.outputs import clock, links, only_line, postmortem, screen, section
+from tests.support.outputs import clock, form_row, links, only_line, postmortem, screen, section
 
 pytestmark = pytest.mark.bulk
 
@@ -26,7 +26,7 @@ def test_a_cleanup_that_did_not_help_says_so_and_the_ban_remains(case):
     [ban] = links(case, LinkRole.AFTERMATH, FactKind.BANNED)
     assert (ban.node, ban.holds) == ("node01", True)
     assert "failed again" in only_line(section(postmortem(case), "Timeline"), "--cleanup")
-    assert "fault on node01 and clear its failures" in section(postmortem(case), "Follow-up actions")
+    assert "banned from node01" in form_row(postmortem(case), "Open at")
 
 
 @staged("typo-on-both-nodes")

@@ -15,7 +15,7 @@ from ha_report.wording.statements import describe_end
 from reports.findings.labelled_parts import short_title
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
-from tests.support.outputs import section
+from tests.support.outputs import form_row, section
 
 ROLE = "resources/primitive[@id='web']/meta_attributes[@id='web-meta_attributes']/nvpair[@id='web-meta_attributes-target-role']"
 PE_INPUT = """<cib epoch="{epoch}" num_updates="0" admin_epoch="0" execution-date="{time}"><configuration><crm_config>
@@ -85,7 +85,7 @@ def test_what_is_still_down_has_been_so_since_the_planned_stop(source):
 
 
 def test_one_failure_on_each_node_is_listed_in_order_and_not_as_a_repeat(source):
-    assert "failed to start on node02 and node01, the last time at" in render(report_of(source(*REPAIRED)))
+    assert "failed to start on node02 and node01, last at" in render(report_of(source(*REPAIRED)))
 
 
 def test_the_downtime_in_maintenance_mode_is_not_known(source):
@@ -153,3 +153,20 @@ def test_a_quiet_period_names_its_latest_planned_work_and_has_no_gap(source):
     assert ("| 02:10:01 |" in planned, "| 02:59:01 |" in planned) == (False, True)
     assert "These are the latest events." in planned
     assert "To be completed" not in text
+
+
+@pytest.mark.parametrize(
+    ("clock", "user", "is_shown"), [("11:40", "mira", True), ("11:40", "backup", False), ("13:00", "mira", False)]
+)
+def test_what_the_person_who_ended_an_outage_ran_during_it_is_shown(source, clock, user, is_shown):
+    repair = [
+        sudo(clock, "a2enmod headers").replace("mira", user),
+        sudo("12:00", "crm resource cleanup web"),
+        line("12:02", "node01", "Removing resource web from executor for tengine"),
+        result("12:04", "start", "node01"),
+    ]
+    path = source(*CRASH, failed_start("10:03", "node01"), failed_start("10:06", "node02"), *sorted(repair))
+    report = report_of(path)
+    assert ("a2enmod" in form_row(render(report), "Repair")) is is_shown
+    assert any("a2enmod" in link.statement.text for link in report.answer.events) is is_shown
+    assert "a2enmod" not in report.main_incident.recovery.text

@@ -1,33 +1,34 @@
 """The postmortem, from the files of small incidents."""
 
 import re
-from collections import defaultdict
 from dataclasses import replace
 
 import pytest
 
 from ha_report import demo
 from ha_report.answer.headline import headline_on
-from ha_report.common.times import SECOND, instant, microseconds
+from ha_report.common.times import SECOND, instant
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.lapse import Lapse
-from ha_report.history.service_state_model import AilingInstance, Outage
 from ha_report.history.time_bounds import Bounds, at
+from ha_report.incidents.account.of_lapses import lapse_links
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Reasoning
 from ha_report.views.build_report import build_report
-from ha_report.views.postmortem import review
-from ha_report.views.postmortem.blocks import MAX_ITEMS, ListItem, bullets
 from ha_report.views.postmortem.build_postmortem import postmortem_of
-from ha_report.views.postmortem.internal_details import _without_sudo_line
+from ha_report.views.postmortem.form import paragraph
+from ha_report.views.postmortem.internal_details import _without_sudo_line, without_user_names
 from ha_report.wording.times import for_how_long
 from reports.incident_list.account_rows import MAX_LINKS
 from reports.incident_list.entry_texts import downtime_text
+from reports.incident_list.model import UnnoticedEntry
 from reports.postmortem.as_markdown import render, text_of
 from reports.text.language import ENGLISH
+from tests.reports.postmortem.form_law import LABELS
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none, quiet
 from tests.support.cluster_data import data_of
-from tests.support.outputs import section
+from tests.support.outputs import form_row, section
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
@@ -56,13 +57,15 @@ EXPIRED = (
 
 @pytest.fixture
 def sections(tmp_path):
-    """Returns the text under each heading of the postmortem on a log and a configuration."""
+    """Returns the text under each heading and in each row of the postmortem on a log and a configuration."""
 
     def read(lines, configuration=CONFIGURATION):
         (tmp_path / "messages").write_text("".join(lines))
         (tmp_path / "crm_configure.txt").write_text(configuration)
-        title, *pieces = re.split(r"^## (.*)\n", render(report_of(tmp_path)), flags=re.MULTILINE)
-        return defaultdict(str, zip(pieces[::2], pieces[1::2], strict=True), title=title)
+        text = render(report_of(tmp_path))
+        _, *pieces = re.split(r"^## (.*)\n", text, flags=re.MULTILINE)
+        rows = {label: form_row(text, label) for label in LABELS}
+        return dict(zip(pieces[::2], pieces[1::2], strict=True), all=text, **rows)
 
     return read
 
@@ -80,7 +83,7 @@ def test_the_japanese_postmortem_has_the_same_lines_and_no_english_sentence(nic)
 
 
 def test_without_an_incident_there_is_only_a_summary():
-    assert re.findall("^## (.*)", render(build_report(quiet(), [], version=VERSION)), re.MULTILINE) == ["Summary"]
+    assert re.findall("^## (.*)", render(build_report(quiet(), [], version=VERSION)), re.MULTILINE) == []
 
 
 def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(sections):
@@ -88,31 +91,25 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
         "10:02", "node02", "Peer node01 was terminated (reboot) by node02 on behalf of pacemaker-controld.9: OK"
     )
     found = sections((*FAILOVER[:2], fenced, *FAILOVER[2:]))
-    assert found["Summary"].strip() == (
-        "**The service web was down for 2 s to 10.1 min on 23 November 2026.** "
-        r"**\[To be completed\]** *The records give no exact figure. "
-        "How long was it down according to your monitoring?* "
-        "node02 lost contact with node01 at or before 02:10:00. "
-        r"**\[To be completed\]** *What exactly happened to node01?* "
-        "Service returned at 02:10:04, after the cluster fenced node01 and moved web to node02."
-    )
-    assert "| web | 2 s to 10.1 min |" in found["Impact"]
+    assert "web was down for 2 s to 10.1 min" in found["Impact"]
+    assert "writes" not in found["Impact"]
+    assert "What was the underlying cause?" in found["Cause"]
+    assert "The cluster fenced node01. The cluster moved web to node02." in found["What the cluster did"]
+    assert "The cluster restored web at 02:10:04" in found["Repair"]
     times = re.findall(r"\| (?:by )?(\d\S+) \|", found["Timeline"])
     assert list(dict.fromkeys(times)) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00"]
     assert "web moved from node01 to node02" in found["Timeline"]
 
 
 def test_what_only_people_know_is_left_as_marked_gaps(sections):
-    gaps = {heading: re.findall(r"(?m)^> (.*)", text) for heading, text in sections(FAILOVER).items()}
-    assert [heading for heading, texts in gaps.items() if texts] == ["Impact", "Follow-up actions"]
-    [effect], [follow_up] = gaps["Impact"], gaps["Follow-up actions"]
-    assert effect.startswith(r"**\[To be completed\]** What did users notice")
-    assert follow_up.startswith(r"**\[To be completed\]** Who will do what")
+    effect, follow_up = sections(FAILOVER)["For the team to complete"].strip().splitlines()
+    assert effect.startswith(r"- **\[To be completed\]** What did users notice")
+    assert "who will do what" in follow_up
 
 
 def test_events_have_no_roles():
     report = report_of(demo.path("morning"))
-    text = render(report)
+    text = section(render(report), "Timeline")
     assert not [role for role in ("Trigger", "Fault", "Response", "Obstacle", "Repair", "Aftermath") if role in text]
     assert text.count("an administrator banned g_shop from node02") == 1
 
@@ -121,7 +118,7 @@ def test_a_warning_on_data_is_part_of_the_impact():
     warning = "Only node02 has the current data."
     report = build_report(nic_none(), [NO_ROUTE], version=VERSION)
     postmortem = postmortem_of(nic_none(), replace(report, answer=report.answer._replace(data_warnings=(warning,))))
-    assert ((warning,),) in [block.rows for block in dict(postmortem.sections)["Impact"]]
+    assert warning in postmortem.form[0].contents
 
 
 def test_what_a_later_incident_keeps_down_is_not_in_the_summary_of_an_earlier_one(tmp_path):
@@ -129,10 +126,10 @@ def test_what_a_later_incident_keeps_down_is_not_in_the_summary_of_an_earlier_on
     (tmp_path / "crm_configure.txt").write_text(CONFIGURATION)
     report = report_of(tmp_path)
     [tab] = report.tabs
-    earlier, later = dict(tab.postmortem.sections), dict(report.postmortem.sections)
-    assert "web may have gone down" in str(later["Summary"])
-    assert "Service returned at 02:01:02" in str(earlier["Summary"])
-    assert "02:30:0" not in str([blocks for heading, blocks in earlier.items() if heading != "About this report"])
+    assert "web may have been down" in report.postmortem.form[0].contents
+    earlier = " ".join(row.contents for row in tab.postmortem.form)
+    assert "restored web at 02:01:02" in earlier
+    assert "02:30:0" not in earlier
 
 
 NO_PROGRAM = [re.sub("depth=0.*", "Setup problem: couldn't find command: fuser", text) for text in EXPIRED]
@@ -140,7 +137,7 @@ NO_PROGRAM = [re.sub("depth=0.*", "Setup problem: couldn't find command: fuser",
 
 def test_the_summary_states_the_cause_and_no_section_an_earlier_incident(sections):
     found = sections(NO_PROGRAM)
-    assert "fuser" in found["Summary"]
+    assert "fuser" in found["Cause"]
     assert "fuser" not in found["Timeline"]
     assert not [text for text in found.values() if "02:01:0" in text]
 
@@ -153,10 +150,8 @@ def test_the_loss_of_an_idle_node_has_no_downtime(sections, tmp_path):
     )
     found = sections([result("00:00", "start", "node02"), FAILOVER[1]])
     assert "web" not in found["Impact"]
-    assert (
-        "recorded no outage in this incident on 23 November 2026, but it had to do without node01" in found["Summary"]
-    )
-    assert re.search("Node (down|lost): node01", found["Still open at 02:12:00"])
+    assert "recorded no outage" in found["Impact"]
+    assert re.search("Node (down|lost): node01", found["Open at"])
 
 
 def test_a_customer_gets_no_command_to_run(nic):
@@ -185,37 +180,37 @@ def test_a_long_timeline_keeps_its_fault_and_says_that_it_is_shortened(sections)
     ]
     timeline = sections(lines, "")["Timeline"]
     assert "02:10:00 | A health check found web" in timeline
-    assert f"the main {MAX_LINKS} of" in timeline
+    assert f"the main {MAX_LINKS} of" in sections(lines, "")["all"]
 
 
 def test_the_summary_has_the_error_from_which_the_headline_followed():
     text = render(report_of(ROOT / "tests/data/units/back-before-the-token"))
-    assert "spool could not stop on node01" in text.partition("## Impact")[0]
+    assert "spool could not stop on node01" in form_row(text, "Cause")
 
 
 @pytest.mark.parametrize(
     ("confidence", "doubt", "is_explained"),
-    [("certain", "", True), ("likely", " (the likely cause)", True), ("possible", " (a possible cause)", False)],
+    [("certain", "certain", True), ("likely", "likely", True), ("possible", "unconfirmed", False)],
 )
 def test_a_cause_says_how_sure_it_is_and_a_guess_leaves_a_gap(confidence, doubt, is_explained):
     finding = NO_ROUTE._replace(confidence=confidence, parts=(Part(Aspect.CAUSE, "The route is gone."),))
     text = render(build_report(quiet(), [finding], version=VERSION))
-    assert f"{finding.title}{doubt}." in text
+    assert f"| Cause ({doubt}) | {finding.title}." in text
     assert ("What was the underlying cause?" in text) is not is_explained
-    assert "The route is gone." not in text  # reasoning that no record proves
+    assert ("The route is gone." in text) is is_explained
 
 
 def test_a_symptom_that_only_restates_the_failure_is_not_given_as_the_cause():
     finding = NO_ROUTE._replace(claim=Claim(reasoning=Reasoning(basis=Basis.NONE)))
     text = render(build_report(quiet(), [finding], version=VERSION))
-    assert rf"{finding.title}. **\[To be completed\]** *What was the underlying cause?*" in text
+    assert rf"{finding.title}. **\[To be completed\]** What was the underlying cause?" in text
     assert finding.cause[:30] not in text
 
 
 def test_the_trigger_omits_the_employee_s_user_name():
     text = render(report_of(demo.path("outage")))
     assert "oncall" not in text
-    assert "After an administrator changed the owner of /var/lib/shop" in text
+    assert "An administrator changed the owner of /var/lib/shop" in form_row(text, "Just before")
 
 
 def test_rounding_keeps_a_bound_true():
@@ -232,9 +227,8 @@ def test_a_clean_up_that_did_not_help_reads_as_a_failed_retry(sections):
 
 
 def test_a_long_list_counts_the_entries_that_it_omits():
-    sentences = [f"web{number} was down." for number in range(MAX_ITEMS + 3)]
-    [block] = bullets(map(ListItem, sentences))
-    assert [text for (text,) in block.rows] == [*sentences[: MAX_ITEMS - 1], "4 more entries are omitted."]
+    text = paragraph(f"web{number} was down" for number in range(15))
+    assert text.endswith("web10 was down. 4 more entries are omitted.")
 
 
 def test_the_cause_of_the_first_failure_comes_before_that_of_a_later_one(sections):
@@ -252,8 +246,8 @@ def test_the_cause_of_the_first_failure_comes_before_that_of_a_later_one(section
             result("10:04", "stop", "node02"),
         ]
     )
-    summary = found["Summary"]
-    assert summary.index("wget") < summary.index("; then") < summary.index("web.conf")
+    summary = found["Cause"]
+    assert summary.index("wget") < summary.index("web.conf")
 
 
 def test_lost_contact_is_a_fact_and_the_network_its_likely_cause():
@@ -278,7 +272,7 @@ def test_the_cluster_gives_up_on_a_service_that_failed_to_start_everywhere(secti
         for node in ("node01", "node02")
     ]
     shown = sections([result("00:00", "start", "node01"), *failed, *starts, *bans])
-    assert "would not try web on node01 or node02 again" in shown["Cause"]
+    assert "web is banned from node01 and node02" in shown["What the cluster did"]
 
 
 def test_a_home_directory_does_not_give_a_name_away(sections):
@@ -292,7 +286,7 @@ def test_a_home_directory_does_not_give_a_name_away(sections):
 
 def test_a_file_that_could_not_be_read_is_noted(sections, tmp_path):
     (tmp_path / "cib.xml").write_text('<cib epoch="3"><configuration><nodes><node id="1" uname="no')
-    assert "could not be read to the end" in sections(FAILOVER)["About this report"]
+    assert "could not be read to the end" in sections(FAILOVER)["all"]
 
 
 def test_what_is_still_open_leaves_out_what_runs(sections, tmp_path):
@@ -301,7 +295,7 @@ def test_what_is_still_open_leaves_out_what_runs(sections, tmp_path):
         "2 nodes configured\n2 resources configured\n\nOnline: [ node02 ]\nOFFLINE: [ node01 ]\n\n"
         " web\t(ocf::heartbeat:Dummy):\tStarted node02\n mail\t(ocf::heartbeat:Dummy):\tStarted node02\n"
     )
-    state = sections(FAILOVER[:3])["Still open at 02:12:00"]
+    state = sections(FAILOVER[:3])["Open at"]
     assert "node01" in state
     assert "mail" not in state
 
@@ -335,37 +329,58 @@ def test_an_outage_just_before_a_lasting_trouble_on_its_node_is_the_subject(tmp_
             return text_of(postmortem_of(data, replace(report, answer=answer)), ENGLISH)
 
         text = on_trouble("node01", 15)
-        assert "web was down" in section(text, "Summary")
-        assert "web keeps reporting errors" in section(text, "Still open")
+        assert "web was down" in form_row(text, "Impact")
+        assert "web keeps reporting errors" in form_row(text, "Open at")
         assert "was down" not in on_trouble("node02", 15) + on_trouble("node01", 600)
 
 
 @pytest.mark.parametrize(
-    ("is_certain", "words"), [(True, "but failed its users"), (False, "may have failed its users")]
+    ("is_certain", "impact", "event"),
+    [(True, "web was down", "web was failing"), (False, "web may have been down", "web may have been failing")],
 )
-def test_an_outage_that_the_cluster_did_not_notice_is_the_impact(monkeypatch, is_certain, words):
-    lapse = Lapse("r_ip", at(microseconds(NO_ROUTE.time)), None, is_certain, "r_ip refused its clients")
-    monkeypatch.setattr(review, "lapses_of", lambda _: [lapse])
-    text = render(build_report(quiet(), [NO_ROUTE], version=VERSION))
-    assert words in section(text, "Summary")
-    assert "Unnoticed by the cluster: r_ip refused its clients, beginning at 02:01:35" in section(text, "Impact")
+def test_an_outage_that_the_cluster_did_not_notice_has_its_length_and_its_events(tmp_path, is_certain, impact, event):
+    (tmp_path / "messages").write_text("".join(EXPIRED[:4]))
+    (tmp_path / "crm_configure.txt").write_text(CONFIGURATION)
+    with data_of(tmp_path) as data:
+        report = build_report(data, findings_of(data), version=VERSION)
+        begin_us = report.main_incident.end_us
+        lapse = Lapse("web", at(begin_us), at(begin_us + 40 * SECOND), is_certain, "web refused its clients")
+        length, links = at(40 * SECOND), lapse_links(data, lapse)
+        row = UnnoticedEntry("web", lapse.begin, lapse.end, length, length, is_certain, lapse.why, (), links)
+        report = replace(report, overview=report.overview._replace(unnoticed=(row,)))
+
+        def on_trouble_of(resource):
+            trouble = Finding(title="It refused clients", resource=resource, claim=Claim(over_us=lapse.end.time_us))
+            answer = report.answer._replace(incident=None, headline=headline_on(trouble), events=())
+            return text_of(postmortem_of(data, replace(report, answer=answer)), ENGLISH)
+
+        text = on_trouble_of("web")
+        assert f"{impact} for 40 s" in form_row(text, "Impact")
+        assert "did not notice" in form_row(text, "What the cluster did")
+        assert event in section(text, "Timeline")
+        assert "40 s" not in on_trouble_of("mail")
+        assert "Unnoticed by the cluster: web refused" in postmortem_of(data, report).form[0].contents
 
 
-@pytest.mark.parametrize(
-    ("state", "words"),
-    [
-        ({"outages": (Outage("r_ip", "down"),)}, "The service r_ip was down when the records were taken"),
-        ({"outages": (Outage("r_ip", "down"), Outage("r_db", "down"))}, "The services r_ip and r_db were down when"),
-        (
-            {"ailing": (AilingInstance("r_ip", "node02", stops_clients=False),)},
-            "r_ip may not have been working on node02",
-        ),
-        ({"outages": (Outage("r_ip", "not monitored"),)}, "it was not monitoring r_ip"),
-        ({}, "The records do not show whether a service was interrupted"),
-    ],
-)
-def test_without_an_incident_the_impact_comes_from_the_state(state, words):
-    data = cluster_data()
-    report = build_report(data, [NO_ROUTE], version=VERSION)
-    postmortem = postmortem_of(data, replace(report, state=report.state._replace(**state)))
-    assert words in section(text_of(postmortem, ENGLISH), "Summary")
+def test_without_logs_the_form_has_gaps_instead_of_claims():
+    text = render(build_report(cluster_data(), [NO_ROUTE._replace(time=None)], version=VERSION))
+    assert "do not show when this began" in text
+    assert "do not show whether a service was interrupted" in form_row(text, "Impact")
+    assert "Did the cluster react, and how?" in form_row(text, "What the cluster did")
+
+
+def test_root_is_an_account_and_no_person_also_inside_a_sentence():
+    text = Phrase("It stopped after {what}", what=Phrase("{user} ran it", user="root"))
+    assert without_user_names(quiet(), text) == "It stopped after the root account ran it"
+
+
+def test_an_unknown_cause_is_to_be_looked_for_before_its_failures_are_cleared(sections):
+    repair = sections([result("10:02", "start", "node01", "error"), result("10:03", "stop", "node01")])["Repair"]
+    assert repair.index("Investigate further") < repair.index("Clear the failures")
+
+
+def test_a_trouble_outside_any_incident_had_no_response(tmp_path):
+    (tmp_path / "messages").write_text(result("00:00", "start", "node01"))
+    with data_of(tmp_path) as data:
+        text = render(build_report(data, [NO_ROUTE], version=VERSION))
+    assert "no restart, move or fencing" in form_row(text, "What the cluster did")

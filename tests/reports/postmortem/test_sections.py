@@ -4,11 +4,18 @@ import re
 
 import pytest
 
+from ha_report.common.times import SECOND
+from ha_report.history.time_bounds import at
+from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.account.of_lapses import lapse_links
+from ha_report.incidents.lapses import lapses_of
 from tests.support.all_cases import each_case, staged
 from tests.support.outputs import (
+    form_row,
     only_line,
     postmortem,
     printed,
+    screen,
     section,
     ticket,
 )
@@ -18,37 +25,37 @@ pytestmark = pytest.mark.bulk
 
 @staged("disk-full-old-ban-cleared")
 def test_the_summary_has_the_cause(case):
-    assert "/var/lib/playout was full" in section(postmortem(case), "Summary")
+    assert "/var/lib/playout is full" in form_row(postmortem(case), "Cause")
+    assert 'No space left on device" (bundle.tar.xz/node01/journal.log:37)' in section(postmortem(case), "Evidence")
 
 
 @staged("three-nodes-three-obstacles")
 def test_a_second_cause_appears_once(case):
-    assert postmortem(case).count("/usr/local/bin/metering was missing") == 1
+    assert postmortem(case).count("/usr/local/bin/metering is missing") == 1
 
 
 @staged("power-loss-fencing-confirmed-by-hand")
 def test_a_failed_fencing_comes_with_its_cause_and_what_it_leaves(case):
     text = postmortem(case)
-    assert "after an administrator confirmed that node01 was off" in section(text, "Summary")
+    assert "to confirm that node01 was off" in form_row(text, "Repair")
     assert "login" in only_line(section(text, "Timeline"), "fencing of node01 failed")
-    assert "Node down: node01" in section(text, "Still open")
-    assert "Fencing may not work" in section(text, "Still open")
-    assert "Repair the fencing" in section(text, "Follow-up actions")
-    assert "files of node01 are missing" in section(text, "About this report")
+    assert "Node down: node01" in form_row(text, "Open at")
+    assert "Fencing may not work" in form_row(text, "Open at")
+    assert "files of node01 are missing" in text
     assert set(re.findall(r"fenc.*node01.* (\d) times", ticket(case))) == {"4"}
 
 
 @staged("port-taken-cleanup-in-vain")
-def test_the_title_dates_an_incident_as_the_list_does(case):
+def test_the_opening_dates_an_incident_as_the_list_does(case):
     [when] = re.findall(r"^1 +(\S+ \S+)", printed("list", case.folder), re.MULTILINE)
-    assert postmortem(case, 1).splitlines()[0].endswith(when)
+    assert f"Incident of {when}" in postmortem(case, 1)
 
 
 @staged("old-fail-count-then-standby")
 def test_it_does_not_count_the_other_incidents_and_says_what_still_holds_this_one_up(case):
     text = postmortem(case, 2)
-    assert "2 incidents" not in section(text, "About this report")
-    assert "node02 was in standby" in section(text, "Summary")
+    assert "2 incidents" not in text
+    assert "node02 is in standby" in form_row(text, "Cause")
 
 
 @staged("healthy-reboot-and-move-back")
@@ -61,15 +68,14 @@ def test_a_healthy_period_has_the_planned_interruptions(case):
 @staged("disk-full-old-ban-cleared")
 def test_the_summary_ends_with_what_people_did_and_the_follow_ups_fit_the_cause(case):
     text = postmortem(case)
-    assert "Service returned at about 12:59:24, after an administrator allowed g_onair on node02 again." in text
-    assert "Proposed: Raise an alert well before this disk fills up." in section(text, "Follow-up actions")
-    assert "Proposed: Lift each manual ban" in section(text, "Follow-up actions")
+    assert re.search("allowed g_onair on node02 again.* was back at about 12:59:24", form_row(text, "Repair"))
+    assert "Proposed: Raise an alert well before this disk fills up." in section(text, "For the team")
+    assert "stays in force until it is cleared" in form_row(text, "What the cluster did")
 
 
 @staged("port-taken-then-freed")
 def test_a_repair_that_no_record_shows_is_a_gap(case):
-    summary = section(postmortem(case), "Summary")
-    assert r"told to try again. **\[To be completed\]** *What had been put right before that?*" in summary
+    assert "What was done about the cause?" in form_row(postmortem(case), "Repair")
 
 
 @each_case(["field/live/recorded-file-lock", "field/small/authkey-gone-on-all-nodes"])
@@ -77,3 +83,24 @@ def test_sentences_that_refer_to_the_screen_are_left_out(case):
     said = [part.sentence for finding in case.findings for part in finding.parts if part.needs_context]
     assert any(said)
     assert not re.search("in this state|the steps apply", postmortem(case))
+
+
+@each_case(["field/first-day/firewall-on-spare"])
+def test_an_unnoticed_outage_has_the_move_before_it_and_its_length_but_no_number(case):
+    text = postmortem(case)
+    assert "for at most 87 s so far" in form_row(text, "Impact")
+    for events in (form_row(text, "Just before"), section(text, "Timeline"), screen(case)):
+        assert "put node01 in standby" in events
+    assert (len(case.report.overview.unnoticed), case.report.incidents) == (1, ())
+
+
+@each_case(["field/first-day/firewall-on-spare"])
+def test_a_move_long_before_an_unnoticed_outage_is_not_among_its_events(case):
+    lapse = lapses_of(case.data)[0]
+    later = lapse._replace(begin=at(lapse.begin.time_us + 3600 * SECOND))
+    assert [link.role for link in lapse_links(case.data, later)] == [LinkRole.FAULT]
+
+
+@each_case(["field/standbys/03-pg-lock-removed-timeline-diverged"])
+def test_a_new_primary_raises_the_question_of_lost_writes(case):
+    assert "Were any writes lost?" in form_row(postmortem(case), "Impact")

@@ -3,32 +3,52 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import StopCause
 from ha_report.facts.unwatched_stops import lines_of_restarts_by_hand
-from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, Tie
+from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, Recovery, Tie
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.model import Incident
 from ha_report.incidents.recorded_reasons import aborting_failure
-from reports.incident_list.model import Recovery
 
+_FENCING_KINDS = (*FENCING_RESULTS, FactKind.FENCING_REQUESTED, FactKind.ABSENT)
 _FAULTS = (StopCause.FAILURE, StopCause.LOST_NODE, StopCause.NO_QUORUM)
 
 
-def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount, response: str) -> Recovery | None:
-    """Return who brought the main service back; `response` is what the cluster did."""
+def response_of(data: ClusterData, account: IncidentAccount) -> str:
+    """Say in a few words whom the cluster fenced, and where it brought the main service back."""
+    ids = (fact for link in account.links if link.kind in _FENCING_KINDS for fact in link.statement.facts)
+    facts = [fact_with_id(data, fact_id) for fact_id in ids]
+    fenced = [str(fact.node) for fact in facts if fact.kind is FactKind.FENCED]
+    unfenced = [str(fact.node) for fact in facts if fact.kind is FactKind.FENCING_FAILED]
+    words = []
+    if fenced:
+        words.append(Phrase("fenced {nodes}", nodes=listed(fenced)))
+    elif unfenced:
+        words.append(Phrase("could not fence {nodes}", nodes=listed(unfenced)))
+    by_cluster = (link for link in account.links if lines_of_restarts_by_hand(data).isdisjoint(link.statement.sources))
+    return Phrase.joined([*words, *(link.brief for link in by_cluster if link.brief)], ", ")
+
+
+def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount) -> Recovery | None:
+    """Return who brought the main service back."""
     outage = incident.main_outage
     if outage is None or not outage.has_logged_end:
         return None
     arrival = next((link for link in account.links if link.brief), None)
-    back_us = min(outage.span[1], (arrival and arrival.time.time_us) or END_OF_TIME)
+    arrived_us = arrival.time.time_us if arrival else None
+    back_us = min(outage.span[1], arrived_us or END_OF_TIME)
     if repair := _effective_repair(incident, account, back_us):
         return Recovery(is_by_hand=True, text=repair.statement.text, facts=repair.statement.facts)
     if arrival is None or not lines_of_restarts_by_hand(data).isdisjoint(arrival.statement.sources):
         return None
     follows_fault = bool(incident.troubles) and any(_is_due_to_fault(data, fact) for fact in outage.facts)
     if follows_fault and not _was_stuck(incident, account):
-        return Recovery(is_by_hand=False, text=response, facts=arrival.statement.facts)
+        return Recovery(is_by_hand=False, text=account.response, facts=arrival.statement.facts)
     return None
 
 
@@ -37,6 +57,7 @@ def _is_due_to_fault(data: ClusterData, stop: Fact) -> bool:
 
 
 def _is_recorded_repair(link: AccountLink) -> bool:
+    """Say whether a link is a repair that more than its time ties, and that somebody must have made."""
     may_have_expired = link.kind is FactKind.BANNED and link.is_about_end
     return link.role is LinkRole.REPAIR and not (link.tie is Tie.TIME or may_have_expired)
 

@@ -1,0 +1,51 @@
+"""The account of an outage that the cluster did not notice."""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.lapse import Lapse
+from ha_report.facts.model import FactKind, ids_of
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.all_incidents import planned_work_of
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.course_model import RecoveryCourse
+from ha_report.incidents.model import Incident
+from ha_report.results.finding import Finding
+from ha_report.wording.statements import Statement
+
+
+def lapse_links(data: ClusterData, lapse: Lapse) -> tuple[AccountLink, ...]:
+    """Return the planned work after which a lapse may have begun, and then its beginning."""
+    service = client_service_name(data, lapse.resource)
+    if lapse.is_certain:
+        text = Phrase("{service} was failing its clients", service=service)
+    else:
+        text = Phrase("{service} may have been failing its clients", service=service)
+    runs = [run for run in facts_of_resource(data, lapse.resource, FactKind.RAN) if lapse.node in (None, run.node)]
+    fault = AccountLink(
+        LinkRole.FAULT, lapse.begin, Statement(text, ids_of(*runs[-1:]), lapse.sources), node=lapse.node
+    )
+    work = next((work for work in reversed(planned_work_of(data)) if _leads_up_to(work, service, lapse)), None)
+    before = account_of(data, work, (), RecoveryCourse()).links if work else ()
+    return *(link for link in before if 0 < (link.time.time_us or 0) <= (lapse.begin.time_us or 0)), fault
+
+
+def _leads_up_to(work: Incident, service: str, lapse: Lapse) -> bool:
+    """Say whether planned work moved or restarted a service just before it may have begun to fail."""
+    earliest_us = lapse.begin.earliest_us
+    spans = (outage.span for outage in work.outages if outage.service == service and outage.end)
+    return earliest_us is not None and any(begin_us <= earliest_us <= end_us + SETTLED for begin_us, end_us in spans)
+
+
+def services_named_by(data: ClusterData, finding: Finding) -> set[str]:
+    """Return the services that a finding is about."""
+    names = finding.resource, *finding.claim.resources, *finding.claim.outages
+    return {client_service_name(data, name) for name in names if name}
+
+
+def client_service_name(data: ClusterData, resource: str) -> str:
+    """Return the name under which the list has a resource."""
+    service = service_of(data, resource)
+    return service.name if service else resource

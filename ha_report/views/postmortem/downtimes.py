@@ -1,0 +1,60 @@
+"""The downtime of a service in one shape, whether or not the cluster noticed it.  All figures are those of the list."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.cluster.grouping import grouped
+from ha_report.common.translation import Phrase
+from ha_report.facts.model import FactKind, ids_of
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.model import Incident
+from ha_report.wording.times import for_how_long
+from reports.incident_list.model import IncidentEntry, UnnoticedEntry
+
+
+class Downtime(NamedTuple):
+    """When and for how long a service was down."""
+
+    service: str
+    length: Bounds  # up to the end of the files
+    begin: Bounds
+    end: Bounds | None  # None: it lasts
+    is_certain: bool
+    facts: tuple[str, ...]
+    interruptions: int = 1
+
+    @property
+    def clause(self) -> str:
+        """The service with its figure."""
+        length = for_how_long(self.length) if self.end or any(self.length) else ""
+        if length and self.end is None:
+            length = Phrase("{length} so far", length=length)
+        if not self.is_certain:
+            return Phrase("{service} may have been down {length|}", service=self.service, length=length)
+        if self.end is None:
+            return Phrase("{service} has been down {length|for an unknown time}", service=self.service, length=length)
+        return Phrase("{service} was down {length|}", service=self.service, length=length)
+
+
+def downtimes_of(incident: Incident, entry: IncidentEntry) -> Iterator[Downtime]:
+    """Yield the services in the row of an incident."""
+    by_service = grouped(incident.outages, lambda outage: outage.service)
+    for service, length in entry.downtimes:
+        outages = by_service.get(service, [])
+        facts = [fact for outage in outages for fact in outage.facts]
+        ends = [outage.end for outage in outages if outage.end]
+        lasts = len(ends) < len(outages)
+        yield Downtime(
+            service,
+            length=incident._replace(outages=tuple(outages)).downtime_so_far(service) if lasts else length,
+            begin=outages[0].begin if outages else Bounds(),
+            end=None if lasts else max(ends, key=lambda end: end.time_us or 0, default=Bounds()),
+            is_certain=any(fact.kind is not FactKind.UNSEEN for fact in facts),
+            facts=ids_of(*facts),
+            interruptions=len(outages),
+        )
+
+
+def unnoticed_downtime(row: UnnoticedEntry) -> Downtime:
+    """Return the row of an outage that the cluster did not notice."""
+    return Downtime(row.service, row.elapsed, row.begin, row.end, row.is_certain, row.account[-1].statement.facts)

@@ -1,0 +1,38 @@
+"""Proposes what prevents a repeat: the plan's own steps, or else the usual safeguard against a declared defect."""
+
+from collections.abc import Iterator
+
+from ha_report.common.translation import Phrase, without_colon, without_lead_in
+from ha_report.knowledge.error_classes import Error
+from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, Step, StepKind
+
+_SAME_SOFTWARE = Phrase("Install the same software, files and accounts on every node, and compare the nodes regularly")
+_TEST_SETTINGS = Phrase("Test the service's configuration after every change or release, before it is restarted")
+SAFEGUARDS = {
+    Error.MISSING: Phrase("Check regularly that every node has the files that the service needs"),
+    Error.LIBRARY: _SAME_SOFTWARE,
+    Error.DENIED: Phrase("Before owners or permissions are changed, check that the service's account keeps its access"),
+    Error.NO_SPACE: Phrase("Raise an alert well before this disk fills up"),
+    Error.KEY: Phrase("Watch when certificates expire, and test each new certificate or key on every node"),
+    Error.LOGIN: Phrase("When an account or its password changes, update everything that uses it in the same change"),
+    Error.UNRESOLVED: Phrase("Before a host name is changed or removed, check which services use it"),
+    Error.IN_USE: Phrase("Reserve the service's port on every node, so that no other program takes it"),
+    Error.SYNTAX: _TEST_SETTINGS,
+    Error.UNSET: _TEST_SETTINGS,
+}
+
+
+def proposals_for(finding: Finding) -> Iterator[str]:
+    """Yield what would prevent a trouble whose cause is known."""
+    if not finding.is_explained:
+        return
+    steps = [step for step in finding.steps if step.purpose is Purpose.PREVENT and step.kind is StepKind.TASK]
+    yield from map(without_commands, steps)
+    if not steps and (defect := finding.claim.reasoning.defect) in SAFEGUARDS:
+        yield SAFEGUARDS[defect]
+
+
+def without_commands(step: Step) -> str:
+    """Return what a step asks for.  A last sentence that only introduces a look at something goes with its command."""
+    return without_colon(step.sentence if step.is_done_by_commands else without_lead_in(step.sentence))

@@ -1,0 +1,45 @@
+"""What every postmortem must share with the list.  It needs no labels."""
+
+import re
+
+from ha_report.common.translation import Phrase
+from ha_report.wording.times import for_how_long
+
+LABELS = ("Impact", "Just before", "Cause", "What the cluster did", "Repair", "Open at")
+
+
+def differences_from_list(report):
+    """Yield how the drafts of a report fail to be the form, with the cause and the downtime of their rows."""
+    for draft, entry in (
+        (report.postmortem, report.main_incident),
+        *((tab.postmortem, tab.entry) for tab in report.tabs),
+    ):
+        if not (entry or draft.form):
+            continue
+        for row, label in zip(draft.form, LABELS, strict=True):
+            if not (row.label.startswith(label) and (row.contents or row.question)):
+                yield f"no row {label}: {row}"
+        if entry:
+            yield from differences_from_row(draft, entry)
+
+
+def differences_from_row(draft, entry):
+    impact, _, cause, *_ = (row.contents for row in draft.form)
+    headline = re.sub(r"/home/[^/ ]+", "/home/[^/ ]+", re.escape(entry.cause))
+    for login in logins_in(entry.cause):
+        headline = headline.replace(re.escape(login), ".+")
+    if not (re.match(headline, cause) and re.search(headline, draft.title)):
+        yield f"the list has {entry.cause!r}, the postmortem {cause!r}"
+    for service, length in entry.downtimes[:1]:
+        figure = for_how_long(length)
+        if entry.so_far:
+            figure = for_how_long(entry.so_far) if any(entry.so_far) else ""
+        if not re.match(rf"{re.escape(service)} [a-z ]+ down ?{re.escape(figure)}", impact):
+            yield f"the list has {service} {figure}, the postmortem {impact!r}"
+
+
+def logins_in(text):
+    if isinstance(text, Phrase):
+        yield from filter(None, [text.words.get("user")])
+        for inner in text.parts or text.words.values():
+            yield from logins_in(inner)
