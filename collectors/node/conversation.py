@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from collectors.node import login_errors, ssh, stream
+from collectors.node.program import with_block_reads
 from collectors.node.stream import escape_controls
 
 LOGIN = "the login"
@@ -44,7 +45,7 @@ class Conversation:
 
     def run(self, program: str) -> str | None:
         """Return what went wrong and what to do about it, None if nothing did; raises UserError if there is no ssh."""
-        self.access = self.access.for_node(self.node)
+        self.access, program = self.access.for_node(self.node), with_block_reads(program)
         problem, status, errors = self._attempt(program, is_slow=False)
         address = self.access.addresses.get(self.node, "") if self.node else ""
         if self.greeting is None and "Could not resolve hostname" in errors and ssh.NODE_NAME.fullmatch(address):

@@ -85,7 +85,7 @@ owners_of_sockets() {
         shift 3
     done
     # shellcheck disable=SC2012  # it shows all targets at once, and does not touch them
-    ls -l -n -q /proc/[0-9]*/fd | matching "$owner_pattern" | {
+    ls -l -n -q /proc/[0-9]*/fd | descriptors_of "$owner_inodes" "$owner_pattern" | {
         owners_found='' owners_by_init='' owner_pid=''
         while read -r owner_line; do
             case $owner_line in
@@ -102,6 +102,13 @@ owners_of_sockets() {
         done
         echo "$owners_found$owners_by_init"
     }
+}
+
+# Filters the output of ls down to the sockets with the inodes $1, below their processes.  $2 is a regex for both kinds of lines.
+descriptors_of() {
+    have awk || { matching "$2"; return; }
+    awk -v inodes="$1" 'BEGIN { for (n = split(inodes, ids, " "); n; n--) wanted["socket:[" ids[n] "]"] }
+        /^\/proc\// { process = $0 } $NF in wanted { print process; print }'
 }
 
 # Sets lineage: the process $1 and its nearest ancestors, without init and the cluster's daemons.

@@ -41,6 +41,27 @@ is_of_collector() {
     return 1
 } 2>/dev/null
 
+# Does the rest of `without_own_rows`.  Only a process that ps has not listed is looked up in /proc.
+# shellcheck disable=SC2016  # for awk
+foreign_rows='
+function is_foreign(pid,  command, line, field) {
+    if (pid in foreign) return foreign[pid]
+    command = "exec cat /proc/" pid "/stat 2>/dev/null"
+    command | getline line
+    close(command)
+    foreign[pid] = 0
+    if (sub(/.*\) . /, "", line) && split(line, field, " ")) foreign[pid] = is_foreign(field[1])
+    return foreign[pid]
+}
+BEGIN { foreign[0] = 1; for (n = split(collectors, ids, " "); n; n--) foreign[ids[n]] = 0 }
+$1 == "$" && $2 == "top" { is_top = "yes" }
+$1 !~ /^[0-9]+$/ { print; next }
+!is_top && !($1 in foreign) {
+    is_own = ($0 " ") ~ "python.*[/ ]ha[-_]report (collect|status|audit|watch gather) |(sh /var/lib/ha-report/alert|sudo -n /var/lib/ha-report/gather) "
+    foreign[$1] = !is_own && (!($2 in foreign) || foreign[$2])
+}
+is_foreign($1)'
+
 # Filters the outputs of `ps f -o pid,ppid,...`, in which a parent precedes its children, and then of `top -b`.
 without_own_rows() (
     set -f
@@ -50,7 +71,9 @@ without_own_rows() (
         set -- $row
         case ${1-} in
         '$') [ "${2-}" != top ] || is_top=yes ;;
-        PID) [ -n "$collectors" ] || { set +f; note_collectors; set -f; } ;;
+        PID)
+            [ -n "$collectors" ] || { set +f; note_collectors; set -f; }
+            ! have awk || { printf '%s\n' "$row"; exec awk -v collectors="$collectors" -v is_top="$is_top" "$foreign_rows"; } ;;
         '' | *[!0-9]*) ;;
         *)
             case $collectors in *" $1 "* | *" ${2-} "*) collectors="$collectors$1 "; continue ;; esac

@@ -19,9 +19,8 @@ status_form='%A	uid=%u(%U)	gid=%g(%G)	%Y	%Z	%s'
 # is left out if it does not exist.
 # shellcheck disable=SC2034  # for status_batches.sh
 statuses() {
-    local status_seen status_count status_later key_name status_path arrived arrived_rest batch other_mounts
+    local status_seen status_count status_later key_name status_path arrived arrived_rest batch
     note_mounts
-    note_other_mounts
     status_seen='
 ' status_count=0 status_later='' key_name='' arrived='' arrived_rest='' batch=''
     [ -z "$checksum_key" ] || key_name=$(printf 'name %s' "$checksum_key" | sha256sum 2>/dev/null | cut -c 1-6)

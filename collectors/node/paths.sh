@@ -4,7 +4,7 @@
 #
 # Sources: where Debian, Red Hat and SUSE have the configurations of services.
 
-: "${work=}" "${link=}" "${agent_file=}" "${services=}" "${scale:=1}"
+: "${work=}" "${link=}" "${agent_file=}" "${services=}" "${scale:=1}" "${remote_folders=}" "${automatic_folders=}"
 
 # Prints the absolute paths among the words of standard input, each after the text $1; $2 has more characters of paths.
 paths_among() { path_words "${2-}" | paths_of_words "$1"; }
@@ -208,19 +208,6 @@ list_folder() (
         [ -h "./$listed_name" ] || [ ! -d "./$listed_name" ] || list_folder "$1/$listed_name" "$2" "${listed_levels# }"
     done
 )
-
-# Sets remote_folders (network mounts, whose server may be down) and automatic_folders (autofs, mounted on access).
-note_mounts() {
-    local mount_folder mount_type
-    remote_folders='' automatic_folders=''
-    while read -r _ mount_folder mount_type _; do
-        case $mount_type:$mount_folder in
-        *:/ | *:/proc/* | *[*?[]*) ;;
-        autofs:*) automatic_folders="$automatic_folders $mount_folder" ;;
-        nfs:* | nfs4:* | cifs:* | smb3:* | ceph:* | fuse.*) remote_folders="$remote_folders $mount_folder" ;;
-        esac
-    done </proc/mounts
-}
 
 # Succeeds if the path $1 is one of the directories $2..., or below one.
 is_below() {

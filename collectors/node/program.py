@@ -36,6 +36,7 @@ SCRIPTS = (
     "resources.sh",
     "unit_properties.sh",
     "remembered.sh",
+    "mounts.sh",
     "paths.sh",
     "path_statuses.sh",
     "status_batches.sh",
@@ -66,6 +67,7 @@ SCRIPTS = (
     "node.sh",
 )
 HEADER = "#!/bin/sh\n# shellcheck disable=SC3043  # dash, bash and busybox have `local`"
+_SCRIPTS_IN_BLOCK = 8
 CAP_BYTES = 200 << 20
 ITEM_TIMEOUT_S = 10  # the limits of the items are written for this
 # Commands that need no further pipe: they have their own, or only cat and date write their output.
@@ -216,6 +218,19 @@ def assemble_program(
             parts.append("\n".join([f"items_{name}() {{", *item_calls, "}"]))
     parts.append("\n".join(["phases() {", *(f"    {line}" for line in commands or [":"]), "}", "main"]))
     return "\n\n".join(parts) + "\n"
+
+
+def with_block_reads(text: str) -> str:
+    """Return a program for standard input, with lines that let bash read the scripts in blocks.
+
+    bash reads a pipe byte by byte, which takes five times as long as the parsing.  dd takes exactly its block; if it
+    lacks the option, it takes nothing, and the shell reads on.  Larger blocks would make each fork of the shell slower.
+    """
+    for first in range(0, len(SCRIPTS), _SCRIPTS_IN_BLOCK):
+        block = "\n\n".join(map(_script_text, SCRIPTS[first : first + _SCRIPTS_IN_BLOCK]))
+        read = f"dd bs={len(block.encode())} count=1 iflag=fullblock 2>/dev/null"
+        text = text.replace(block, f'[ -z "${{BASH_VERSINFO-}}" ] || eval "$({read})"\n{block}', 1)
+    return text
 
 
 def _item_function(name: str, row: Item) -> str:

@@ -3,16 +3,29 @@
 
 : "${memory=}"
 
-# Prints the output of the function $1, which must be the same for all callers.  Nobody waits for an earlier call that
-# has not finished, as that may hang.
+# Prints the output of the function $1, which must be the same for all callers.
 remembered() {
     if [ -z "$memory" ]; then
         "$1"
-    elif [ -e "$memory.$1.whole" ]; then
-        [ ! -s "$memory.$1" ] || cat "$memory.$1"
     elif claim "$memory.$1"; then
-        checked "$1" | tee "$memory.$1" && : >"$memory.$1.whole"
+        checked "$1" | tee "$memory.$1" && : >"$memory.$1.whole" && return
+        : >"$memory.$1.failed"
+        return 1
+    elif is_remembered "$1"; then
+        [ ! -s "$memory.$1" ] || cat "$memory.$1"
     else
         "$1"
     fi
+}
+
+# Succeeds once the first call of the function $1 has finished.  That may hang, so it is waited for only briefly, and once.
+is_remembered() {
+    local remembered_pause
+    for remembered_pause in 0.1 0.2 0.3 0.4 0.5 0.5; do
+        [ ! -e "$memory.$1.whole" ] || return 0
+        [ ! -e "$memory.$1.failed" ] || return 1
+        sleep $remembered_pause 2>/dev/null
+    done
+    : >"$memory.$1.failed"
+    [ -e "$memory.$1.whole" ]
 }

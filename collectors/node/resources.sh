@@ -18,13 +18,14 @@ cib_lines() {
     if [ -s "$work/cib.xml" ]; then matching "$1" <"$work/cib.xml"; else the_cib | matching "$1"; fi
 }
 
-# Reads a CIB twice, and prints it without the definitions of the resources in `names`, unless they have failed by now.
+# Reads a CIB twice, and prints it without the definitions of the resources in `names`, unless they have failed `since`.
 # shellcheck disable=SC2016  # for awk
 without_resources='
 function id(line) { return match(line, / id="[^"]*/) ? substr(line, RSTART + 5, RLENGTH - 5) : "" }
+function is_old(line) { return match(line, / last-rc-change="[0-9]+/) && substr(line, RSTART + 17, RLENGTH - 17) + 0 < since }
 BEGIN { split(names, listed, " "); for (i in listed) dropped[listed[i]] }
 NR == FNR {
-    if (/_last_failure_0"/ && !/ rc-code="[08]"/) { failed = id($0); sub(/_last_failure_0$/, "", failed); delete dropped[failed] }
+    if (/_last_failure_0"/ && !/ rc-code="[08]"/ && !is_old($0)) { failed = id($0); sub(/_last_failure_0$/, "", failed); delete dropped[failed] }
     next
 }
 /^ *<primitive / && (id($0) in dropped) { is_dropped = 1 }
@@ -34,7 +35,7 @@ NR == FNR {
 # Hides the resources in unconcerned from the later items.  The whole CIB has been sent by now.
 hide_unconcerned() {
     [ -n "$unconcerned" ] && have awk || return 0
-    awk -v names="$unconcerned" "$without_resources" "$work/cib.xml" "$work/cib.xml" >"$work/concerned.xml" &&
+    awk -v names="$unconcerned" -v since=$((${asked:-0} - 86400)) "$without_resources" "$work/cib.xml" "$work/cib.xml" >"$work/concerned.xml" &&
         mv "$work/cib.xml" "$work/whole-cib.xml" && mv "$work/concerned.xml" "$work/cib.xml"
 }
 

@@ -13,8 +13,7 @@ failed_resources() {
     local failed_line failed_name
     {
         cib_lines 'fail-count-\|_last_failure_0'
-        recent_lines 'Setting fail-count-\|for: fail-count-' 300 "$(one_per_line /var/log/pacemaker/pacemaker.log \
-            /var/log/pacemaker.log /var/log/cluster/corosync.log /var/log/ha-log)"
+        recent_lines 'Setting fail-count-\|for: fail-count-' 300 "$(detail_logs; echo /var/log/ha-log)"
     } | while IFS= read -r failed_line; do
         case $failed_line in
         *'<lrm_rsc_op '*'_last_failure_0"'*)

@@ -5,9 +5,9 @@
 # A batch must not hang, as all its paths would be lost.  So it follows no link, and keeps to / and /usr, without which
 # no program runs.  A result counts only if nobody but root can change the way to it.
 #
-# Sources: stat(1), dd(1), /proc/mounts of proc(5).
+# Sources: stat(1), dd(1).
 
-: "${status_form=}" "${status_seen=}"
+: "${status_form=}" "${status_seen=}" "${other_mounts=}"
 
 newline='
 '
@@ -21,15 +21,6 @@ read_arrived() {
     case $arrived in *"$newline") return 0 ;; esac
     arrived_rest=${arrived##*"$newline"}
     arrived=${arrived%"$arrived_rest"}
-}
-
-# Sets other_mounts: the mount points that a batch stays out of.
-note_other_mounts() {
-    local other_mount
-    other_mounts=' '
-    while read -r _ other_mount _; do
-        case $other_mount in / | /usr) ;; *) other_mounts="$other_mounts$other_mount " ;; esac
-    done </proc/mounts
 }
 
 # Sets batch: lines "PATH STATUS" for some of the paths $@, and of the directories above them.

@@ -49,11 +49,9 @@ units() {
 # RHEL and SLES, so they are taken from its fields (systemd.journal-fields(7), and catalog/systemd.catalog for the ID).
 started_services() { remembered find_started_services; }
 
-# shellcheck disable=SC2154  # node.sh sets the window
 find_started_services() {
     have journalctl || return 0
-    journalctl -q --no-pager -r -o export --since "@$from" --until "@$((to + 1))" _PID=1 \
-        MESSAGE_ID=7d4958e842da4a758f6c1cdc7b36dcc5 | head -n 20000 |
+    journal_in_periods -o export _PID=1 MESSAGE_ID=7d4958e842da4a758f6c1cdc7b36dcc5 | head -n 20000 |
         matching '^UNIT=[A-Za-z0-9][A-Za-z0-9@:._-]*\.service$' | cut -d = -f 2 | sort -u | head -n 60
 }
 

@@ -39,6 +39,7 @@ PERMISSION_OR_CONNECTION_ERROR = re.compile(f"{PERMISSION_ERROR.pattern}|Transpo
 # Values of `ItemRecord.problem` that get special treatment.
 CUT_OFF = "the connection was lost during the transfer"
 SPARED = "the node is slow, and a report rarely needs it"  # node.sh writes it
+_HUNG_MOUNT = re.compile(r"(?m)^the mount /\S+ does not answer$")  # mounts.sh writes it
 _STATE_FILES = ("cib.xml", "crm_mon.txt", "crm_mon.xml")
 MAX_NAMED = 6  # files in a sentence
 _MAX_HASHED_BYTES = 1 << 20  # bytes; of a larger file only the size is compared, as a window may need little of it
@@ -154,6 +155,17 @@ class NotExamined:
     nodes: list[str] = field(default_factory=list)
     items: list[str] = field(default_factory=list)  # "logs" stands for all logs
     resources: list[str] = field(default_factory=list)  # whose agents, units and files the other items leave out
+    periods: list[str] = field(default_factory=list)  # of the window, whose logs were not read; see `period_text`
+
+    def period_times(self) -> list[tuple[datetime, datetime]]:
+        """Return the begin and the end of each period; raises ValueError."""
+        pairs = (text.split("/") for text in self.periods)
+        return [(datetime.fromisoformat(begin), datetime.fromisoformat(end)) for begin, end in pairs]
+
+
+def period_text(begin: datetime, end: datetime) -> str:
+    """Return a period as ISO 8601 writes it."""
+    return f"{begin.isoformat()}/{end.isoformat()}"
 
 
 @dataclass
@@ -264,6 +276,7 @@ def _missing_messages(node: NodeRecord) -> list[str]:
     if node.problem:
         missing = f"; missing: {first_names(lost)}" if lost else ""
         messages.append(f"{node.name}: not all came: {node.problem}{missing}")
+    messages += (f"{node.name}: {text}" for item in node.items for text in _HUNG_MOUNT.findall(item.problem or ""))
     messages += _gap_messages(node, essential=True)
     if cut_off:
         messages.append(f"{node.name}: only the newest lines came of {first_names(cut_off)}")
@@ -362,7 +375,10 @@ def _manifest(content: dict[str, Any]) -> Manifest:
 
 
 def _not_examined(row: dict[str, Any]) -> NotExamined:
-    return NotExamined(**{kind: list(map(str, names)) for kind, names in _known_fields(NotExamined, row).items()})
+    result = NotExamined(**{kind: list(map(str, names)) for kind, names in _known_fields(NotExamined, row).items()})
+    if not all(time.tzinfo for period in result.period_times() for time in period):
+        raise ValueError("a period has no time zone")
+    return result
 
 
 def _node_record(row: dict[str, Any]) -> NodeRecord:

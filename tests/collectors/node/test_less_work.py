@@ -1,10 +1,12 @@
 """The node program saves work without changing what it sends."""
 
 import os
+import subprocess
 import time
 
 import pytest
 
+from collectors.node.program import discovery_program, with_block_reads
 from tests.collectors.collecting import ALL_SHELLS
 from tests.collectors.node.fake_node import FAILED, ago, needs_root
 
@@ -95,3 +97,26 @@ def test_ocf_agents_are_listed_before_systemd_is_asked_as_it_may_hang(node):
     )
     said = node.sh("exec 7>&1; systemctl() { echo asked >&7; }; agents")
     assert said.splitlines()[:2] == ["ocf:b:c missing", "asked"]
+
+
+@pytest.mark.parametrize(("age_s", "paths"), [(60, ["/r"]), (2 * 86400, [])])
+def test_an_old_failure_does_not_get_an_unconcerned_resource_examined(node, age_s, paths):
+    write_cib(node, ["r"], FAILED.replace("/>", f' last-rc-change="{int(time.time()) - age_s}"/>'))
+    assert node.sh("unconcerned=r; note_resources; parameter_paths").split() == paths
+
+
+def test_a_remembered_function_that_hangs_holds_up_no_other_caller(node):
+    assert node.sh('memory=$work/m; f() { echo a; }; claim "$memory.f"; remembered f; remembered f').split() == [
+        "a",
+        "a",
+    ]
+
+
+@pytest.mark.parametrize("dd", ["", "dd() { return 1; }\n"], ids=["dd", "no such option"])
+def test_bash_defines_the_same_functions_from_blocks(dd):
+    def functions(text):
+        return subprocess.run(["bash", "--posix", "-s"], input=text, text=True, check=True, capture_output=True).stdout
+
+    text = dd + discovery_program().removesuffix("main\n") + "declare -f\n"
+    assert with_block_reads(text) != text
+    assert functions(with_block_reads(text)) == functions(text) != ""

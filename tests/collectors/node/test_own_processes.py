@@ -54,3 +54,17 @@ def test_ha_report_and_its_children_are_omitted_but_their_parent_shells_stay(tmp
     ours = f"9000002 9000001 /usr/bin/python3 /usr/bin/ha-report {command}\n9000003 9000002 ssh node02\n"
     node = Node(tmp_path)
     assert node.run(f"without_own_rows <{node.write('ps', kept + ours)}") == kept
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("awk", ["mawk", "original-awk", "busybox awk", None])
+def test_top_loses_the_same_rows_with_any_awk_or_none(tmp_path, waiting_shell, awk):
+    (collector, child), (listed, later) = waiting_shell("a"), waiting_shell("b")
+    (tmp_path / f"ha-report.{collector}.abcdef").mkdir()
+    kept = f"$ ps\nPID PPID COMMAND\n{listed} 1 sh\n\n$ top\nPID USER\n{listed} root\n{later} root\n"
+    alert = kept.replace("COMMAND\n", "COMMAND\n9000002 1 /bin/sh /var/lib/ha-report/alert\n")
+    node = Node(tmp_path)
+    rows = node.write("rows", f"{alert}{child} root\n9000001 ended\n")
+    node.write("bin/awk", f'#!/bin/sh\nexec {awk} "$@"\n', 0o755)
+    choice = f"PATH={tmp_path}/bin:$PATH" if awk else "have() { false; }"
+    assert node.run(f"{choice}; without_own_rows <{rows}") == kept

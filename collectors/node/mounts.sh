@@ -1,0 +1,59 @@
+#!/bin/sh
+# Knows the mounts that may hang, and names those that do.  Part of the node program; see node.sh.
+#
+# Sources: /proc/mounts of proc(5), df(1), stat(1).
+
+: "${work=}" "${mounts_are_noted=}"
+
+mount_answer_s=2
+
+# Sets remote_folders (network mounts, whose server may be down), automatic_folders (autofs, mounted on access) and
+# other_mounts (all but / and /usr).
+note_mounts() {
+    local mount_folder mount_type
+    [ -z "$mounts_are_noted" ] || return 0
+    remote_folders='' automatic_folders='' other_mounts=' '
+    while read -r _ mount_folder mount_type _; do
+        case $mount_folder in / | /usr) ;; *) other_mounts="$other_mounts$mount_folder " ;; esac
+        case $mount_type:$mount_folder in
+        *:/ | *:/proc/* | *[*?[]*) ;;
+        autofs:*) automatic_folders="$automatic_folders $mount_folder" ;;
+        nfs:* | nfs4:* | cifs:* | smb3:* | ceph:* | fuse.*) remote_folders="$remote_folders $mount_folder" ;;
+        esac
+    done </proc/mounts
+}
+
+# Reads the mounts once for all items of a phase.  Sets mounts_are_noted.
+note_mounts_for_phase() {
+    mounts_are_noted=''
+    note_mounts
+    mounts_are_noted=yes
+}
+
+# Prints how full the file systems are.  df waits for one whose server is down, and then prints nothing at all.
+free_space() {
+    run_installed 'df -h'
+    [ $? = 124 ] || { run_installed 'df -i'; return; }
+    name_hung_mounts
+    run_installed 'df -h -l' 'df -i -l'
+}
+
+# Asks all network mounts at once, and notes those that do not answer; bundle_format.py knows the words.
+# /proc/mounts has a blank as \040.
+name_hung_mounts() (
+    note_mounts
+    [ -n "$remote_folders" ] || exit 0
+    set --
+    for folder in $remote_folders; do
+        { exec >/dev/null 2>&1; stat -f -- "$(printf %b "$folder")"; : >"$work/answered.$#"; } &
+        set -- "$@" "$#:$!:$folder"
+    done
+    measure_pace
+    sleep $((mount_answer_s * ${pace:-1}))
+    for asked_mount; do
+        [ ! -e "$work/answered.${asked_mount%%:*}" ] || continue
+        asked_mount=${asked_mount#*:}
+        kill_job "${asked_mount%%:*}"
+        note_timeout "the mount ${asked_mount#*:} does not answer"
+    done
+)
