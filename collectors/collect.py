@@ -30,6 +30,7 @@ from ha_report.files.bundle_format import NodeRecord
 from ha_report.files.compression import DECOMPRESSION_ERRORS
 
 MAX_PARALLEL_NODES = 64  # no Pacemaker cluster is larger
+Wanted = Mapping[str, Collection[str] | None]
 _Request = TypeVar("_Request")
 
 
@@ -71,9 +72,7 @@ class CollectionRun:
     # For the checksums of files.  It goes to the nodes on standard input, and never into the bundle.
     key: str = field(default_factory=lambda: secrets.token_hex(32), repr=False)
 
-    def run(
-        self, wanted: Mapping[str, Collection[str] | None], folder: Path, meanwhile: Callable[[], object] = lambda: None
-    ) -> list[NodeRecord]:
+    def run(self, wanted: Wanted, folder: Path, meanwhile: Callable[[], object] = lambda: None) -> list[NodeRecord]:
         """Return a record for each node of `wanted`, in its order; the files are in `folder`/NODE.
 
         `wanted` maps a node to the items to collect, None for all.  After `stop`, the files received so far are kept,
@@ -81,18 +80,31 @@ class CollectionRun:
         """
         with closing(BlockStore(folder)) as store:
             receivers = {node: self.new_receiver(node, folder / node, store) for node in wanted}
-            self.run_in_parallel(
-                self.collect_node, [(receivers[node], only) for node, only in wanted.items()], meanwhile
-            )
-            self.run_in_parallel(self.follow_up, list(_follow_ups(receivers)))
-            for node, only in wanted.items():
-                for name, content in self.earlier_files.get(node, {}).items():
-                    receivers[node].adopt(name, content, time.time())
-                receivers[node].write_files(only)
-            if self.redactor:
-                self.check_files(folder, self.redactor)
-            for node, only in wanted.items():
-                self.update_record(receivers[node], only, written=True)
+            self.fetch(receivers, wanted, meanwhile)
+            return self.write(receivers, wanted, folder)
+
+    def fetch(self, receivers: Mapping[str, NodeReceiver], wanted: Wanted, meanwhile: Callable[[], object]) -> None:
+        """Ask each node for its items, and then about what the others have named."""
+        self.run_in_parallel(self.collect_node, [(receivers[node], only) for node, only in wanted.items()], meanwhile)
+        self.run_in_parallel(self.follow_up, list(_follow_ups(receivers)))
+        for node in wanted:
+            for name, content in self.earlier_files.get(node, {}).items():
+                receivers[node].adopt(name, content, time.time())
+
+    def fetch_more(self, receivers: Mapping[str, NodeReceiver], items: Collection[str]) -> None:
+        """Ask for further items, or for other periods of the logs.  A node that has failed once is not waited for again."""
+        self.run_in_parallel(self.collect_more, [(each, items) for each in receivers.values() if each.has_ended])
+
+    def write(
+        self, receivers: Mapping[str, NodeReceiver], wanted: Wanted, folder: Path, *, keep: bool = False
+    ) -> list[NodeRecord]:
+        """Write what has been fetched, and return the records; with `keep`, it can be written again."""
+        for node, only in wanted.items():
+            receivers[node].write_files(only, keep=keep)
+        if self.redactor:
+            self.check_files(folder, self.redactor)
+        for node, only in wanted.items():
+            self.update_record(receivers[node], only, written=True)
         return [receiver.record for receiver in receivers.values()]
 
     def check_files(self, folder: Path, redactor: Redactor) -> None:
@@ -145,6 +157,18 @@ class CollectionRun:
             record.problem = "stopped by Ctrl-C"
         record.seconds = round(time.monotonic() - begin, 3)
         self.update_record(receiver, only, written=False)
+        self.report_progress(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
+
+    def collect_more(self, receiver: NodeReceiver, items: Collection[str]) -> None:
+        """Add a further session with a node to its files and its record."""
+        record = receiver.record
+        begin, earlier_bytes = time.monotonic() - record.seconds, record.received_bytes
+        receiver.logs_received &= bundle_format.LOGS not in items
+        self.run_program(receiver, program(self.window, items, self.key), begin)
+        if record.problem:
+            record.state = bundle_format.PARTIAL
+        record.seconds = round(time.monotonic() - begin, 3)
+        record.received_bytes += earlier_bytes
         self.report_progress(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
 
     def run_program(self, receiver: NodeReceiver, text: str, begin: float, *, reports_items: bool = True) -> None:

@@ -59,7 +59,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
 
     answer, subject = _causes_in_order(data, choice, findings, state), choice.subject
     answer = answer._replace(
-        other_incidents=_other_incidents_sentence(data, findings, answer),
+        other_incidents=_other_incidents_sentence(data, choice, findings, answer),
         data_warnings=double_promotion_warnings(data),
         gaps=tuple(gaps_for(answer, subject.incident, findings)),
         alike=tuple(alike_troubles(answer)),
@@ -195,9 +195,13 @@ def _is_repeated_by(finding: Finding | None, answer: Answer) -> bool:
     return is_alike and any(each.number == finding.number for each in shown.claim.links.repeats)
 
 
-def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], answer: Answer) -> str | None:
+def _other_incidents_sentence(
+    data: ClusterData, choice: Choice, findings: Sequence[Finding], answer: Answer
+) -> str | None:
     """Return the headline of the only other incident, unless the answer has that."""
-    others = [each for each in incidents_of(data) if each.number != answer.incident]
+    others = [
+        each for each in incidents_of(data) if each.number != answer.incident and each not in choice.old_incidents
+    ]
     if len(others) != 1 or others[0].lasts:  # the state lines have one that lasts
         return None
     if (time_us := others[0].begin.time_us) is None:

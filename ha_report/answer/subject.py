@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.answer.healthy_headline import is_healthy, signs_of_trouble
 from ha_report.answer.remaining_risks import resources_without_replica
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData
-from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.core import FailedOperation, base_name
 from ha_report.cluster.time_tolerances import PERIODIC_REPORT, QUICK_RECOVERY, RECENT_PAST
 from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import fact_with_id
@@ -36,6 +36,7 @@ class Question(NamedTuple):
     incident: Incident | None = None  # given with --incident
     # When `status` was asked about the present.  What was over by then counts only while the CIB records its failure.
     asked_us: int | None = None
+    old_failures: tuple[FailedOperation, ...] = ()  # `status` tells these by itself
 
 
 class Subject(NamedTuple):
@@ -59,6 +60,7 @@ class Choice(NamedTuple):
     considered: Sequence[Finding] = ()  # all findings that were in question
     is_about_present: bool = False  # nobody asked what happened before
     is_chosen: bool = False  # the user has named the incident
+    old_incidents: Sequence[Incident] = ()  # they consist of the question's old failures, and are not mentioned
 
     def with_each_finding(self, replaced: Callable[[Finding], Finding]) -> "Choice":
         """Return the same choice with other versions of its findings, such as those that carry their evidence."""
@@ -86,10 +88,10 @@ def choose_subject(
     if question.incident:
         return choice_of_incident(question.incident, findings, findings_by_number(data, findings))
     if question.asked_us is None and _is_unsettled(data, state):
-        present = _most_urgent(data, findings, state, data.window_us[1])
+        present = _most_urgent(data, findings, state, Question(asked_us=data.window_us[1]))
         if present.subject.findings and not _is_mere_lapse(data, present.subject.findings[0]):
-            return _most_urgent(data, findings, state, None, present.subject)
-    return _most_urgent(data, findings, state, question.asked_us)
+            return _most_urgent(data, findings, state, question, present.subject)
+    return _most_urgent(data, findings, state, question)
 
 
 def _is_unsettled(data: ClusterData, state: ServiceState) -> bool:
@@ -107,10 +109,10 @@ def _most_urgent(
     data: ClusterData,
     findings: Sequence[Finding],
     state: ServiceState,
-    asked_us: int | None,
+    question: Question,
     first: Subject | None = None,
 ) -> Choice:
-    candidates = _Candidates(data, findings, state, asked_us)
+    candidates = _Candidates(data, findings, state, question)
     urgent = [*candidates.lasting(), *candidates.harming_a_running_service()]
     subjects = chain(
         urgent,
@@ -124,7 +126,13 @@ def _most_urgent(
         subject = next(candidates.possible_causes_of(subject.incident), subject)
     others = {id(each): each for each in (*urgent, *candidates.errors_outside_incidents(), *candidates.stopped_nodes())}
     besides = [each for each in others.values() if each != subject]
-    return Choice(subject, besides, candidates.findings, is_about_present=asked_us is not None)
+    return Choice(
+        subject,
+        besides,
+        candidates.findings,
+        is_about_present=question.asked_us is not None,
+        old_incidents=candidates.old_incidents,
+    )
 
 
 def likely_subjects(data: ClusterData, question: Question) -> list[Incident]:
@@ -138,12 +146,12 @@ def likely_subjects(data: ClusterData, question: Question) -> list[Incident]:
 class _Candidates:
     """The possible subjects.  Each method yields those of one degree of urgency, the best first."""
 
-    def __init__(
-        self, data: ClusterData, findings: Sequence[Finding], state: ServiceState, asked_us: int | None
-    ) -> None:
+    def __init__(self, data: ClusterData, findings: Sequence[Finding], state: ServiceState, question: Question) -> None:
         self._data, self._state = data, state
         by_number = findings_by_number(data, findings)
-        incidents = incidents_of(data)
+        self.old_incidents = [each for each in incidents_of(data) if _has_only(data, each, question.old_failures)]
+        incidents = [each for each in incidents_of(data) if each not in self.old_incidents]
+        asked_us = question.asked_us
         if asked_us is not None:
             incidents = [
                 each for each in incidents if _matters_now(data, each, by_number.get(each.number, ()), asked_us)
@@ -249,6 +257,16 @@ class _Candidates:
         if incidents := incidents_about(self._data, finding):
             return self._incidents.get(incidents[-1].number)
         return self._outside.get(finding.number)
+
+
+def _has_only(data: ClusterData, incident: Incident, old: Sequence[FailedOperation]) -> bool:
+    """Say whether an incident is over, and consists of the `old` failures."""
+    if not old or incident.lasts:
+        return False
+    calls = {(each.resource, each.node, each.call) for each in old}
+    failures = [failures_by_fact(data).get(fact.id) for fact in incident.troubles]
+    latest = (failure and failure.operations[-1] for failure in failures)
+    return bool(failures) and all(each and (each.resource, each.node, each.call) in calls for each in latest)
 
 
 def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Finding], asked_us: int) -> bool:

@@ -24,7 +24,7 @@ from ha_report.commands.collect_differences_and_description import write_configu
 from ha_report.commands.collect_job import CollectJob, check_destination, fresh_job, retry_job
 from ha_report.commands.collect_next_steps import next_steps
 from ha_report.commands.collect_options import CollectOptions
-from ha_report.commands.collect_progress import ProgressDisplay
+from ha_report.commands.collect_progress import ProgressDisplay, passing_progress
 from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
@@ -67,7 +67,9 @@ def collect_quickly(dest: Path, login: Login, arguments: list[str]) -> Manifest:
     """Collect the state and the last hour of all nodes into a directory, without a report; `arguments` are further options."""
     quick_arguments = ["--from", "1H", "--quick", "--no-compress", "--no-report", "--quiet", *arguments, str(dest)]
     options = parse_options([*login.arguments(), *quick_arguments])
-    return _collect_from_nodes(options, fresh_job(options, login.access), login)
+    job = fresh_job(options, login.access)
+    with passing_progress(list(job.items_by_node)) as display:
+        return _collect_from_nodes(options, job, login, display)
 
 
 def _collect(options: CollectOptions) -> None:
@@ -79,7 +81,10 @@ def _collect(options: CollectOptions) -> None:
         if options.dry_run:
             _print_plan(job)
             return
-        manifest = _collect_from_nodes(options, job, login)
+        display = ProgressDisplay(
+            list(job.items_by_node), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose
+        )
+        manifest = _collect_from_nodes(options, job, login, display)
     for line in (*manifest.missing(), *manifest.gap_messages(essential=False), *manifest.skipped_item_messages()):
         click.echo(f"ha-report: {line}", err=True)
     if not options.quiet:
@@ -104,16 +109,13 @@ def _print_plan(job: CollectJob) -> None:
         click.echo(program(job.scope), nl=False)
 
 
-def _collect_from_nodes(options: CollectOptions, job: CollectJob, login: Login) -> Manifest:
+def _collect_from_nodes(options: CollectOptions, job: CollectJob, login: Login, display: ProgressDisplay) -> Manifest:
     """Collect into a private staging folder, write the report there, and move the bundle to its destination."""
     redactor = None
     if job.manifest.asked["sanitize"]:
         redactor = Redactor(job.manifest.asked["secrets"])
     if redactor is None:
         click.echo(UNMASKED_WARNING, err=True)
-    display = ProgressDisplay(
-        list(job.items_by_node), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose
-    )
     limits = StreamLimits(plain_bytes=options.node_limit << 20)
     access = replace(login.access, addresses=job.manifest.asked.get("addresses", {}))
     collection = CollectionRun(

@@ -1,21 +1,29 @@
 """Shows the progress of each node: one line per node that is redrawn on a terminal, plain lines elsewhere."""
 
+import shutil
 import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 import click
 
 from collectors.collect import NodeProgress
+from ha_report.commands import screen
 from ha_report.common.phrases import duration_text
 from ha_report.files.bundle_format import COMPLETE, TRUNCATED, UNREACHABLE
 
-_UP, _CLEAR = "\x1b[{}A", "\x1b[2K"
+_UP, _CLEAR, _CLEAR_BELOW = "\x1b[{}A", "\x1b[2K", "\x1b[J"
+_MAX_WIDTH = 120
 WAIT_MESSAGE_INTERVAL_S = 15  # when lines are not redrawn
 
 
 class ProgressDisplay:
     """The progress lines on standard error; the threads of all nodes update them."""
 
-    def __init__(self, nodes: list[str], *, terminal: bool, quiet: bool, verbose: int) -> None:
+    def __init__(
+        self, nodes: list[str], *, terminal: bool, quiet: bool, verbose: int, is_passing: bool = False
+    ) -> None:
+        self.is_passing = is_passing
         self.lines = {node: f"{node}: waiting" for node in nodes}
         self.terminal = terminal and not quiet and not verbose
         self.quiet = quiet
@@ -53,12 +61,26 @@ class ProgressDisplay:
     def draw(self) -> None:
         """Redraw all lines in place."""
         up = _UP.format(len(self.lines)) if self.is_drawn else ""
-        click.echo(up + "\n".join(f"\r{_CLEAR}{line[:120]}" for line in self.lines.values()), err=True)
+        width = min(shutil.get_terminal_size().columns - 1, _MAX_WIDTH)  # a wrapped line could not be redrawn
+        click.echo(up + "\n".join(f"\r{_CLEAR}{line[:width]}" for line in self.lines.values()), err=True)
         self.is_drawn = True
 
     def end(self) -> None:
-        """Leave the lines as they are."""
+        """Leave the lines as they are, or erase those of a passing display."""
+        if self.is_passing and self.is_drawn:
+            click.echo(_UP.format(len(self.lines)) + _CLEAR_BELOW, nl=False, err=True)
         self.is_drawn = False
+
+
+@contextmanager
+def passing_progress(nodes: list[str]) -> Iterator[ProgressDisplay]:
+    """Yield a display for a command that prints an answer: it appears only on a terminal, and leaves nothing behind."""
+    is_terminal = screen.supports_escapes(errors=True)
+    display = ProgressDisplay(nodes, terminal=is_terminal, quiet=not is_terminal, verbose=0, is_passing=True)
+    try:
+        yield display
+    finally:
+        display.end()
 
 
 def _progress_line(progress: NodeProgress) -> str:

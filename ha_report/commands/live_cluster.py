@@ -1,17 +1,17 @@
 """Reads the running cluster for `why` and `list`, as `status` does."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import ExitStack, contextmanager
 from datetime import tzinfo
+from functools import cache
 from pathlib import Path
 
-import click
-
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.commands import screen
+from ha_report.cluster.model.core import FailedOperation
 from ha_report.commands.login_options import Login
+from ha_report.commands.status_close_look import confirms_every_cause
 from ha_report.commands.status_queries import LiveState, last_fencings, live_state, state_of_quorate_peer
-from ha_report.commands.status_scope import Scope, has_absent_node, lost_nodes, scope_of
+from ha_report.commands.status_scope import CloseLook, Scope, has_absent_node, lost_nodes, scope_of
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import UNREACHABLE, Manifest
 from ha_report.files.destination import temporary_folder
@@ -20,11 +20,13 @@ from ha_report.reading.read_sources import read_cluster_data
 BUNDLE_FOLDER = "cluster"  # within the temporary directory
 
 
-def logs_scope(folder: Path, login: Login, live: LiveState, asked: Scope | None) -> Scope:
+def logs_scope(
+    folder: Path, login: Login, live: LiveState, asked: Scope | None, old: Collection[FailedOperation] = ()
+) -> Scope:
     """Return which logs to read: those of the times that are `asked`, or else those that explain the CIB."""
     data = live.data
     if asked is None:
-        asked = scope_of(data, last_fencings(folder, live.login) if has_absent_node(data) else {})
+        asked = scope_of(data, last_fencings(folder, live.login) if has_absent_node(data) else {}, old)
     lost = lost_nodes(data)
     return asked._replace(lost=lost - {login.node_among(lost)})  # it has just answered
 
@@ -36,16 +38,27 @@ def collected_logs(
     """Collect a temporary bundle; yield its data, what it lacks, and its manifest."""
     from ha_report.commands.status_collection import collect  # noqa: PLC0415 - a healthy node needs none of the collector
 
-    if screen.supports_escapes(errors=True):
-        click.echo("Reading the logs ...", err=True)
-    manifest = collect(folder / BUNDLE_FOLDER, scope, cib, login)
-    lacks = manifest.missing_without_limit_hints()
-    if any(node.denied_items() for node in manifest.nodes):
-        lacks.append("to read everything, run it as root or add --sudo")
-    with read_cluster_data([str(folder / BUNDLE_FOLDER)], zone, lambda _: None) as (data, problems):
+    bundle = folder / BUNDLE_FOLDER
+    with ExitStack() as open_files:
+
+        @cache
+        def read() -> tuple[ClusterData, list[str]]:
+            return open_files.enter_context(read_cluster_data([str(bundle)], zone, lambda _: None))
+
+        def is_enough(look: CloseLook) -> bool:
+            if confirms_every_cause(read()[0], look):
+                return True
+            read.cache_clear()
+            open_files.close()
+            return False
+
+        manifest = collect(bundle, scope, cib, login, is_enough)
+        data, problems = read()
         data.sources = [node.name for node in manifest.nodes]
-        lacks += _ways_around_ssh(manifest, data, login)
-        yield data, [*lacks, *problems], manifest
+        lacks = manifest.missing_without_limit_hints()
+        if any(node.denied_items() for node in manifest.nodes):
+            lacks.append("to read everything, run it as root or add --sudo")
+        yield data, [*lacks, *_ways_around_ssh(manifest, data, login), *problems], manifest
 
 
 def _ways_around_ssh(manifest: Manifest, data: ClusterData, login: Login) -> list[str]:

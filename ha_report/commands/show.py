@@ -15,6 +15,7 @@ from collectors.archives.limits import UnpackLimits
 from ha_report import __version__
 from ha_report.answer.subject import Question
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import FailedOperation
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
@@ -56,6 +57,7 @@ class ViewOptions(NamedTuple):
     pager: bool = True
     redact: bool = True
     asked_us: int | None = None  # when `status` was asked about the present
+    old_failures: tuple[FailedOperation, ...] = ()  # `status` tells these by itself
     told: tuple[StateLine, ...] = ()  # what `status` has printed before the answer
     is_live: bool = False  # `status` has read the running cluster
     scripts: Path | None = None  # where to write those of the plan
@@ -171,7 +173,7 @@ def answer_on(
     data: ClusterData, view: ViewOptions, chosen: Incident | None = None, arguments: Sequence[str] = ()
 ) -> Printout:
     """Diagnose a cluster whose files are open.  With `arguments`, another command reads the same files."""
-    mask, question = Mask(data, secrets=view.redact), Question(chosen, view.asked_us)
+    mask, question = Mask(data, secrets=view.redact), Question(chosen, view.asked_us, view.old_failures)
     print_problems(mask.warnings)
     if view.is_default_screen and not (view.check or view.scripts):
         findings = findings_for_screen(data, question)

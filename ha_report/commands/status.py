@@ -1,11 +1,13 @@
 """The command `status`: asks the cluster for its CIB, collects logs if something is wrong, and prints what `show` would."""
 
+import shlex
 from contextlib import ExitStack, suppress
 from pathlib import Path
 
 import click
 
 from ha_report import __version__
+from ha_report.answer.subject import Question
 from ha_report.commands import options
 from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.incomplete_input import print_problems
@@ -13,9 +15,11 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.live_cluster import BUNDLE_FOLDER, collected_logs, logs_scope, problems_without_logs
 from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.show import Printout, ViewOptions, answer_on, print_and_exit
+from ha_report.commands.status_close_look import close_look
 from ha_report.commands.status_concerns import unconcerned_resources
 from ha_report.commands.status_first_line import has_changed, state_line, state_parts
 from ha_report.commands.status_look import Look, has_suspect_address, looked_at
+from ha_report.commands.status_old_failures import old_failure_lines, old_failures
 from ha_report.commands.status_queries import LiveState, live_state, state_of_quorate_peer
 from ha_report.commands.status_samples import has_running_address, has_suspect_answer, only_files
 from ha_report.commands.status_scope import Scope, may_overwrite_copy, needs_look_at_nodes, shows_failure
@@ -23,7 +27,7 @@ from ha_report.commands.status_second_sample import confirmed_bundle, is_changin
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
-from ha_report.errors import UserError
+from ha_report.errors import CHECK_FAILED, UserError
 from ha_report.files.bundle_format import ADDRESS_TRIES_FILE, DATABASES_FILE
 from ha_report.files.destination import temporary_folder
 from ha_report.incidents.choice import chosen_incident
@@ -31,6 +35,7 @@ from ha_report.incidents.service_state import undated_service_state
 from ha_report.masking.mask import Mask
 from ha_report.views.build_summary import build_summary
 from reports.terminal.brief_view import state_and_headline
+from reports.terminal.finding import state_lines
 
 
 @click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
@@ -100,6 +105,9 @@ def status(
         if live := stack.enter_context(live_state(folder, login)):
             if begin is None and choice is None:
                 view = view._replace(asked_us=live.time_us)
+            if view.asked_us and not archive and _may_read_less(live, view):
+                old = old_failures(live.data, live.time_us)
+                view, asked = view._replace(old_failures=old), asked._replace(close_look=close_look(live.data, old))
             look = _fitting_look(look, live, view)
             live = stack.enter_context(looked_at(folder, live, look))
             asked = asked._replace(
@@ -118,6 +126,11 @@ def status(
     print_and_exit(answer, view, problems)
 
 
+def _may_read_less(live: LiveState, view: ViewOptions) -> bool:
+    """Say whether the question is only what is wrong now, and the CIB can be trusted to show that."""
+    return view.form == "text" and not (view.everything or live.is_own_view)
+
+
 def _fitting_look(wanted: Look, live: LiveState, view: ViewOptions) -> Look:
     """Return what to look at before the first line.  If the CIB has worse news, that need not wait for the nodes."""
     addresses = wanted.tries or (wanted.addresses and has_running_address(live.data) and _is_quiet(live))
@@ -134,6 +147,8 @@ def _examine(
 ) -> tuple[Printout, list[str]]:
     """Return the answer and what it lacks.  The text format gets the state at once, as the logs can take a minute."""
     if view.asked_us and (healthy := _healthy_answer(live, view)):
+        if view.old_failures:
+            return _with_old_failures(healthy, live, view, with_steps=True), live.problems
         note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
         return _with_note(healthy, note, view), live.problems
     _print_state(live, view)
@@ -147,9 +162,19 @@ def _examine(
         if view.asked_us and _is_extra_look(live):
             print_problems(f"not looked at in full: {each}" for each in problems if each not in live.problems)
             problems = live.problems
+        if view.old_failures:
+            answer = _with_old_failures(answer, live, view, with_steps=False)
         if view.form == "text":
             answer = _with_later_state(folder, live.without_look, answer._replace(text=f"\n{answer.text}"), view)
         return answer, problems
+
+
+def _with_old_failures(answer: Printout, live: LiveState, view: ViewOptions, *, with_steps: bool) -> Printout:
+    """Add the old failures.  To --check, they are errors like any other."""
+    command = shlex.join(["ha-report", "status", *live.login.arguments()]) if with_steps else None
+    lines = old_failure_lines(live.data, view.old_failures, view.terminal, command)
+    text = "\n".join([answer.text, "", *lines])
+    return answer._replace(text=text, exit_status=CHECK_FAILED if view.check else answer.exit_status)
 
 
 def _print_state(live: LiveState, view: ViewOptions) -> None:
@@ -162,10 +187,12 @@ def _explanation(
     folder: Path, login: Login, live: LiveState, asked: Scope, view: ViewOptions, choice: str | None
 ) -> tuple[Printout, list[str]]:
     """Return the answer from the logs.  If none can be had, it rests on the CIB."""
-    scope = logs_scope(folder, login, live, None if asked.begin is None else asked)
+    scope = logs_scope(folder, login, live, None if asked.begin is None else asked, view.old_failures)
     scope = scope._replace(ask_databases=asked.ask_databases, earlier_files=asked.earlier_files)
     if view.asked_us and not view.everything and not live.is_own_view:
-        scope = scope._replace(unconcerned=unconcerned_resources(live.data))
+        scope = scope._replace(unconcerned=unconcerned_resources(live.data, view.old_failures))
+    if not (has_suspect_answer(live.data) or has_suspect_address(live.data)):
+        scope = scope._replace(close_look=asked.close_look)
     try:
         return _from_logs(folder, login, scope, live, view, choice)
     except UserError as error:
@@ -185,7 +212,8 @@ def _with_later_state(folder: Path, first: LiveState, answer: Printout, view: Vi
 
 def _needs_logs(live: LiveState, view: ViewOptions) -> bool:
     is_unsure = needs_look_at_nodes(live.data, if_pending=view.form not in ("nagios", "prometheus"))
-    return bool(live.data.failed_operations) or live.is_own_view or is_unsure
+    has_news = any(failure not in view.old_failures for failure in live.data.failed_operations)
+    return has_news or live.is_own_view or is_unsure
 
 
 def _is_extra_look(live: LiveState) -> bool:
@@ -203,7 +231,8 @@ def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:
     findings = findings_of(data)
     if view.form not in ("nagios", "prometheus") and may_overwrite_copy(data, findings):
         return None
-    summary = build_summary(data, findings, version=__version__, is_short=True)
+    question = Question(old_failures=view.old_failures)
+    summary = build_summary(data, findings, version=__version__, question=question, is_short=True)
     if not summary.headline.is_healthy:
         return None
     if view.form != "text" or view.everything or summary.headline.reminder or summary.answer.other_troubles:
@@ -211,7 +240,9 @@ def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:
     mask = Mask(data)
     summary = mask(summary)
     print_problems(mask.warnings)
-    return Printout("\n".join(state_and_headline(summary, options.terminal(view.language))), None)
+    terminal = options.terminal(view.language)
+    lines = state_lines(summary.in_local_time, terminal) if view.old_failures else state_and_headline(summary, terminal)
+    return Printout("\n".join(lines), None)
 
 
 def _from_logs(
@@ -222,7 +253,7 @@ def _from_logs(
         confirmed_bundle(folder / BUNDLE_FOLDER, collected, login, live) as data,
     ):
         answer = answer_on(data, view, None if choice is None else chosen_incident(data, choice))
-    if scope.end:
+    if scope.end or scope.unread:
         answer = _with_note(answer, Phrase("Only the logs around the failure were read; --from reads up to now."), view)
     if stopped := manifest.stopped_nodes():
         answer = _with_note(answer, Phrase("Pacemaker is not running on {nodes}.", nodes=listed(stopped)), view)

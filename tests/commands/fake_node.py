@@ -24,7 +24,7 @@ LONG_AGO = int(time.time()) - 90 * 86400
 
 def fake_node(tmp_path, monkeypatch):
     """Return a function that runs a command after a start of web that ended with `rc`."""
-    ssh = """echo "$@" >ssh_arguments; head -n 5 >sent; echo "${SSH_ERROR-Connection refused}" >&2; exit 255"""
+    ssh = """echo "$@" >ssh_arguments; head -n 8 >sent; echo "${SSH_ERROR-Connection refused}" >&2; exit 255"""
     for name, script in {"cibadmin": "cat cib.xml", "ssh": ssh}.items():
         (tmp_path / name).write_text(f"#!/bin/sh\ncd {tmp_path}\n{script}\n")
         (tmp_path / name).chmod(0o755)

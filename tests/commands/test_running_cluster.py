@@ -28,7 +28,7 @@ def run(tmp_path, monkeypatch):
 
 @pytest.fixture
 def logs_of_the_morning(monkeypatch):
-    def collect(dest, _scope, _cib, _login):
+    def collect(dest, _scope, _cib, *_rest):
         shutil.copytree(demo.path("morning"), dest)
         now = datetime.now(timezone.utc)
         return Manifest(version="1", cluster=None, begin=now, end=now, created=now)

@@ -78,7 +78,7 @@ def test_without_ssh_the_cib_answers_and_the_lack_is_named(status):
 
 
 def test_the_answer_says_where_pacemaker_is_stopped_and_that_later_logs_are_unread(status, monkeypatch):
-    def collect(dest, _scope, cib, _login):
+    def collect(dest, _scope, cib, *_rest):
         (dest / "red").mkdir(parents=True)
         (dest / "red/cib.xml").write_bytes(cib)
         now = datetime.now(timezone.utc)

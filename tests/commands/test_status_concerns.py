@@ -26,7 +26,7 @@ def status(tmp_path, monkeypatch):
     """Run the command after web has failed among healthy resources; return the scope that it collects, and its errors."""
     run, scopes = fake_node(tmp_path, monkeypatch), []
 
-    def collect(dest, scope, cib, _login):
+    def collect(dest, scope, cib, *_rest):
         scopes.append(scope)
         (dest / "red").mkdir(parents=True)
         (dest / "red/cib.xml").write_bytes(cib)

@@ -8,6 +8,7 @@ from ha_report.cluster.nodes.used_units import is_about_other_unit
 from ha_report.cluster.time_tolerances import LONGEST_COLLECTION, ONE_COLLECTION
 from ha_report.common.times import microseconds
 from ha_report.files import cut_record
+from ha_report.history.coverage.spans import SpanUs
 from ha_report.history.time_bounds import first_of, is_later, last_of
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 
@@ -44,6 +45,16 @@ def _recorded_periods(data: ClusterData) -> list[tuple[str, Window]]:
         is_closed = is_later(latest_us, end_us) or is_later(last_of(*others_us), end_us + ONE_COLLECTION)
         periods.append((prefix, Window(microseconds(manifest.begin), end_us if is_closed else None)))
     return periods
+
+
+def unread_spans(data: ClusterData, log: InputFile) -> list[SpanUs]:
+    """Return the periods that `status` has left out of a log."""
+    return [
+        (microseconds(begin), microseconds(end))
+        for prefix, manifest in data.manifests.items()
+        if manifest.not_examined and log.path.startswith(prefix)
+        for begin, end in manifest.not_examined.period_times()
+    ]
 
 
 def _cuts(data: ClusterData) -> dict[str, Window]:

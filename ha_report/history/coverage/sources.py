@@ -18,7 +18,13 @@ from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, LONGEST_COLLECTION, ONE_COLLECTION, SETTLED
 from ha_report.files.rotation import file_order, is_next_in_rotation
-from ha_report.history.coverage.collected_period import collected_since_us, has_older_events, is_tail, recorded_period
+from ha_report.history.coverage.collected_period import (
+    collected_since_us,
+    has_older_events,
+    is_tail,
+    recorded_period,
+    unread_spans,
+)
 from ha_report.history.coverage.silences import RecordedActivity
 from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
 from ha_report.history.time_bounds import is_same_or_later
@@ -47,7 +53,7 @@ class Coverage:
         self._data = data
         self._logs = _logs_by_node(data)
         self._logged = {
-            node: merge_spans(((log.first_us, log.last_us) for log in logs), LINES_OUT_OF_ORDER)
+            node: merge_spans((span for log in logs for span in _spans_with_lines(data, log)), LINES_OUT_OF_ORDER)
             for node, logs in self._logs.items()
         }
 
@@ -114,12 +120,13 @@ class Coverage:
             events = (event for event in written_by(self._data, node, CONTROLLER_EVENTS) if event.file in tails)
             yield from merge_spans(((time_us, time_us) for time_us in known_times(events)), SETTLED)
         for log in logs:
-            holes = (gap for gap in log.file.gaps_us if not self._activity.allows(node, gap))
+            holes = [gap for gap in log.file.gaps_us if not self._activity.allows(node, gap)]
+            holes += unread_spans(self._data, log.file)
             yield from subtract_spans([(self._begin_us(node, log), self._end_us(node, log))], holes)
         for older, newer in pairwise(sorted(logs, key=lambda log: file_order(log.file.path))):
             silence = older.last_us, newer.first_us
             if is_next_in_rotation(older.file.path, newer.file.path) and self._activity.allows(node, silence):
-                yield silence
+                yield from subtract_spans([silence], unread_spans(self._data, newer.file))
 
     def _begin_us(self, node: str, log: _NodeLog) -> int:
         data = self._data
@@ -161,6 +168,11 @@ class Coverage:
 def coverage_of(data: ClusterData) -> Coverage:
     """Return what the sources of a cluster cover."""
     return Coverage(data)
+
+
+def _spans_with_lines(data: ClusterData, log: _NodeLog) -> list[SpanUs]:
+    whole = [(log.first_us, log.last_us)]
+    return list(subtract_spans(whole, unread_spans(data, log.file))) or whole
 
 
 def _end_of_span(spans: Sequence[SpanUs], time_us: int | None) -> int | None:
