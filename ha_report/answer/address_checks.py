@@ -8,10 +8,12 @@ from ha_report.history.client_path.model import Path, Question, Verdict
 from ha_report.history.client_path.paths import present_paths
 from ha_report.history.nodes.address_look import unconfirmed_addresses, unreached_nodes
 from ha_report.history.nodes.address_tries import connections_to, other_holders
+from ha_report.wording.path_clauses import port_clause
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
 _LISTENERS_FILE = "/listeners.txt"
+_MAX_NOTES = 3
 _PASSED = {
     Question.HELD: Phrase("on the right node"),
     Question.ALONE: Phrase("on no other node"),
@@ -32,12 +34,22 @@ def address_lines(data: ClusterData, runs: tuple[str, ...]) -> Iterator[StateLin
         count = len(present_paths(data))
         label = Phrase.counted("Checked for {count} address", "Checked for {count} addresses", count)
         yield StateLine("plain", label, Phrase.joined(passed, ", "), runs, lists_checks=True)
+    if notes := _notes(present_paths(data)):
+        yield StateLine("plain", Phrase("Seen, and may be intended"), notes, runs, lists_checks=True)
     if nodes := unreached_nodes(data):
         text = Phrase("the addresses on {nodes} (that needs ssh)", nodes=list_text(nodes))
         yield StateLine("plain", Phrase("Not looked at"), text, runs)
     if names := sorted(unconfirmed_addresses(data)):
         text = Phrase("{names} (ask again when the cluster has settled)", names=list_text(names))
         yield StateLine("plain", Phrase("Not checked"), text, runs)
+
+
+def _notes(paths: Sequence[Path]) -> str:
+    """Return the ports that are closed or elsewhere without being a fault, once for all addresses of a service."""
+    clauses = list({check: port_clause(path, check) for path in paths for check in path.notes}.values())
+    if more := clauses[_MAX_NOTES:]:
+        clauses[_MAX_NOTES:] = [Phrase("`ha-report audit` lists {count} more", count=len(more))]
+    return Phrase.joined(clauses, "; ")
 
 
 def _passed_checks(data: ClusterData, paths: Sequence[Path]) -> Iterator[str]:

@@ -30,6 +30,7 @@ from ha_report.files.bundle_format import EMPTY
 
 _MAX_SENDERS = 12  # that are tried for one port
 _MAX_INTERFACES = 6
+_MAX_SINGLED_OUT = 16  # ports in a range; a wider one says nothing about any of them
 _NEW_PORT = lazy_compile(r"(?: to \S*:| --to-ports | --to-destination \S*:| --on-port )(\d{1,5})\b")
 
 
@@ -48,11 +49,6 @@ class PortAccess(NamedTuple):
     access: Access
     rules: tuple[FirewallRule, ...] = ()
 
-    @property
-    def is_by_default(self) -> bool:
-        """Whether it is dropped because no rule accepts it, rather than by a rule that singles it out."""
-        return self.access is Access.DROPPED and is_catch_all(self.rules[0])
-
 
 def is_catch_all(rule: FirewallRule) -> bool:
     """Say whether a rule or policy names no port and no address."""
@@ -60,10 +56,10 @@ def is_catch_all(rule: FirewallRule) -> bool:
 
 
 def port_access(data: ClusterData, node: str, protocol: str, port: int, address: str | None = None) -> PortAccess:
-    """Say who gets through the firewall of a node to a port; without an address, over IPv4."""
+    """Say who gets through the firewall of a node to a port, on the interface of an address; without one, over IPv4."""
     if not filters_of(data, node):
         return PortAccess(Access.OPEN if _has_no_rules(data, node) else Access.UNKNOWN)
-    packet = Packet("in", protocol, port, receiver=address, interfaces=_interfaces_of(data, node))
+    packet = Packet("in", protocol, port, receiver=address, interfaces=interfaces_for(data, node, address))
     answer = _ask(data, node, packet)
     if answer.blocked_by:
         is_redirected = any(_leads_to_port(each, port) for each in filters_for(data, node, packet))
@@ -80,6 +76,38 @@ def port_access(data: ClusterData, node: str, protocol: str, port: int, address:
         rules = dict.fromkeys(each.accepted_by for each in admitted if each.accepted_by)
         return PortAccess(Access.RESTRICTED, tuple(rules))
     return PortAccess(Access.UNKNOWN)
+
+
+def admits_strangers(data: ClusterData, node: str, protocol: str, port: int, address: str) -> bool:
+    """Say whether a client whom no rule names surely gets through."""
+    if not filters_of(data, node):
+        return _has_no_rules(data, node)
+    return _ask(data, node, client_packet(data, node, protocol, port, address)).state is ProbeState.SOUND
+
+
+def dropping_rules(data: ClusterData, node: str, protocol: str, port: int, address: str) -> list[FirewallRule]:
+    """Return the rules that drop a client whom no rule names, or else those that may."""
+    return list(filters_in_the_way(data, node, client_packet(data, node, protocol, port, address)).values())
+
+
+def rules_for_port(data: ClusterData, node: str, protocol: str, port: int, address: str) -> list[FirewallRule]:
+    """Return the rules that single a port out, and let clients in to it on an address."""
+    return [rule for rule in _openings(data, node, protocol, port, address).values() if _singles_out(rule, port)]
+
+
+def is_opened_on_other_interface(data: ClusterData, node: str, protocol: str, port: int, address: str) -> bool:
+    """Say whether a rule singles a port out on any interface, as for clients that come through a tunnel."""
+    packets = (
+        Packet("in", protocol, port, receiver=address, interfaces=(each,)) for each in _interfaces_of(data, node)
+    )
+    accepting = (_ask(data, node, packet).accepted_by for packet in packets)
+    return any(rule and _singles_out(rule, port) for rule in accepting)
+
+
+def _singles_out(rule: FirewallRule, port: int) -> bool:
+    ports = rule.condition("port")
+    ranges = ports.port_ranges() if ports and not ports.is_negated else None
+    return any(port in each and len(each) <= _MAX_SINGLED_OUT for each in ranges or ())
 
 
 def diverting_rule(data: ClusterData, node: str, protocol: str, port: int, address: str) -> FirewallRule | None:
@@ -143,7 +171,8 @@ def interfaces_for(data: ClusterData, node: str | None, address: str | None) -> 
         return _interfaces_of(data, node)
     held = network.find_address(address)
     names = [held.interface] if held else [name for name, _ in network.in_segment(address)]
-    return tuple(base_interface_name(name) for name in names if name != "lo") or _interfaces_of(data, node)
+    reachable = (name for name in names if name != "lo" and not name.startswith("dummy"))  # no packet arrives on these
+    return tuple(map(base_interface_name, reachable)) or _interfaces_of(data, node)
 
 
 def filters_in_the_way(data: ClusterData, node: str | None, packet: Packet) -> dict[int, FirewallRule]:
@@ -203,7 +232,7 @@ def _interfaces_to_try(data: ClusterData, node: str, packet: Packet) -> list[tup
     named = [value for condition in conditions if condition for value in condition.values if value != "lo"]
     if not named:
         return [packet.interfaces]
-    names = (*interfaces_for(data, node, packet.receiver), *packet.interfaces) or ("", *named)
+    names = packet.interfaces or ("", *named)
     return [(name,) for name in islice(dict.fromkeys(names), _MAX_INTERFACES)]
 
 

@@ -9,7 +9,7 @@ from ha_report.cluster.model.core import Source
 from ha_report.common.phrases import listed
 from ha_report.diagnosis.advice.client_path import colocation_step
 from ha_report.diagnosis.checks.cluster import services
-from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdicts, Violation, Words, check, failing_if
+from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdicts, Violation, check, failing_if
 from ha_report.diagnosis.findings.held_twice import held_twice_findings
 from ha_report.diagnosis.findings.path_faults import path_findings
 from ha_report.diagnosis.findings.tried_addresses import taken_findings, unanswered_findings
@@ -18,6 +18,7 @@ from ha_report.history.client_path.model import Path, Question, Verdict
 from ha_report.history.client_path.paths import path_on_spare, present_paths
 from ha_report.history.client_path.together import check_kept_together
 from ha_report.results.step import Purpose
+from ha_report.wording.path_clauses import port_clause
 
 
 @check("client-path")
@@ -38,11 +39,10 @@ def _check_client_path(data: ClusterData) -> Verdicts:
             at_most=failing_if(finding.claim.outages),
             fault=finding.title,
         )
+    noted = {note: path for path in present_paths(data) for note in path.notes}
+    for note, path in noted.items():
+        yield Violation("local", note.sources, resource=path.resource, node=path.node, fault=port_clause(path, note))
     for path in present_paths(data):
-        listener = path.check(Question.LISTENER)
-        if listener.listeners and not listener.is_fault:
-            words: Words = {"service": listed(listener.services), "address": path.address}
-            yield Violation("local", listener.sources, resource=path.resource, node=path.node, **words)
         yield MissingInput("ip_addr.txt") if path.check(Question.HELD).verdict is Verdict.UNKNOWN else PASSED
 
 
@@ -59,6 +59,10 @@ def _check_client_path_on_spares(data: ClusterData) -> Verdicts:
             if (key := (spare.node, fault.question, fault.sources[:1], fault.ports)) not in reported:
                 reported.add(key)
                 yield Violation("broken", fault.sources, steps, resource=spare.resource, node=spare.node, fault=clause)
+        for note in spare.notes:
+            if note.nodes:  # else it is closed everywhere, which client-path tells
+                clause = port_clause(spare, note)
+                yield Violation("closed", note.sources, resource=spare.resource, node=spare.node, fault=clause)
         if spare.interface:
             yield PASSED
 

@@ -22,6 +22,7 @@ from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.tools_and_versions import package_version
 from ha_report.diagnosis.checks.verdicts import NO_CIB, UnmetCondition
+from ha_report.diagnosis.probes.voters import voting_only_nodes
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, milliseconds, score_sum, whole_number
 from ha_report.placement.cib_at_time import latest_cib
@@ -171,7 +172,7 @@ def services(data: ClusterData) -> list[CheckedService]:
         if instances and instances[0].meta.get("target-role", "").lower() != "stopped":
             runs_on = list(dict.fromkeys(node.name for instance in instances for node in instance.active_on))
             allowed = _allowed_with_colocations(data, instances[0])
-            spares = [node for node in allowed if node not in runs_on]
+            spares = [node for node in allowed if node not in runs_on and node not in voting_only_nodes(data)]
             checked_services.append(CheckedService(resource, instances, runs_on, spares, absent))
     return checked_services
 

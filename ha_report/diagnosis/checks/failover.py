@@ -31,6 +31,7 @@ from ha_report.diagnosis.checks.cluster import (
     services,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, check, failing_if
+from ha_report.diagnosis.probes.voters import voting_only_nodes
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.assignment.assign import reaches_threshold
 from ha_report.placement.assignment.capacity import placement_strategy
@@ -162,6 +163,8 @@ def _check_spare_node(data: ClusterData) -> Verdicts:
         if is_offline:
             kind, sources = "offline", _node_lines(data, name, "")
             steps = [start_cluster(data).on(name)]
+        elif name in voting_only_nodes(data):
+            kind, sources, steps = "voter", _node_lines(data, name, "standby"), []
         else:
             kind, sources = "standby", _node_lines(data, name, "standby")
             steps = node_command(data, "unstandby", name)

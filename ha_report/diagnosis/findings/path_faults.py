@@ -31,7 +31,7 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.moving_away import move_for
 from ha_report.diagnosis.findings.trouble_context import lasting_outages
-from ha_report.diagnosis.probes.spares.client_path import firewall_clause, no_route_clause
+from ha_report.diagnosis.probes.spares.client_path import no_route_clause
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.facts.model import FactKind
 from ha_report.history.client_path.model import Check, Path, Question
@@ -46,13 +46,14 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Claim, Finding, Part, StateAtEnd
-from ha_report.results.step import Purpose, Step, Steps
+from ha_report.results.step import Purpose, Step, StepKind, Steps
+from ha_report.wording.path_clauses import firewall_clause, port_clause
 
 _NETWORK_STOP = lazy_compile(
     r"Stopp(?:ing|ed) (?:(?:networking|network|NetworkManager|systemd-networkd|wicked)\.service"
     r"|Raise network interfaces|LSB: Bring up/down networking|Network (?:Manager|Configuration|Service))"
 )
-_MAX_SOCKETS = 3  # in a sentence
+_ABOUT_PORTS = (Question.TOGETHER, Question.LISTENER, Question.FIREWALL)
 
 
 class _Fault(NamedTuple):
@@ -96,6 +97,9 @@ def _finding(fault: _Fault) -> Finding:
     resource = check.services[0] if check.services else fault.path.resource
     is_missing = check.question is Question.HELD and resource not in multi_node_resources(data)
     cause = _CAUSES[check.question](fault)
+    if check.question in _ABOUT_PORTS and not check.cuts:  # a change could expose or interrupt a healthy service
+        sentence = Phrase("From a client, check whether {service} can be reached through {address}.", **fault.words)
+        cause = cause._replace(fix=(Step(sentence, kind=StepKind.SEARCH),), verify=())
     draft = Finding(
         severity="error" if check.cuts or is_missing else "warning",
         evidence=quotes(data, check.sources),
@@ -258,9 +262,7 @@ def _no_route(fault: _Fault) -> Cause:
 
 def _apart(fault: _Fault) -> Cause:
     data, path, check = fault.data, fault.path, fault.check
-    title = Phrase("{resource} and {service} run on different nodes", **fault.words)
-    if len(check.services) > 1:
-        title = Phrase("{resource} runs on a different node from {service}", **fault.words)
+    title = port_clause(path, check)
     details = Phrase.counted(
         "{address} is on {node}, but {service} listens on {others}.",
         "{address} is on {node}, but {service} listen on {others}.",
@@ -281,17 +283,7 @@ def _apart(fault: _Fault) -> Cause:
 
 def _not_listening(fault: _Fault) -> Cause:
     data, path, check = fault.data, fault.path, fault.check
-    sockets = dict.fromkeys(
-        f"[{each.address}]:{each.port}" if ":" in each.address else f"{each.address}:{each.port}"
-        for each in check.listeners
-    )
-    title = Phrase.counted(
-        "{service} listens on {sockets}, but not on {address}",
-        "{service} listen on {sockets}, but not on {address}",
-        len(check.services),
-        sockets=listed(sockets, _MAX_SOCKETS),
-        **fault.words,
-    )
+    title = port_clause(path, check)
     details = Phrase("Nothing on {node} passes the clients of {address} on to it.", **fault.words)
     if not check.cuts:
         details = Phrase("That is fine only if no client connects to it through {address}.", **fault.words)
@@ -306,9 +298,7 @@ def _not_listening(fault: _Fault) -> Cause:
 def _redirected(fault: _Fault, new_port: int) -> Cause:
     check, port = fault.check, fault.check.ports[0]
     words = {"port": f"{port.number}/{port.protocol}", "new_port": str(new_port), **fault.words}
-    title = Phrase(
-        "The firewall of {node} redirects port {port} of {service} to port {new_port}, where nothing listens", **words
-    )
+    title = firewall_clause(fault.path, check)
     repair = Phrase(
         "On {nodes}, remove the NAT rule that redirects port {port} of {address} to port {new_port}, also from the"
         " saved rules. If the rule is intended, start what should listen there instead.",

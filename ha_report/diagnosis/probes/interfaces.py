@@ -13,6 +13,7 @@ from ha_report.cluster.ip_addresses import (
     segment_of,
 )
 from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.nodes.made_interfaces import maker_of_interface
 from ha_report.cluster.nodes.node_network import (
     NodeNetwork,
     base_interface_name,
@@ -25,6 +26,7 @@ from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import delete_parameter, networking
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
+from ha_report.history.client_path.node_look import resources_on
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.results.command import Blank, Command, Guess
 from ha_report.results.finding import Part
@@ -44,7 +46,9 @@ def interface_fault(inquiry: Inquiry) -> Fault | None:
     if network is None or not network.is_whole or parameters.get("network_namespace"):
         return None
     if nic and network.interfaces and nic not in (*network.names(), "lo"):
-        return _missing_interface_fault(inquiry, network, address, nic)
+        maker = maker_of_interface(inquiry.data, inquiry.resource, inquiry.node, nic)
+        comes_with_start = maker is not None and maker not in resources_on(inquiry.data, inquiry.node)
+        return None if comes_with_start else _missing_interface_fault(inquiry, network, address, nic)
     if needs_route(parameters) and network.down_in_segment(address):  # else the agent sets it up
         return _interface_down_fault(inquiry, network, address)
     is_in_segment = (

@@ -6,11 +6,21 @@ from itertools import islice
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.firewall import Destination
 from ha_report.cluster.model.node_system import Listener
-from ha_report.cluster.nodes.port_access import Access, diverting_rule, peer_openings, port_access
+from ha_report.cluster.nodes.port_access import (
+    Access,
+    admits_strangers,
+    diverting_rule,
+    dropping_rules,
+    is_opened_on_other_interface,
+    peer_openings,
+    port_access,
+)
+from ha_report.history.client_path.in_use import is_for_clients
 from ha_report.history.client_path.model import Check, Port, Question, Verdict
-from ha_report.history.client_path.node_look import all_sockets_on, network_now
+from ha_report.history.client_path.node_look import all_sockets_on, has_ephemeral_port, network_now, sockets_on
+from ha_report.history.client_path.own_rules import portblock_actions, sets_rules_at_start
 from ha_report.history.client_path.sockets import (
-    WEB_PORTS,
+    MAX_PORTS,
     Listening,
     cluster_addresses,
     has_fixed_tcp_port,
@@ -20,7 +30,6 @@ from ha_report.history.client_path.sockets import (
 )
 from ha_report.history.client_path.ties import Tie
 
-_MAX_PORTS = 20  # of one service; each is a walk through the rules of every node
 _MAX_ADDRESSES = 8  # of one service, that are compared
 _ADMITTED = (Access.OPEN, Access.RESTRICTED)
 
@@ -40,29 +49,35 @@ class _Firewall:
         return port_access(self._data, node or self._node, *port, self._address).access
 
     def drops_all(self, ports: Sequence[Port]) -> bool:
-        return len(ports) <= _MAX_PORTS and all(self.access(port) is Access.DROPPED for port in ports)
+        return len(ports) <= MAX_PORTS and all(self.access(port) is Access.DROPPED for port in ports)
 
     def is_opened_only_by_peer(self, port: Port) -> bool:
         return bool(peer_openings(self._data, self._node, *port, self._address))
 
-    def is_singled_out(self, port: Port) -> bool:
-        """Say whether a rule for a dropped port, here or on a peer, shows that it matters."""
-        is_by_default = port_access(self._data, self._node, *port, self._address).is_by_default
-        return not is_by_default or self.is_opened_only_by_peer(port)
+    def used_ports(self, sockets: Iterable[Listener]) -> list[Port]:
+        """Return the ports that clients are known to use on the address."""
+        first = sorted(sockets, key=lambda each: each.port)[:MAX_PORTS]
+        return ports_of(each for each in first if is_for_clients(self._data, each, self._address))
+
+    def admits_all(self, ports: Sequence[Port]) -> bool:
+        return all(admits_strangers(self._data, self._node, *port, self._address) for port in ports)
+
+    def admits_on_other_interface(self, ports: Sequence[Port]) -> bool:
+        return any(is_opened_on_other_interface(self._data, self._node, *port, self._address) for port in ports)
 
     def admits_on_other_address(self, tie: Tie, ports: Sequence[Port]) -> bool:
         """Say whether the clients may be meant to use another address of the service, of the same family."""
         addresses = (cluster_addresses(self._data).get(name) for name in tie.members)
         alike = (str(ip) for ip in addresses if ip and (":" in str(ip)) == (":" in self._address))
         others = (_Firewall(self._data, self._node, address) for address in islice(alike, _MAX_ADDRESSES))
-        return any(other.access(port) in _ADMITTED for other in others for port in ports[:_MAX_PORTS])
+        return any(other.access(port) in _ADMITTED for other in others for port in ports[:MAX_PORTS])
 
     def fault(self, verdict: Verdict, ports: dict[str, list[Port]], peers: Sequence[str]) -> Check:
         """Return the check on blocked ports.  If the peers admit some of them, the others are closed on purpose."""
         blocked = sorted({port for own in ports.values() for port in own})
         admitting = {port: [peer for peer in peers if self.access(port, peer) in _ADMITTED] for port in blocked}
         blocked = [port for port in blocked if admitting[port]] or blocked
-        rules = [rule for port in blocked for rule in port_access(self._data, self._node, *port, self._address).rules]
+        rules = [rule for port in blocked for rule in dropping_rules(self._data, self._node, *port, self._address)]
         for port in blocked:
             rules += list(peer_openings(self._data, self._node, *port, self._address).values())[:1]
         return Check(
@@ -82,50 +97,72 @@ def check_firewall(
 
     A closed port beside an open one may be a backend's or an administrator's, so only a peer's rule makes it suspect.
     """
-    if tie.blocks_ports:
+    if sets_rules_at_start(data, tie, node):
         return Check(Question.FIREWALL)
-    serving = listening.serving(address)
+    serving, firewall = listening.serving(address), _Firewall(data, node, address)
     ports = {name: ports_of(sockets) for name, sockets in serving.items()}
-    firewall = _Firewall(data, node, address)
-    dropped = {name: own for name, own in ports.items() if firewall.drops_all(own)}
+    used = {
+        name: [port for port in firewall.used_ports(own) if {*portblock_actions(data, tie, address, port)} != {"block"}]
+        for name, own in serving.items()
+    }
+    dropped = {name: used[name] for name, own in ports.items() if firewall.drops_all(own)}
     fronts = [each for each in listening.fronts if takes(each, address) and not firewall.drops_all(ports_of([each]))]
     is_shut = len(dropped) == len(ports) and set(fronts).isdisjoint(listening.likely_fronts)
     blocked = firewall.fault(Verdict.BROKEN, dropped, peers)
-    doubted = blocked._replace(verdict=Verdict.DIFFERS)
     closed = [each for name in dropped for each in serving[name] if Port(each.protocol, each.port) in blocked.ports]
-    has_other_use = fronts or tie.may_serve_without_socket or tie.is_balanced or translates_addresses(data, node)
-    is_only_way = has_fixed_tcp_port(closed) and not (has_other_use or listening.may_serve_unseen)
-    if dropped and blocked.nodes:
+    if closed and blocked.nodes:
         if is_shut or (has_web_port(closed) and not fronts):
-            # A peer that admits everything does not show which ports the clients use.
-            is_for_clients = is_only_way or has_web_port(closed) or any(map(firewall.is_singled_out, blocked.ports))
-            return blocked if is_for_clients else doubted
-    elif dropped and is_shut and not has_other_use:
-        return blocked if is_only_way and not firewall.admits_on_other_address(tie, blocked.ports) else doubted
-    return _check_of_single_ports(firewall, {name: own[:_MAX_PORTS] for name, own in ports.items()}, peers)
+            return blocked._replace(verdict=Verdict.DIFFERS) if tie.is_balanced else blocked
+    elif is_shut and has_fixed_tcp_port(closed):
+        has_other_use = fronts or listening.may_serve_unseen or tie.may_serve_without_socket or tie.is_balanced
+        has_other_way = (
+            translates_addresses(data, node)
+            or firewall.admits_on_other_address(tie, blocked.ports)
+            or firewall.admits_on_other_interface(blocked.ports)
+        )
+        if not (has_other_use or has_other_way):
+            return blocked
+    fixed = {name: ports_of(each for each in own if not has_ephemeral_port(each)) for name, own in serving.items()}
+    return _check_of_single_ports(firewall, used, fixed, peers)
+
+
+def _check_left_blocked(data: ClusterData, tie: Tie, node: str, address: str) -> Check | None:
+    """Return the fault that a rule still drops what portblock has unblocked.  The socket may be the kernel's."""
+    if not tie.port_blockers or sets_rules_at_start(data, tie, node):
+        return None
+    listened = ports_of(each for each in sockets_on(data, node) if takes(each, address))
+    ports = [port for port in listened if "unblock" in portblock_actions(data, tie, address, port)]
+    firewall = _Firewall(data, node, address)
+    if not (ports and tie.services and firewall.drops_all(ports)) or firewall.admits_on_other_interface(ports):
+        return None
+    owners = {each.resource for each in sockets_on(data, node) if Port(each.protocol, each.port) in ports}
+    services = sorted(tie.services.intersection(owners) or tie.services)
+    return firewall.fault(Verdict.BROKEN, dict.fromkeys(services, ports), ())
 
 
 def check_present_firewall(
     data: ClusterData, tie: Tie, listening: Listening, node: str, address: str, peers: Sequence[str]
 ) -> Check:
     """Like `check_firewall`, where the services run: there, the sockets also show if a redirection leads nowhere."""
-    check = check_firewall(data, tie, listening, node, address, peers)
+    check = _check_left_blocked(data, tie, node, address) or check_firewall(data, tie, listening, node, address, peers)
     if check.is_fault or tie.is_balanced:
         return check
     serving = listening.serving(address)
     sockets = [each for own in serving.values() for each in own]
     ports = ports_of(sockets)
-    for port in ports[:_MAX_PORTS]:
+    for port in ports[:MAX_PORTS]:
         rule = diverting_rule(data, node, *port, address)
         if rule and rule.destination and _is_dead_end(data, node, port.protocol, rule.destination):
             of_peers = ((peer, diverting_rule(data, peer, *port, address)) for peer in peers)
             alike = {peer: other.source for peer, other in of_peers if other and other.destination == rule.destination}
             has_other_use = listening.likely_fronts or tie.may_serve_without_socket
-            is_for_clients = has_web_port(sockets) or not (listening.fronts or listening.may_serve_unseen)
-            is_only_way = ports == [port] and has_fixed_tcp_port(sockets) and is_for_clients and not has_other_use
+            is_front = has_web_port(sockets) or not (listening.fronts or listening.may_serve_unseen)
+            is_only_way = ports == [port] and has_fixed_tcp_port(sockets) and is_front and not has_other_use
+            is_used = rule.condition("receiver") or port in _Firewall(data, node, address).used_ports(sockets)
+            verdict = Verdict.BROKEN if is_only_way else Verdict.DIFFERS
             return Check(
                 Question.FIREWALL,
-                Verdict.BROKEN if is_only_way else Verdict.DIFFERS,
+                verdict if is_used else Verdict.NOTED,
                 (rule.source, *alike.values()),
                 services=tuple(name for name, own in serving.items() if port in ports_of(own)),
                 nodes=tuple(alike),
@@ -143,15 +180,22 @@ def _is_dead_end(data: ClusterData, node: str, protocol: str, destination: Desti
     return Port(protocol, destination.port) not in ports_of(all_sockets_on(data, node))
 
 
-def _check_of_single_ports(firewall: _Firewall, ports: dict[str, list[Port]], peers: Sequence[str]) -> Check:
+def _check_of_single_ports(
+    firewall: _Firewall, used: dict[str, list[Port]], fixed: dict[str, list[Port]], peers: Sequence[str]
+) -> Check:
+    """Judge the ports that clients use, or else all that they may use, if nothing proves an outage."""
+
+    def is_dropped(port: Port) -> bool:
+        return firewall.access(port) is Access.DROPPED
+
     def is_suspect(port: Port) -> bool:
-        is_web_port_dropped = port.number in WEB_PORTS and firewall.access(port) is Access.DROPPED
-        is_open_on_peer = is_web_port_dropped and any(firewall.access(port, peer) in _ADMITTED for peer in peers)
+        is_open_on_peer = is_dropped(port) and any(firewall.access(port, peer) in _ADMITTED for peer in peers)
         return is_open_on_peer or firewall.is_opened_only_by_peer(port)
 
-    suspects = {name: lacking for name, own in ports.items() if (lacking := list(filter(is_suspect, own)))}
-    if suspects:
+    if suspects := {name: lacking for name, own in used.items() if (lacking := list(filter(is_suspect, own)))}:
         return firewall.fault(Verdict.DIFFERS, suspects, peers)
-    accesses = {firewall.access(port) for own in ports.values() for port in own}
-    is_open = Access.UNKNOWN not in accesses and not accesses.isdisjoint(_ADMITTED)
-    return Check(Question.FIREWALL, Verdict.HOLDS if is_open else Verdict.UNKNOWN)
+    judged = used if any(used.values()) else {name: own[:MAX_PORTS] for name, own in fixed.items()}
+    if closed := {name: lacking for name, own in judged.items() if (lacking := list(filter(is_dropped, own)))}:
+        return firewall.fault(Verdict.NOTED, closed, peers)
+    ports = [port for own in judged.values() for port in own]
+    return Check(Question.FIREWALL, Verdict.HOLDS if ports and firewall.admits_all(ports) else Verdict.UNKNOWN)

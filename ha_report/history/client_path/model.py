@@ -27,6 +27,7 @@ class Verdict(Enum):
     HOLDS = "holds"
     BROKEN = "broken"
     DIFFERS = "differs"  # from the peers or from the usual, but clients may get through
+    NOTED = "noted"  # a port is closed or elsewhere, which may well be intended
     UNKNOWN = "unknown"  # the files do not show it, or the question does not apply
 
 
@@ -81,6 +82,11 @@ class Path(NamedTuple):
     def faults(self) -> tuple[Check, ...]:
         """The checks that found something broken or different."""
         return tuple(check for check in self.checks if check.is_fault)
+
+    @property
+    def notes(self) -> tuple[Check, ...]:
+        """The checks that found something to mention, but no fault."""
+        return tuple(check for check in self.checks if check.verdict is Verdict.NOTED)
 
     @property
     def fault_keys(self) -> frozenset[tuple[str, str, Question, Verdict]]:

@@ -1,21 +1,18 @@
 """Asks a node's sockets whether the service of an address listens on it.
 
-A service that does not may still be a backend, so each verdict depends on what else could answer the clients.
+One that does not is down only if clients are known to use its port there, and nothing else could answer them.
 """
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.ip_addresses import address_resources
-from ha_report.cluster.model.core import base_name
 from ha_report.cluster.model.node_system import Listener
 from ha_report.cluster.nodes.node_network import Ip, ip_of
-from ha_report.cluster.nodes.port_access import port_access
-from ha_report.cluster.nodes.service_needs import needs_of, possible_hosts
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.client_path.in_use import WEB_PORTS, is_for_clients
 from ha_report.history.client_path.model import Check, Question, Verdict
 from ha_report.history.client_path.node_look import (
     all_sockets_on,
@@ -27,7 +24,7 @@ from ha_report.history.client_path.node_look import (
 from ha_report.history.client_path.ties import Tie, tie_of
 from ha_report.history.nodes.last_look import latest_lines
 
-WEB_PORTS = (80, 443)
+MAX_PORTS = 20  # that are judged for one service; each is a walk through the rules of every node
 _PROXIES = lazy_compile(
     r"(?:nginx|haproxy|httpd|apache2|envoy|caddy|traefik|stunnel|hitch|varnish|cache-main|squid|pound|socat|xinetd"
     r"|pgbouncer|pgpool|proxysql|maxscale|mysqlrouter|docker-proxy|conmon|systemd-socket).*"
@@ -37,7 +34,6 @@ _PORTS_OF_NODES = frozenset(
     (22, 68, 111, 123, 161, 323, 546, 694, 2224, 3121, 5353, 5355, 5403, 5404, 5405, 5406, 5407, 5666, 6556, 7630)
 ) | {9100, 9664, 9929, 10050, 21064}
 _PROGRAMS_OF_NODES = lazy_compile(r"(?:sshd|corosync|heartbeat|pacemaker|pcsd|booth|rpc\.statd|avahi|chronyd|ntpd).*")
-_DATA_STORES = lazy_compile(r"postgres|postmaster|mysqld|mariadbd|(?:redis|valkey)-server|memcached|mongod")
 _TRANSLATION = lazy_compile(r"(?i)\b(?:dnat|redirect|tproxy) (?:ip6? )?(?:to |--to|--on-port)")
 _SOURCE_TRANSLATION = lazy_compile(r"(?i)\b(?:snat|masquerade)\b")
 _IPV4 = 4
@@ -126,8 +122,8 @@ def cluster_addresses(data: ClusterData) -> dict[str, Ip | None]:
 
 
 @per_cluster
-def _addresses_on(data: ClusterData, node: str) -> set[Ip | None]:
-    return {ip for name, ip in cluster_addresses(data).items() if name in resources_on(data, node)}
+def _floating_addresses(data: ClusterData) -> set[Ip | None]:
+    return set(cluster_addresses(data).values()) - {None}
 
 
 @per_cluster
@@ -144,73 +140,47 @@ def _is_router(data: ClusterData, node: str) -> bool:
 
 def check_listener(data: ClusterData, tie: Tie, node: str, address: str) -> Check:
     """Ask whether the services that are tied to an address listen on it."""
-    listening, held = listening_for(data, tie, node), _addresses_on(data, node)
-    astray = {
-        name: sockets
-        for name, sockets in listening.own.items()
-        if not any(is_on_all_addresses(each) or ip_of(each.address) in held for each in sockets)
-    }
-    if astray and len(astray) == len(listening.own):
-        verdict = _verdict_without_listener(data, tie, node, listening)
-        if verdict is not Verdict.UNKNOWN and _may_be_local_by_design(data, node, address, astray):
-            return _check_on(Verdict.DIFFERS, astray)._replace(verdict=Verdict.UNKNOWN)
-        return _check_on(verdict, astray)
-    serving = [each for sockets in listening.serving(address).values() for each in sockets]
-    if not serving:
-        only_ipv4 = {name: own for name, own in listening.own.items() if any(map(is_on_all_addresses, own))}
-        is_answered = listening.likely_fronts or tie.is_balanced
-        return _check_on(Verdict.DIFFERS if only_ipv4 and not is_answered else Verdict.UNKNOWN, only_ipv4)
-    exposed = {
-        name: sockets
-        for name, sockets in astray.items()
-        if name not in multi_node_resources(data) and not all(map(is_local, sockets))
-    }
-    if exposed and not any(map(is_proxy, serving)):
-        return _check_on(Verdict.DIFFERS, exposed)
-    return Check(Question.LISTENER, Verdict.HOLDS, tuple(each.source for each in serving))
+    listening = listening_for(data, tie, node)
+    serving = listening.serving(address)
+    taking = [each for own in serving.values() for each in own]
+    astray = _astray_sockets(data, listening, taking)
+    if astray and not any(is_for_clients(data, each, address) for each in taking[:MAX_PORTS]):
+        if used := [each for each in astray if is_for_clients(data, each, address)]:
+            return _check_on(_verdict_on_astray(data, tie, node, used, taking), used)
+        unreached = [each for each in astray if each.resource not in serving and not has_ephemeral_port(each)]
+        if unreached and not any(map(is_proxy, taking)):
+            return _check_on(Verdict.NOTED, unreached)
+    # /proc does not show whether a socket on all IPv6 addresses has IPV6_V6ONLY.
+    sure = tuple(each.source for each in taking if each.address != "::" or ":" in address)
+    return Check(Question.LISTENER, Verdict.HOLDS if sure else Verdict.UNKNOWN, sure)
 
 
-def _verdict_without_listener(data: ClusterData, tie: Tie, node: str, listening: Listening) -> Verdict:
-    """Judge services that have sockets, none of which takes an address of the cluster."""
+def _astray_sockets(data: ClusterData, listening: Listening, taking: Sequence[Listener]) -> list[Listener]:
+    """Return the sockets whose ports miss an address.  None does if the services have chosen another of the cluster's."""
     sockets = [each for own in listening.own.values() for each in own]
-    exposed = [each for each in sockets if not is_local(each)]
-    fronts = listening.likely_fronts if exposed else listening.fronts
+    if any(ip_of(each.address) in _floating_addresses(data) for each in sockets):
+        return []
+    served = {(each.protocol, each.port) for each in taking}
+    astray = (each for each in sockets if (each.protocol, each.port) not in served)
+    return sorted(astray, key=lambda each: each.port)[:MAX_PORTS]
+
+
+def _verdict_on_astray(
+    data: ClusterData, tie: Tie, node: str, used: Sequence[Listener], taking: Sequence[Listener]
+) -> Verdict:
+    """Judge the sockets that clients use, but that do not take their address."""
+    listening = listening_for(data, tie, node)
+    exposed = [each for each in used if not is_local(each)]
     is_incomplete = not all(name in resources_on(data, node) for name in tie.services)  # its front may be stopped
-    if fronts or is_incomplete or tie.is_balanced or tie.may_serve_without_socket:
-        return Verdict.UNKNOWN
-    may_be_for_node = listening.has_silent_service or all(map(has_ephemeral_port, sockets))
-    if (may_be_for_node and not exposed) or translates_addresses(data, node):
-        return Verdict.DIFFERS if exposed else Verdict.UNKNOWN
-    may_be_backend = (listening.fronts or listening.may_serve_unseen) and not has_web_port(sockets)
-    is_in_doubt = may_be_backend or not has_fixed_tcp_port(sockets) or _has_foreign_address(data, node, exposed)
+    has_front = listening.likely_fronts or any(map(is_proxy, taking)) or is_incomplete
+    if has_front or tie.is_balanced or tie.may_serve_without_socket or translates_addresses(data, node):
+        return Verdict.NOTED
+    if not exposed and (taking or listening.fronts or listening.has_silent_service):
+        return Verdict.NOTED
+    may_be_backend = listening.fronts or listening.may_serve_unseen or _has_foreign_address(data, node, exposed)
+    serves_others = taking or any(map(is_on_all_addresses, used))
+    is_in_doubt = serves_others or not has_fixed_tcp_port(used) or (may_be_backend and not has_web_port(used))
     return Verdict.DIFFERS if is_in_doubt else Verdict.BROKEN
-
-
-def _may_be_local_by_design(data: ClusterData, node: str, address: str, astray: dict[str, list[Listener]]) -> bool:
-    """Say whether these are data stores that listen as their packages set them up, with no sign of a client elsewhere."""
-    sockets = [each for own in astray.values() for each in own]
-    if not all(is_local(each) and _DATA_STORES.fullmatch(each.program or "") for each in sockets):
-        return False
-    ports = {each.port for each in sockets}
-    rules = (rule for port in ports for rule in port_access(data, node, "tcp", port, address).rules)
-    is_opened = any(rule.condition("port") and rule.verdict == "accept" for rule in rules)
-    has_client = any((address, port) in _named_servers(data) for port in ports)
-    return not (is_opened or has_client or any(_binds_elsewhere_on_peer(data, node, name) for name in astray))
-
-
-@per_cluster
-def _named_servers(data: ClusterData) -> set[tuple[str, int | None]]:
-    """Return the hosts and ports that the resources name in their parameters and configurations."""
-    instances = ((base_name(row.id), row.node) for row in data.resources if row.node)
-    return {(host, port) for name, node in instances for host, port, _ in possible_hosts(data, node, name)}
-
-
-def _binds_elsewhere_on_peer(data: ClusterData, node: str, service: str) -> bool:
-    own, *others = (
-        {need.host for need in needs_of(data, name, service).endpoints("binds")}
-        for name in (node, *(other.name for other in data.nodes))
-    )
-    return any(not host.startswith(("127.", "localhost")) for hosts in others for host in hosts - own)
 
 
 def _has_foreign_address(data: ClusterData, node: str, sockets: Sequence[Listener]) -> bool:
@@ -219,8 +189,6 @@ def _has_foreign_address(data: ClusterData, node: str, sockets: Sequence[Listene
     return network is None or not all(network.find_address(each.address) for each in sockets)
 
 
-def _check_on(verdict: Verdict, astray: dict[str, list[Listener]]) -> Check:
-    if verdict is Verdict.UNKNOWN:
-        return Check(Question.LISTENER)
-    sockets = tuple(each for own in astray.values() for each in own)
-    return Check(Question.LISTENER, verdict, tuple(each.source for each in sockets), tuple(astray), listeners=sockets)
+def _check_on(verdict: Verdict, sockets: Sequence[Listener]) -> Check:
+    services = tuple(dict.fromkeys(str(each.resource) for each in sockets))
+    return Check(Question.LISTENER, verdict, tuple(each.source for each in sockets), services, listeners=tuple(sockets))

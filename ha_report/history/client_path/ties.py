@@ -37,7 +37,7 @@ class Tie:
     services: frozenset[str]  # those that clients may connect to
     is_balanced: bool
     may_serve_without_socket: bool
-    blocks_ports: bool  # a member closes them wherever the service is not ready
+    port_blockers: tuple[str, ...]  # the members that close ports wherever the service is not ready
 
 
 def tie_of(data: ClusterData, resource: str) -> Tie:
@@ -61,7 +61,7 @@ def _tie(data: ClusterData, tops: tuple[str, ...]) -> Tie:
         services=frozenset(name for name in agents if name not in helpers and is_user_service(data, name)),
         is_balanced=any(map(_BALANCERS.fullmatch, agents.values())),
         may_serve_without_socket=any(map(_WITHOUT_SOCKETS.fullmatch, agents.values())),
-        blocks_ports="portblock" in agents.values(),
+        port_blockers=tuple(name for name, agent in agents.items() if agent == "portblock"),
     )
 
 

@@ -8,6 +8,7 @@ from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.configuration import BANS_OF_STATUS, TYPED_COMMANDS
 from ha_report.cluster.model.core import PROMOTED
 from ha_report.cluster.model.node_system import Listener
+from ha_report.history.client_path.in_use import is_for_clients, is_plainly_for
 from ha_report.history.client_path.model import Check, Question, Verdict
 from ha_report.history.client_path.node_look import resources_on, rows_by_resource, sockets_on
 from ha_report.history.client_path.sockets import (
@@ -25,7 +26,8 @@ _Servers = dict[tuple[str, str], list[Listener]]  # by resource and node
 def check_together(data: ClusterData, resource: str, node: str, address: str) -> Check:
     """Ask whether the service of an address runs on its node.
 
-    Nothing names the service of an address that has no constraint.  It is taken to be one that has no address either.
+    Nothing names the service of an address that has no constraint.  It is taken to be one that has no address either,
+    if that has a web port or binds the address.
     """
     tie = tie_of(data, resource)
     if any(name in resources_on(data, node) for name in tie.services):
@@ -37,6 +39,8 @@ def check_together(data: ClusterData, resource: str, node: str, address: str) ->
     answering = [each for each in listening.likely_fronts if each.resource not in {name for name, _ in servers}]
     if answering or not sockets_on(data, node) or translates_addresses(data, node):
         return Check(Question.TOGETHER)
+    if not any(is_for_clients(data, each, address) for sockets in servers.values() for each in sockets):
+        return _check_on(data, resource, Verdict.NOTED, servers)
     is_only_pair = len({tie_of(data, name) for name, _ in servers}) == 1 and len(_lone_addresses(data)) <= 1
     is_server = any(map(has_fixed_tcp_port, servers.values()))
     is_meant = tie.services or (is_only_pair and is_server) or _ordered_with(data, resource, servers)
@@ -64,6 +68,7 @@ def _possible_servers(data: ClusterData, resource: str, address: str, *, may_hav
         for (name, node), sockets in _servers(data).items()
         if (name in tie.services if tie.services else not tie_of(data, name).addresses)
         and (serving := [each for each in sockets if takes(each, address)])
+        and (tie.services or any(is_plainly_for(each, address) for each in serving))
         and (may_have_address or others.isdisjoint(resources_on(data, node)))
         and not is_linked(data, "anti-colocation", resource, name)
     }

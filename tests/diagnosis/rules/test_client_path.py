@@ -57,6 +57,12 @@ ADMIN_ON_NODE = ADMIN.replace("0.0.0.0:", "10.0.1.1:")
 HIGH_UDP = WEB.replace("tcp", "udp").replace(":80", ":51820")
 OTHER_FRONT = "tcp 0.0.0.0:1521 pid=9 program=tnslsnr"
 OPEN_PEER = firewall(node="node02", policy="accept")
+NODES = ("node01", "node02")
+LINK = edit(
+    "ip_addr.txt", "2: eth0", "9: eth9: <UP,LOWER_UP> mtu 1500\n    inet 10.9.0.1/24 scope global eth9\n2: eth0"
+)
+CLIENT = [cib("resources", primitive("app", "systemd:app", server="10.0.1.5:7500")), started("app", 2)]
+LEFT_RULE = firewall("ip daddr 10.0.1.5 tcp dport 7500 drop", policy="accept")
 PROMOTED = [
     wrapped("clone", "web-clone", "web", promotable="true"),
     substitute("node01/cib.xml", '(id="web_last_0" operation=")start', r"\1promote"),
@@ -70,6 +76,15 @@ def parameter(resource, name, value):
         rf'id="{resource}" .*?<instance_attributes>\n',
         rf'\g<0><nvpair name="{name}" value="{value}"/>\n',
     )
+
+
+def portblock(action, port=7500):
+    return beside(action, "ocf:heartbeat:portblock", protocol="tcp", portno=str(port), action=action)
+
+
+def peer_binds(endpoint):
+    rows = f"begin\t-\tneeds\nservice\tweb\tocf\nbinds\tweb\t{endpoint} /etc/web.conf\nend\t-\tneeds\n"
+    return add("node02/needs.txt", f"# ha-report: needs\n{rows}")
 
 
 def nat(*rules, node="node01"):
@@ -139,12 +154,17 @@ DOWN = {
     "a port that no node opens": ([*SERVED, firewall(), firewall(node="node02")], "web", "blocks port 80/tcp", OPEN),
     "a closed web port beside an open backend": ([*SERVED, *WITH_DATABASE, listening(WEB, DATABASE), firewall("tcp dport 3306 accept")], "web", "blocks port 80/tcp of web", OPEN),
     "any port that only the peer opens": ([*SERVED, listening(ADMIN, OTHER_FRONT), firewall("tcp dport 1521 accept"), firewall("tcp dport 7500 accept", node="node02")], "web", "blocks port 7500/tcp", "7500"),
-    "any port that a rule singles out": ([*SERVED, listening(ADMIN, OTHER_FRONT), firewall("tcp dport 7500 drop", policy="accept"), OPEN_PEER], "web", "blocks port 7500/tcp", "7500"),
-    "any server on the node's address": ([*SERVED, listening(ADMIN_ON_NODE)], "web", "listens on 10.0.1.1:7500", "--restart"),
     "a port translated to one without a listener": ([*SERVED, nat(STALE), nat(STALE, node="node02")], "web", "redirects port 80/tcp of web to port 8443, where nothing listens", "On node01 and node02, remove the NAT rule"),
     "a port redirected to one without a listener": ([*SERVED, nat("tcp dport 80 redirect to :8443")], "web", "to port 8443", "On node01, remove"),
     "a port translated by iptables": ([*SERVED, legacy_nat("DNAT --to-destination 10.0.1.1:8443")], "web", "to port 8443", "NAT rule"),
     "a port redirected by iptables": ([*SERVED, legacy_nat("REDIRECT --to-ports 8443")], "web", "to port 8443", "NAT rule"),
+    "a port on the node's address that a resource names": ([*SERVED, *CLIENT, listening(ADMIN_ON_NODE)], "web", "listens on 10.0.1.1:7500", "--restart"),
+    "a port that a peer would bind to the address": ([*SERVED, listening(ADMIN_ON_NODE), peer_binds("10.0.1.5:7500")], "web", "listens on 10.0.1.1:7500", "--restart"),
+    "a closed port that is bound to the address": ([*SERVED, bound_to("10.0.1.5:7500")], "web", "blocks port 7500/tcp", "7500"),
+    "a web server on an address that no node has": ([*SERVED, bound_to("10.0.1.66:80")], "web", "listens on 10.0.1.66:80", "--restart"),
+    "a closed port beside a trusted link": ([*SERVED, LINK, firewall('iifname "eth9" accept')], "web", "policy drop", "dport 80"),
+    "a rule that portblock has left": ([*SERVED, listening(ADMIN), *portblock("unblock"), LEFT_RULE], "web", "blocks port 7500/tcp", "7500"),
+    "the same for a socket of the kernel": ([*SERVED, listening("tcp 0.0.0.0:7500"), *portblock("unblock"), LEFT_RULE], "web", "blocks port 7500/tcp", "7500"),
     "no constraint": ([*LOOSE, *APART], "vip and web", "vip and web run on different nodes (likely)", "colocation add web with vip"),
     "a weak colocation": ([*LOOSE, *APART, together("web", score="50")], "vip and web", "Their colocation does not keep", "colocation add web with vip"),
 }  # fmt: skip
@@ -155,20 +175,40 @@ WARNINGS = {
     "one translated port of two": ([*SERVED, listening(WEB, ADMIN), nat(STALE)], "to port 8443, where nothing listens"),
     "one port of two": ([*SERVED, listening(WEB, WEB.replace(":80", ":8443")), firewall("tcp dport { 80, 8443 } accept", node="node02")], "does not admit port 8443/tcp of web as that of node02 does", "8443"),
     "a second server on the node's address": ([*SERVED, *WITH_DATABASE, listening(WEB.replace("0.0.0.0:", "10.0.1.1:"), DATABASE), firewall(policy="accept")], "web listens on 10.0.1.1:80", "only if no client connects"),
-    "only IPv4 for an IPv6 address": ([*SERVED, *IPV6], "web listens on 0.0.0.0:80, but not on fd00::5", "--restart"),
-    "two services for one address": ([*LOOSE, *APART, cib("resources", primitive("db", "systemd:mariadb")), started("db", 2), listening(WEB, DATABASE, node="node02")], "vip runs on a different node from web and db (unconfirmed)", "is for one of web and db"),
-    "a server on the node's address behind an unknown listener": ([*SERVED, listening(ADMIN_ON_NODE, OTHER_FRONT)], "only if no client connects"),
-    "the same beside a service without a socket": ([*SERVED, *beside("vpn", "systemd:wg-quick@wg0"), listening(ADMIN_ON_NODE)], "only if no client connects"),
-    "the same with a high port of UDP": ([*SERVED, listening(ADMIN_ON_NODE, HIGH_UDP)], "only if no client connects"),
-    "the same on a router": ([*SERVED, listening(ADMIN_ON_NODE), add("node01/firewall.txt", MASQUERADE)], "only if no client connects"),
-    "a closed port behind a listener, and a peer without rules": ([*SERVED, listening(ADMIN, OTHER_FRONT), firewall("tcp dport 1521 accept"), OPEN_PEER], "does not admit port 7500/tcp"),
-    "a closed port beside a high port of UDP": ([*SERVED, listening(ADMIN, HIGH_UDP), firewall("udp dport 51820 accept")], "blocks port 7500/tcp of web (unconfirmed)"),
-    "a closed port that the kernel chose": ([*SERVED, bound_to("0.0.0.0:41873")], "blocks port 41873/tcp of web (unconfirmed)"),
-    "a port that is open on one address of two": ([*SERVED, *second_address(), *(firewall("ip daddr 10.0.1.5 tcp dport 80 accept", node=node) for node in ("node01", "node02"))], "blocks port 80/tcp of web (unconfirmed)"),
-    "a lone address and a port that the kernel chose": ([*LOOSE, *APART, listening(WEB.replace(":80", ":41873"), node="node02")], "run on different nodes (unconfirmed)"),
+    "only IPv4 for an IPv6 address": ([*SERVED, *IPV6], "web listens on 0.0.0.0:80, but not on fd00::5"),
+    "two services for one address": ([*LOOSE, *APART, cib("resources", primitive("db", "systemd:mariadb")), started("db", 2), listening(WEB, DATABASE.replace("0.0.0.0:", "10.0.1.5:"), WEB.replace("0.0.0.0:80", "10.0.1.5:443"), node="node02")], "vip runs on a different node from web and db (unconfirmed)"),
+    "a server on the node's address behind an unknown listener": ([*SERVED, *CLIENT, listening(ADMIN_ON_NODE, OTHER_FRONT)], "only if no client connects"),
+    "the same beside a service without a socket": ([*SERVED, *CLIENT, *beside("vpn", "systemd:wg-quick@wg0"), listening(ADMIN_ON_NODE)], "only if no client connects"),
+    "the same with a high port of UDP": ([*SERVED, *CLIENT, listening(ADMIN_ON_NODE, HIGH_UDP)], "only if no client connects"),
+    "the same on a router": ([*SERVED, *CLIENT, listening(ADMIN_ON_NODE), add("node01/firewall.txt", MASQUERADE)], "only if no client connects"),
     "a cloned address without a link": ([*SERVED, wrapped("clone", "vips", "vip"), started("vip", 2), TWICE, no_carrier()], "may not be reachable there", "Restore the link"),
 }  # fmt: skip
+NOTES = {
+    "a port that a rule closes": ([*SERVED, listening(ADMIN, OTHER_FRONT), firewall("tcp dport 7500 drop", policy="accept"), OPEN_PEER], "blocks port 7500/tcp"),
+    "any server on the node's address": ([*SERVED, listening(ADMIN_ON_NODE)], "web listens on 10.0.1.1:7500, but not on 10.0.1.5"),
+    "a closed port behind a listener, and a peer without rules": ([*SERVED, listening(ADMIN, OTHER_FRONT), firewall("tcp dport 1521 accept"), OPEN_PEER], "blocks port 7500/tcp"),
+    "a closed port beside a high port of UDP": ([*SERVED, listening(ADMIN, HIGH_UDP), firewall("udp dport 51820 accept")], "blocks port 7500/tcp"),
+    "a port that is open on one address of two": ([*SERVED, *second_address(), *(firewall("ip daddr 10.0.1.5 tcp dport 80 accept", node=node) for node in ("node01", "node02"))], "blocks port 80/tcp of web on 10.0.1.6"),
+    "a closed port for metrics": ([*SERVED, listening(ADMIN)], "blocks port 7500/tcp"),
+    "the same within a wide range of a peer": ([*SERVED, listening(ADMIN), firewall("tcp dport 1024-65535 accept", node="node02")], "blocks port 7500/tcp"),
+    "an open port on the node's address": ([*SERVED, listening(ADMIN_ON_NODE), firewall("tcp dport 7500 accept")], "web listens on 10.0.1.1:7500, but not on 10.0.1.5"),
+    "a peer that binds its own address": ([*SERVED, listening(ADMIN_ON_NODE), peer_binds("10.0.1.2:7500")], "web listens on 10.0.1.1:7500, but not on 10.0.1.5"),
+    "loopback": ([*SERVED, listening(BACKEND)], "listens on 127.0.0.1:8080"),
+    "loopback beside an unrelated listener": ([*SERVED, listening(BACKEND, OTHER_FRONT)], "listens on 127.0.0.1:8080"),
+    "a web port behind a possible proxy": ([*SERVED, listening(WEB.replace("0.0.0.0:", "10.0.1.1:"), NGINX)], "listens on 10.0.1.1:80"),
+    "a web port on loopback beside another port": ([*SERVED, listening(WEB.replace("0.0.0.0:", "127.0.0.1:"), ADMIN)], "127.0.0.1:80 of web cannot be reached directly"),
+    "a web port for clients in a tunnel": ([*SERVED, LINK, *(firewall('iifname "eth9" tcp dport 80 accept', node=node) for node in NODES)], "blocks port 80/tcp"),
+    "a web port that portblock only blocks": ([*SERVED, *portblock("block", 80), firewall("tcp dport 80 drop")], "blocks port 80/tcp"),
+    "a weak colocation with any server": ([*LOOSE, *APART, together("web", score="50"), listening(ADMIN, node="node02")], "run on different nodes"),
+}  # fmt: skip
 LOOK_ALIKES = {
+    "a closed port that the kernel chose": [*SERVED, bound_to("0.0.0.0:41873")],
+    "a lone address and a port that the kernel chose": [*LOOSE, *APART, listening(WEB.replace(":80", ":41873"), node="node02")],
+    "a lone address and a lone job": [*LOOSE, *APART, listening(ADMIN, node="node02")],
+    "a port that portblock has yet to unblock": [*SERVED, listening(ADMIN), *portblock("unblock")[::2], LEFT_RULE],
+    "a port that portblock has unblocked": [*SERVED, listening(ADMIN), *portblock("unblock"), firewall(policy="accept")],
+    "a proxy that binds an address of another node": [*SERVED, cib("resources", primitive("vip2", "ocf:heartbeat:IPaddr2", ip="10.0.1.6")), bound_to("10.0.1.6:80")],
+    "an address on a dummy interface": [*SERVED, edit("node01/ip_addr.txt", VIP, f"3: dummy0: <NOARP,UP,LOWER_UP> mtu 1500\n{VIP.replace('eth0', 'dummy0')}"), firewall('iifname "eth0" accept')],
     "a worker without a port": [*SERVED, listening()],
     "a worker with a local cache": [*SERVED, *beside("worker", "systemd:worker"), listening(BACKEND)],
     "a backend behind a listener of the cluster": [*SERVED, *beside("proxy", "systemd:nginx"), listening(BACKEND, NGINX), firewall("tcp dport 443 accept")],
@@ -247,6 +287,54 @@ def test_a_difference_is_told_and_nothing_is_down(name, tmp_path):
     state, screen = shown(tmp_path, *changes)
     assert state is not PluginStatus.CRITICAL
     assert [words for words in said if words not in screen] == [], screen
+    assert "interrupts a service" not in screen
+
+
+@pytest.mark.parametrize("name", NOTES)
+def test_a_port_that_may_be_meant_so_gets_one_neutral_line_and_no_step(name, tmp_path):
+    changes, said = NOTES[name]
+    state, screen = shown(tmp_path, *changes)
+    assert state is PluginStatus.OK
+    assert screen.count(said) == screen.partition("Seen, and may be intended: ")[2].count(said) == 1, screen
+    assert "$ " not in screen
+
+
+def test_the_neutral_line_stays_short(tmp_path):
+    changes, sockets = [], []
+    for number in range(6, 10):
+        vip, job = f"vip{number}", f"job{number}"
+        resources = primitive(vip, "ocf:heartbeat:IPaddr2", ip=f"10.0.1.{number}") + primitive(job, f"systemd:{job}")
+        changes += [cib("resources", resources), started(vip), started(job), together(job, vip)]
+        changes += [edit("node01/ip_addr.txt", VIP, VIP + VIP.replace(".5/", f".{number}/"))]
+        sockets += [f"tcp 127.0.0.1:800{number} pid=9{number} unit={job}.service"]
+    _, screen = shown(tmp_path, *SERVED, *changes, listening(WEB, *sockets))
+    assert screen.count("listens on") == 3
+    assert "lists 1 more" in screen
+
+
+@pytest.mark.parametrize(
+    ("change", "claim"),
+    [
+        (bound_to("[::]:80"), "server listening"),
+        (firewall("ip saddr 10.0.1.2 tcp dport 80 accept"), "not blocked"),
+    ],
+)
+def test_the_all_clear_claims_only_what_was_established(change, claim, tmp_path):
+    assert claim in shown(tmp_path / "sure", *SERVED)[1]
+    assert claim not in shown(tmp_path / "unsure", *SERVED, change)[1]
+
+
+def test_audit_leaves_the_choice_between_two_web_servers_to_the_reader(tmp_path):
+    proxy = [cib("resources", primitive("proxy", "systemd:nginx")), started("proxy"), listening(WEB, NGINX)]
+    assert "is for one of web and proxy" in shown(tmp_path, *LOOSE, *proxy, command="audit")[1]
+
+
+@pytest.mark.parametrize(("vlan", "is_missing"), [("53", False), ("54", True)])
+def test_an_interface_that_the_service_creates_is_not_missing_on_a_spare(vlan, is_missing, tmp_path):
+    maker = beside("vlan", "ocf:heartbeat:iface-vlan", vlan_interface="eth0", vlan_id=vlan)
+    order = cib("constraints", '<rsc_order id="vlan-first" first="vlan" then="vip"/>')
+    _, screen = shown(tmp_path, *SERVED, *maker, order, parameter("vip", "nic", "eth0.53"), command="audit")
+    assert ("no interface eth0.53" in screen) == is_missing
 
 
 @pytest.mark.parametrize("name", LOOK_ALIKES)
@@ -322,7 +410,9 @@ def test_an_address_goes_to_the_promoted_instance(tmp_path):
 
 def test_an_order_tells_which_service_an_address_is_for(tmp_path):
     database = [cib("resources", primitive("db", "systemd:mariadb")), started("db", 2)]
-    _, screen = shown(tmp_path, *LOOSE, *APART, *database, listening(WEB, DATABASE, node="node02"), ORDER)
+    _, screen = shown(
+        tmp_path, *LOOSE, *APART, *database, listening(WEB, DATABASE.replace(":3306", ":443"), node="node02"), ORDER
+    )
     assert screen.startswith("Down now: vip and web ")
 
 

@@ -11,7 +11,7 @@ from tests.lab.plans.scenario import Deed, Scenario, everywhere, nothing, on
 from tests.lab.truth.lab import LabBroke
 from tests.lab.unnoticed.faults import SHOP
 
-ADDRESS, PORT = "192.168.200.60", 8060
+ADDRESS, PORT = "192.168.200.60", 80
 CLIENT, ROUTER = "192.168.210.7", "192.168.200.250"
 STRANGER_MAC = "02:00:c0:a8:c8:3c"  # the lab derives it from the address
 SOUND_CONFIGURATION = "/root/sound.xml"

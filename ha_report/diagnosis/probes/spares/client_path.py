@@ -9,14 +9,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.client_path import firewall_steps, link_step, route_step
 from ha_report.history.client_path.model import Check, Path, Question
 from ha_report.results.step import Steps
-
-_MAX_PORTS = 4
-
-
-def _port_names(check: Check) -> str:
-    """Return "port 80/tcp", or a list of ports."""
-    names = listed((f"{port.number}/{port.protocol}" for port in check.ports), _MAX_PORTS)
-    return Phrase.counted("port {names}", "ports {names}", len(check.ports), names=names)
+from ha_report.wording.path_clauses import firewall_clause
 
 
 def spare_path_faults(data: ClusterData, spare: Path) -> Iterator[tuple[Check, str, Steps]]:
@@ -34,15 +27,3 @@ def spare_path_faults(data: ClusterData, spare: Path) -> Iterator[tuple[Check, s
 def no_route_clause(path: Path, check: Check) -> Phrase:
     """Say that a node lacks the default route of others."""
     return Phrase("{node} has no default route, unlike {others}", node=path.node, others=listed(check.nodes))
-
-
-def firewall_clause(path: Path, check: Check) -> Phrase:
-    """Say which ports a node does not admit."""
-    words = {"node": path.node, "ports": _port_names(check), "service": listed(check.services)}
-    if check.cuts or not check.nodes:
-        return Phrase("The firewall of {node} blocks {ports} of {service}", **words)
-    return Phrase(
-        "The firewall of {node} does not admit {ports} of {service} as that of {others} does",
-        others=listed(check.nodes),
-        **words,
-    )

@@ -24,7 +24,9 @@ from ha_report.diagnosis.probes.ports import holder_of, probe_port
 from ha_report.diagnosis.probes.spares.client_path import spare_path_faults
 from ha_report.diagnosis.probes.spares.comparison import SpareComparison
 from ha_report.history.client_path.model import Path, Question
+from ha_report.history.client_path.own_rules import sets_rules_at_start
 from ha_report.history.client_path.paths import path_on_spare, paths_to
+from ha_report.history.client_path.ties import tie_of
 from ha_report.logs.lines.named_things import Message
 from ha_report.results.step import Step
 
@@ -40,7 +42,7 @@ def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     if inquiry.trouble.agent_type in ADDRESS_AGENTS:
         yield from _address_faults(inquiry, spares)
         return
-    judged = {port for spare in spares for port in spare.check(Question.FIREWALL).ports}
+    judged = {port for spare in spares for port in spare.ports}
     for port in ports_of(inquiry.data, inquiry.peers[0], inquiry.resource):
         yield _port_in_use_fault(inquiry, port)
         receiver = port.address.strip("[]") if port.address.startswith(("127.", "[::1]")) else None
@@ -130,6 +132,8 @@ def _is_activation_socket(inquiry: Inquiry, holder: ListeningPort) -> bool:
 
 def _firewall_fault(inquiry: Inquiry, target: str, packets: list[Packet]) -> Fault | None:
     """Return a fault if only this node's firewall keeps clients from a port or address."""
+    if sets_rules_at_start(inquiry.data, tie_of(inquiry.data, inquiry.resource), inquiry.node):
+        return None
     words = {"node": inquiry.node, "peer": inquiry.peers[0]}
     for packet in packets:
         if rules := blocked_only_on(inquiry.data, inquiry.node, inquiry.peers[0], packet):

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.ip_addresses import address_resources, interfaces_in_segment, needs_route, segment_of
@@ -34,6 +35,7 @@ from ha_report.diagnosis.probes.inquiry import Fault
 from ha_report.diagnosis.probes.interfaces import (
     connected_route_command,
 )
+from ha_report.diagnosis.probes.voters import voting_only_nodes
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.addresses.attempt_evidence import evidence_of, fixes_of, line_with_cause, suspect_of
 from ha_report.diagnosis.rules.addresses.route_steps import (
@@ -48,9 +50,11 @@ from ha_report.diagnosis.rules.addresses.route_steps import (
 from ha_report.diagnosis.rules.addresses.suspect_interfaces import Suspect
 from ha_report.diagnosis.rules.addresses.unfit_parameters import missing_route_cause, unfit_parameter_cause
 from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.facts.model import FactKind
 from ha_report.history.operations.failure_wording import failure_nodes_phrase
 from ha_report.history.operations.folded_failures import failures as all_failures
 from ha_report.history.operations.model import Failure
+from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.results.command import Guess
 from ha_report.results.finding import Basis, Finding
@@ -284,6 +288,13 @@ def _possible_no_route_finding(data: ClusterData, attempts: list[Attempt]) -> Fi
     return finding_from(data, failures, conclusion)
 
 
+def _may_take_over(data: ClusterData, resource: str, node: str) -> bool:
+    """Say whether a node is meant to run a resource.  A ban that a move has left is not meant to stay."""
+    bans = (ban for ban in present_state(data).facts_of_resource(resource, FactKind.BANNED) if ban.node == node)
+    is_excluded = any(ban.constraint and not ban.constraint.startswith(MOVE_CONSTRAINT_PREFIXES) for ban in bans)
+    return not is_excluded and node not in voting_only_nodes(data)
+
+
 def _predicted_failure_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield warnings for addresses that would fail to start on an untried node, although another node can run them."""
     tried = {(failure.resource, failure.node) for failure in all_failures(data)}
@@ -291,7 +302,7 @@ def _predicted_failure_findings(data: ClusterData) -> Iterator[Finding]:
         groups: dict[str, dict[str, Fault]] = {}  # by title and node
         if needs_route(resource.parameters):
             for node in known_nodes(data):
-                if (resource.id, node) in tried:
+                if (resource.id, node) in tried or not _may_take_over(data, resource.id, node):
                     continue
                 for fault in start_faults(data, resource.id, node):
                     if fault.kind in ROUTE_FAULT_KINDS and interfaces_in_segment(data, address).keys() - {node}:

@@ -13,6 +13,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import Event, Source, base_name
+from ha_report.cluster.nodes.made_interfaces import maker_of_interface
 from ha_report.cluster.nodes.node_network import (
     Ip,
     NodeNetwork,
@@ -55,6 +56,7 @@ def no_static_address(data: ClusterData) -> Iterator[Finding]:
             location
             for network in networks
             if (location := _location_if_only_address(network, address, cluster_addresses)) is not None
+            and not maker_of_interface(data, resource.id, *location[:2])
         ]
         if locations:
             yield _only_address_finding(data, resource, address, locations)

@@ -1,0 +1,58 @@
+"""Looks for positive evidence that clients use a port on an address.
+
+Without it, a port that is closed or listens elsewhere may be for an administrator, for metrics or for a local client.
+"""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import known_nodes, resource_of
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.node_system import Listener
+from ha_report.cluster.nodes.node_network import ip_of
+from ha_report.cluster.nodes.port_access import rules_for_port
+from ha_report.cluster.nodes.service_needs import configured_ports, needs_of, possible_hosts
+
+WEB_PORTS = (80, 443)
+_ALL_ADDRESSES = ("*", "0.0.0.0", "::")  # noqa: S104 - nothing is bound here
+
+
+def is_plainly_for(socket: Listener, address: str) -> bool:
+    """Say whether a socket alone shows that it is for clients: it has a web port, or is bound to that very address."""
+    return socket.port in WEB_PORTS or ip_of(socket.address) == ip_of(address)
+
+
+def is_for_clients(data: ClusterData, socket: Listener, address: str) -> bool:
+    """Say whether the socket, a resource, or any node's configuration or firewall ties its port to an address."""
+    return (
+        is_plainly_for(socket, address)
+        or (address, str(socket.port)) in _named_servers(data)
+        or any(_is_configured_on(data, node, socket, address) for node in known_nodes(data))
+        or any(_is_opened_on(data, node, socket, address) for node in known_nodes(data))
+    )
+
+
+@per_cluster
+def _named_servers(data: ClusterData) -> set[tuple[str, str]]:
+    """Return the hosts and ports that the resources name in their parameters and configurations."""
+    servers: set[tuple[str, str]] = set()
+    for row in data.resources:
+        if row.node and (resource := resource_of(data, base_name(row.id))):
+            for host, port, _ in possible_hosts(data, row.node, resource.id):
+                servers.update((host, each) for each in ([str(port)] if port else configured_ports(resource)))
+    return servers
+
+
+def _is_configured_on(data: ClusterData, node: str, socket: Listener, address: str) -> bool:
+    """Say whether a node's configuration would have the port take the address, unlike the socket."""
+    binds = needs_of(data, node, str(socket.resource)).endpoints("binds")
+    hosts = {need.host for need in binds if need.port in (None, socket.port)}
+    if socket.address in _ALL_ADDRESSES or socket.address in hosts:
+        return False
+    return not hosts.isdisjoint((address, *_ALL_ADDRESSES))
+
+
+def _is_opened_on(data: ClusterData, node: str, socket: Listener, address: str) -> bool:
+    """Say whether a rule opens the port.  A socket on the node's own address explains a rule that names no address."""
+    rules = rules_for_port(data, node, socket.protocol, socket.port, address)
+    bound = ip_of(socket.address)
+    is_on_other_address = bound is not None and not (bound.is_loopback or bound.is_unspecified)
+    return any(rule.condition("receiver") or not is_on_other_address for rule in rules)
