@@ -5,11 +5,12 @@ from concurrent.futures import ThreadPoolExecutor
 
 from collectors.node import collected_items, program, ssh, stream
 from collectors.node.conversation import Conversation
-from collectors.node.item import Item
+from collectors.node.item import NOTHING, Item
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import DATABASES_FILE
 
 _MAX_BYTES = 16 << 20  # a firewall with large sets prints megabytes
+SPACE_ITEM = Item("disks.txt", "local_space /proc/mounts", NOTHING, limit_s=2)
 
 
 def database_item() -> Item:

@@ -63,6 +63,7 @@ SCRIPTS = (
     "processes.sh",
     "own_processes.sh",
     "listeners.sh",
+    "local_space.sh",
     "time_limits.sh",
     "node.sh",
 )

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
 
+from ha_report.answer.unread_failures import unread_failures
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import InputFile
@@ -42,6 +43,9 @@ def no_failure_headline(
     problems = signs_of_trouble(data, all_findings)
     if misses_files(data):
         sentence = Phrase("The files do not cover this period, so it is not known whether anything failed")
+        return Headline(sentence, "warning", None, Phrase.joined(problems), None)
+    if unread_failures(data):
+        sentence = Phrase("The status has text under its failed actions that ha-report cannot read")
         return Headline(sentence, "warning", None, Phrase.joined(problems), None)
     if not problems and is_healthy(state, findings):
         return _healthy_headline(data, findings, files_read, state)

@@ -7,6 +7,7 @@ from ha_report.answer.address_checks import address_lines
 from ha_report.answer.outage_names import named_outages
 from ha_report.answer.past_outages import recovered_lines
 from ha_report.answer.service_checks import ailing_lines, all_clear_basis, unasked_lines
+from ha_report.answer.unread_failures import unread_failure_lines, unread_failures
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.requested_window import misses_files
@@ -76,11 +77,12 @@ def state_lines_of(
         *_starting_lines(data, state),
         *degraded_lines(data, state),
         *overall_lines(data, state, is_sure=is_sure),
+        *unread_failure_lines(data),
         *count_lines(data, state),
     ]
     if headline_incident or not is_about_present:
         lines += recovered_lines(data, headline_incident, is_healthy=is_healthy)
-    could_miss_failure = misses_files(data) or _may_have_failed(data, state)
+    could_miss_failure = misses_files(data) or unread_failures(data) or _may_have_failed(data, state)
     if not (has_failures or could_miss_failure):
         lines += nothing_failed_lines(state, has_logs=has_logs)
     return (*lines, *as_of_lines(data, state))

@@ -15,6 +15,7 @@ from ha_report.evidence.unnoticed.all_faults import unnoticed_faults
 from ha_report.files.bundle_format import ADDRESS_LOOK_FILE, DATABASES_FILE
 from ha_report.history.nodes.address_look import UNREACHED_NOTE
 from ha_report.history.nodes.database_samples import database_instances, database_looks
+from ha_report.history.nodes.full_file_systems import full_file_systems
 from ha_report.reading.read_sources import read_cluster_data
 
 if TYPE_CHECKING:
@@ -42,13 +43,13 @@ def look_at(live: LiveState, *, addresses: bool, databases: bool, among: Collect
     instances = grouped(database_instances(live.data) if databases else (), lambda instance: instance[1])
     if not (on_paths or instances):
         return {}
-    from collectors.look import database_item  # noqa: PLC0415 - other clusters need none of the collector
+    from collectors.look import SPACE_ITEM, database_item  # noqa: PLC0415 - other clusters need none of the collector
     from collectors.node.collected_items import ITEMS, PATH_ITEMS  # noqa: PLC0415
 
     items = {node: [database_item()] for node in instances}
     for node in on_paths:
         items.setdefault(node, []).extend(ITEMS[name] for name in PATH_ITEMS)
-    files = files_from(live, items)
+    files = files_from(live, {node: [*own, SPACE_ITEM] for node, own in items.items()})
     for node, sent in files.items():
         if node in on_paths and not sent:
             sent[ADDRESS_LOOK_FILE] = UNREACHED_NOTE
@@ -98,5 +99,5 @@ def only_files(files: NodeFiles, *names: str) -> NodeFiles:
 
 
 def has_suspect_answer(data: ClusterData) -> bool:
-    """Say whether a database's answer needs the logs to be explained."""
-    return bool(database_looks(data) and (unnoticed_faults(data) or lasting_gaps(data)))
+    """Say whether a full file system or a database's answer needs the logs to be explained."""
+    return bool(full_file_systems(data) or (database_looks(data) and (unnoticed_faults(data) or lasting_gaps(data))))

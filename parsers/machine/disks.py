@@ -6,7 +6,8 @@ from ha_report.cluster.model.configuration import FileSystem, MachineFacts
 from ha_report.cluster.model.core import Source
 from ha_report.common.safe_regex import lazy_compile
 
-_ROW = lazy_compile(r"^\S+(?:\s+\S+){3,4}\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
+_ROW = lazy_compile(r"^\S+(?:\s+\S+){2,3}\s+(?P<free>\S+)\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
+_NEXT_TO_NOTHING = lazy_compile(r"\d{1,3}|-\S+|(?P<thousands>[\d.,]+[Kk])")  # a full XFS still shows some kilobytes
 _INODES = lazy_compile(r"^Filesystem\s+(?:Type\s+)?Inodes")
 _HEADING = lazy_compile(r"^Filesystem\s")
 
@@ -19,5 +20,9 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
         if _HEADING.match(line):
             of_inodes = _INODES.match(line) is not None
         elif row := _ROW.match(line):
-            file_systems.append(FileSystem(row["mount"], int(row["used"]), of_inodes, Source(file, number)))
+            little = _NEXT_TO_NOTHING.fullmatch(row["free"]) if row["used"] == "100" else None
+            is_exhausted = little is not None and not (of_inodes and little["thousands"])
+            file_systems.append(
+                FileSystem(row["mount"], int(row["used"]), of_inodes, Source(file, number), is_exhausted)
+            )
     return MachineFacts(file_systems=tuple(file_systems))

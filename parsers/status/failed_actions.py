@@ -80,10 +80,10 @@ _EXEC = lazy_compile(r"\bexec=(\d+)ms")
 class FailedAction(NamedTuple):
     """An entry of the list, as far as it could be read."""
 
-    node: str
+    node: str | None
     resource: str
     operation: str
-    interval_ms: int
+    interval_ms: int | None
     call: int | None
     rc: int | None
     rc_text: str | None

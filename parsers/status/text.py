@@ -19,6 +19,7 @@ from parsers.status.header import StatusHeader, begins_snapshot
 from parsers.status.history import failure_in_history, merge_with_history
 from parsers.status.pasted_lines import StatusLine, restore_lines
 from parsers.status.resources import Parent
+from parsers.status.retyped_failures import SUBJECT, read_retyped
 from parsers.status.sections import StatusSection, is_ignored_line, section_of
 
 FORMAT = "crm_mon-text"
@@ -26,6 +27,7 @@ FORMAT = "crm_mon-text"
 # Both end the output: a shell's prompt, and a paragraph without bullet and indentation that is not a heading.
 _PROMPT = lazy_compile(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
 _HEADING = lazy_compile(r"[A-Z][A-Za-z /-]+:")
+_NO_ENTRY = lazy_compile(r"(?i)\(?none\)?\.?|[-=`~]+")
 # Whether all instances are listed: some outputs have only those that run, or count more members of a bundle than they list.
 _LISTING = lazy_compile(
     r"(?P<all>^Full [Ll]ist)|(?P<part>^No (?:active )?resources|ontainer(?: bundle)?(?: set)?: |\):\s*Active\b)"
@@ -51,6 +53,7 @@ class SnapshotReader:
         self._parents: list[Parent] = []  # groups and clones around the next resource, outermost first
         self._last_parent: Parent | None = None  # for text that lost its indentation
         self._listing: str | None = None  # the group of _LISTING that matched last
+        self._names: set[str] = set()  # of the resources above the failed actions
         self._after_blank = False  # an empty line came after the last known line
 
     def take(self, lines: Sequence[StatusLine], position: int) -> int:
@@ -144,12 +147,31 @@ class SnapshotReader:
         """Count an unknown line as undecoded, unless the output has ended before it."""
         if is_recognised:
             self._after_blank = False
+        elif self._may_list_failure(line):
+            self._read_retyped(line)
         elif _PROMPT.match(line.bare) or (self._after_blank and _is_other_text(line)):
             self._enter_section(None)
         elif self._section is not None:
             self.snapshot.undecoded.append(self._source(line))
             if self._may_list_resource(line):
                 self.snapshot.unread_resources.append(self._source(line))
+
+    def _may_list_failure(self, line: StatusLine) -> bool:
+        """Return whether an unknown line begins an entry of the failed actions, and is no remark on the one before."""
+        if self._section is not StatusSection.FAILED or _PROMPT.match(line.bare) or _NO_ENTRY.fullmatch(line.bare):
+            return False
+        if not (self.snapshot.operations or self.snapshot.unread_failures):
+            return True
+        return not self._after_blank and (line.bullet or SUBJECT.match(line.bare) is not None)
+
+    def _read_retyped(self, line: StatusLine) -> None:
+        self._after_blank = False
+        self._names = self._names or {state.id for state in self.snapshot.resources}
+        if failure := read_retyped(line.bare, self._names):
+            self.snapshot.operations.append(failure.record(self.zone, self._source(line)))
+        else:
+            self.snapshot.undecoded.append(self._source(line))
+            self.snapshot.unread_failures.append(self._source(line))
 
     def _may_list_resource(self, line: StatusLine) -> bool:
         """Return whether an unknown line is in the list of resources, which old versions print without a heading."""

@@ -296,6 +296,7 @@ class FileSystem(NamedTuple):
     used_percent: int
     of_inodes: bool  # the percentage counts inodes, not blocks
     source: Source
+    is_exhausted: bool = False  # df rounds up, so a large one can have gigabytes left at 100 %
 
 
 class CollectedNode(NamedTuple):

@@ -310,6 +310,7 @@ class Snapshot:
     tickets: tuple[TicketState, ...] = ()  # CIB
     undecoded: list[Source] = field(default_factory=list)  # lines that the parser did not understand
     unread_resources: list[Source] = field(default_factory=list)  # those of them that may list a resource
+    unread_failures: list[Source] = field(default_factory=list)  # those of them that may list a failed action
     is_cut_off: bool = False  # it ends early, so there may be more nodes and resources
     lacks_resources: bool = False  # an excerpt that lists no resource, and does not say that there is none
 

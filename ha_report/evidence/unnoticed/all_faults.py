@@ -11,6 +11,7 @@ from ha_report.evidence.unnoticed.from_node import (
     process_faults,
     setting_faults,
     slot_faults,
+    space_faults,
 )
 from ha_report.evidence.unnoticed.from_samples import sampled_faults
 from ha_report.evidence.unnoticed.model import PAUSES, Ailment, UnnoticedFault
@@ -22,7 +23,7 @@ from ha_report.history.nodes.database_samples import database_looks
 from ha_report.history.service_state_model import AilingInstance
 
 _ORDER = list(Ailment)
-_MAY_STILL_SERVE = (Ailment.SUSPENDED, Ailment.READ_ONLY, Ailment.SILENT, Ailment.REFUSES_CLIENTS)
+_MAY_STILL_SERVE = (Ailment.SUSPENDED, Ailment.READ_ONLY, Ailment.NO_SPACE, Ailment.SILENT, Ailment.REFUSES_CLIENTS)
 
 
 @per_cluster
@@ -51,6 +52,7 @@ def _faults_of(data: ClusterData, resource: str, node: str) -> Iterator[Unnotice
     if not (look and look.has_answered) or look.last.text("replay_paused") == "true":
         yield from setting_faults(messages)
     yield from mount_faults(data, resource, node)
+    yield from space_faults(data, resource, node)
     for run in refusal_runs(data):
         if (run.resource, run.node, run.end) == (resource, node, None):
             yield UnnoticedFault(Ailment.REFUSES_CLIENTS, run.proof, time_us=run.first.time_us)

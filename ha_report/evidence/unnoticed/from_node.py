@@ -20,8 +20,10 @@ from ha_report.evidence.repeated_errors import collected_us
 from ha_report.evidence.unnoticed.model import Ailment, UnnoticedFault
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.model import has_exact_begin
+from ha_report.history.nodes.full_file_systems import full_file_systems
 from ha_report.history.nodes.last_look import is_current, processes_of, suspended_twice
 from ha_report.history.periods import history_of
+from ha_report.logs.lines.named_things import Message
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import service_messages
@@ -33,6 +35,7 @@ _LOW_SETTING = lazy_compile(
     r"(?P<name>max_[a-z_]+) = (?P<value>\d{1,9}) is a lower setting than on the primary server, where its value was (?P<limit>\d{1,9})"
 )
 _NEW_RUN = lazy_compile(r"database system is (?:ready to accept|shut down)")
+_NO_SPACE = lazy_compile(r"(?i)(?<!add_watch: )no space left on device|disk (?:is )?full")
 _MIN_REFUSALS = 3
 _READ_ONLY_TYPES = ("iso9660", "squashfs", "udf", "erofs")
 
@@ -75,14 +78,33 @@ def mount_faults(data: ClusterData, resource: str, node: str) -> Iterator[Unnoti
             yield UnnoticedFault(Ailment.READ_ONLY, quotes(data, [mount.source]), culprit=mount.directory)
 
 
+def space_faults(data: ClusterData, resource: str, node: str) -> Iterator[UnnoticedFault]:
+    """Yield a file system that is full, if the service has complained since its start that it cannot write to it."""
+    if not (full := full_file_systems(data).get(node)):
+        return
+    written = [need.path for need in needs_of(data, node, resource).paths("writes")]
+    for message in reversed(_own_messages(data, resource, node, margin_us=0)):
+        paths = (Message(message.text).paths or written) if _NO_SPACE.search(message.text) else ()
+        for mount in (mount_of(data, node, path) for path in paths):
+            if mount and mount.directory in full:
+                proof = (message.lines[0], *quotes(data, [full[mount.directory].source]))
+                yield UnnoticedFault(Ailment.NO_SPACE, proof, culprit=mount.directory)
+                return
+
+
+def _own_messages(data: ClusterData, resource: str, node: str, margin_us: int) -> list[LogMessage]:
+    """Return the last messages of a service, from a margin before its start."""
+    voice, run = voice_of_resource(data, resource), history_of(data).last(resource).get(node)
+    begin_us = run.begin_us - margin_us if run and has_exact_begin(run) else START_OF_TIME
+    logged = service_messages(data, node, TimeRange(begin_us, end_of_logs(data)), voice.has_log)
+    return [each for each in logged if each.node == node and voice.wrote(each)]
+
+
 def postgresql_messages(data: ClusterData, resource: str, node: str) -> list[LogMessage]:
     """Return the last messages of a PostgreSQL server since its start; none for any other resource."""
     if agent_type(agent_of(data, resource)) not in ("pgsql", "pgsqlms") or collected_us(data) is None:
         return []
-    voice, run = voice_of_resource(data, resource), history_of(data).last(resource).get(node)
-    begin_us = run.begin_us - SETTLED if run and has_exact_begin(run) else START_OF_TIME
-    logged = service_messages(data, node, TimeRange(begin_us, end_of_logs(data)), voice.has_log)
-    own = (each for each in reversed(logged) if each.node == node and voice.wrote(each))
+    own = reversed(_own_messages(data, resource, node, SETTLED))
     return list(takewhile(lambda each: not _NEW_RUN.search(each.text), own))[::-1]
 
 

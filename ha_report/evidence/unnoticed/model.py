@@ -14,6 +14,7 @@ class Ailment(Enum):
     READ_ONLY = "read-only"
     OUT_OF_MEMORY = "out of memory"
     CANNOT_SAVE = "cannot save"
+    NO_SPACE = "no space"
     NO_REPLICA = "no replica"
     FLOW_CONTROL = "flow control"
     NOT_READY = "not ready"

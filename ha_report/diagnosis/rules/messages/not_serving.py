@@ -22,6 +22,7 @@ from ha_report.diagnosis.causes.triggers.search import triggers_of
 from ha_report.diagnosis.causes.triggers.wording import complaint_part
 from ha_report.diagnosis.findings.from_cause import decided_finding, quotation_part
 from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.no_space import no_space_cause
 from ha_report.diagnosis.messages.program_messages import statements_of
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
@@ -29,6 +30,7 @@ from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.evidence.unnoticed.all_faults import stops_clients, unnoticed_faults
 from ha_report.evidence.unnoticed.clients import Client, main_client
 from ha_report.evidence.unnoticed.model import Ailment, UnnoticedFault
+from ha_report.history.nodes.full_file_systems import full_file_systems
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.command import Command
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part, StateAtEnd
@@ -54,7 +56,7 @@ def service_not_serving(data: ClusterData) -> Iterator[Finding]:
         is_note = fault.ailment is Ailment.REPLAY_PAUSED  # backups do that on purpose
         lesser = "notice" if is_note else "warning"
         draft = Finding(
-            severity="error" if stops_clients(data, resource, node) else lesser,
+            severity="error" if stops_clients(data, resource, node) or fault.ailment is Ailment.NO_SPACE else lesser,
             node=node,  # and no resource, as it explains none of its failures or outages
             time=utc(fault.time_us),
             evidence=fault.proof,
@@ -120,6 +122,11 @@ def _read_only(instance: _Instance) -> Cause:
         Step(sentence),
         is_known=False,
     )
+
+
+def _no_space(instance: _Instance) -> Cause:
+    data, resource, node, fault = instance
+    return no_space_cause(node, full_file_systems(data)[node][fault.culprit], resource)
 
 
 def _out_of_memory(instance: _Instance) -> Cause:
@@ -255,6 +262,7 @@ _CAUSES = {
     Ailment.READ_ONLY: _read_only,
     Ailment.OUT_OF_MEMORY: _out_of_memory,
     Ailment.CANNOT_SAVE: _cannot_save,
+    Ailment.NO_SPACE: _no_space,
     Ailment.NO_REPLICA: _no_replica,
     Ailment.FLOW_CONTROL: _flow_control,
     Ailment.NOT_READY: _not_ready,

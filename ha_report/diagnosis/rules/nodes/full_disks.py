@@ -1,27 +1,31 @@
-"""Full file systems to which the cluster writes, by the output of df(1) in a bundle."""
+"""Full file systems, by the output of df(1) in a bundle."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import PurePosixPath
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import FileSystem
+from ha_report.cluster.nodes.node_lookups import mount_of
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import status_check, system
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.no_space import no_space_cause
 from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.history.nodes.full_file_systems import full_file_systems, writable_devices
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Aspect, Claim, Finding, Part, StateAtEnd
 from ha_report.results.step import Step
 
-_FULL_PERCENT = 100
 _OUT_OF_SPACE = "No space left on device"
+_CIB_FOLDERS = ("/var/lib/pacemaker/cib", "/var/lib/heartbeat/crm")
 _WRITTEN_BY_CLUSTER = (
-    "/var/lib/pacemaker/cib", "/var/lib/pacemaker/pengine", "/var/lib/corosync", "/var/lib/heartbeat/crm", "/var/lib/pengine",
+    *_CIB_FOLDERS, "/var/lib/pacemaker/pengine", "/var/lib/corosync", "/var/lib/pengine",
     "/var/log/pacemaker", "/var/log/cluster", "/var/log/corosync", "/var/run", "/var/tmp", "/run", "/tmp", "/dev/shm",  # noqa: S108 - only named
 )  # fmt: skip
 
@@ -34,8 +38,30 @@ def disk_full(data: ClusterData) -> Iterator[Finding]:
     }
     for node, facts in machine_facts(data):
         for disk in facts.file_systems:
-            if disk.used_percent >= _FULL_PERCENT and _is_written_by_cluster(disk.mount) and node not in reported:
+            is_clusters = disk.is_exhausted and _is_written_by_cluster(disk.mount)
+            if is_clusters and node not in reported and not _is_apart_from_cib(data, node, disk):
                 yield _disk_finding(data, node, disk)
+
+
+def _is_apart_from_cib(data: ClusterData, node: str | None, disk: FileSystem) -> bool:
+    """Say whether the node's mounts show that the configuration is saved on another file system."""
+    mounts = [mount_of(data, node, folder) for folder in _CIB_FOLDERS] if node else [None]
+    return all(mount is not None and mount.directory != disk.mount for mount in mounts)
+
+
+@rule("file-system-full", after_others=True)
+def file_system_full(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Warn of a local, writable file system that has no space or no inodes left, unless another finding names it."""
+    if not full_file_systems(data):
+        return
+    proofs = (proof for each in findings for proof in (each.evidence, *(part.proof for part in each.parts)))
+    cited = {(line.file, line.line) for proof in proofs for line in proof}
+    for node, full in full_file_systems(data).items():
+        for mounts in grouped(full, writable_devices(data, node).get).values():
+            if cited.isdisjoint(full[mount].source for mount in mounts):
+                disk, claim = full[mounts[0]], Claim(at_end=StateAtEnd(is_live_warning=True))
+                draft = Finding(severity="warning", evidence=quotes(data, [disk.source]), claim=claim)
+                yield decided_finding(data, trouble_of_state(node=node), draft, no_space_cause(node, disk))
 
 
 def _is_written_by_cluster(mount: str) -> bool:

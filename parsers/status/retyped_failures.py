@@ -1,0 +1,48 @@
+"""Reads a failed action that somebody has typed from memory: a resource, an operation and a result are enough."""
+
+from ha_report.cluster.model.core import COMPLETE, TIMED_OUT
+from ha_report.common.safe_regex import lazy_compile
+from parsers.status.failed_actions import FailedAction, reason_of
+from parsers.status.operation_results import rc_of
+
+_MAX_LENGTH = 500
+SUBJECT = lazy_compile(
+    r"(?P<resource>[\w.:-]{1,128}?)(?:_|:? )(?P<operation>start|stop|monitor|probe|promote|demote|migrate_to|migrate_from)"
+    r"(?:_(?P<interval>\d{1,15}))?(?![\w-])"
+)
+_NODE = lazy_compile(r"(?:\bnode ?= ?|^(?: failed| timed out)? on (?:node )?)([\w.-]*\w)")
+_RC = lazy_compile(r"\brc ?[=:]? ?(\d{1,3})\b|\((\d{1,3})\)")
+_RESULT = lazy_compile(
+    r"(?i)\b(?:not (?:running|installed|configured)|invalid parameter|insufficient privileges|(?:unknown )?error)\b"
+)
+_TIMEOUT = lazy_compile(r"(?i)\btimed out\b")
+_REASON = lazy_compile(r"exit-?reason='([^']*)'?")
+
+
+def read_retyped(text: str, resources: set[str]) -> FailedAction | None:
+    """Return the failure in a line.  It must begin with an operation's key or one of `resources`, unlike prose."""
+    subject = SUBJECT.match(text)
+    if subject is None or not (subject["interval"] or subject["resource"] in resources):
+        return None
+    reason = _REASON.search(text, 0, _MAX_LENGTH)
+    rest = _REASON.sub("", text[subject.end() : _MAX_LENGTH])
+    node, number, result, timeout = (each.search(rest) for each in (_NODE, _RC, _RESULT, _TIMEOUT))
+    rc_text = result[0] if result else None
+    rc = int(number[1] or number[2]) if number else rc_of(rc_text)
+    if not (rc or timeout):
+        return None
+    is_recurring = subject["operation"] == "monitor" and not subject["interval"]
+    return FailedAction(
+        node=node[1] if node else None,
+        resource=subject["resource"],
+        operation=subject["operation"].replace("probe", "monitor"),
+        interval_ms=None if is_recurring else int(subject["interval"] or 0),
+        call=None,
+        rc=rc,
+        rc_text=rc_text if rc_of(rc_text) == rc else None,
+        status=TIMED_OUT if timeout else COMPLETE,
+        exit_reason=reason_of(reason[1]) if reason else None,
+        time=None,
+        exec_ms=None,
+        is_complete=True,
+    )
