@@ -69,7 +69,9 @@ def _still_running_lines(
     affected = {service_name(data, outage.name) for outage in state.outages}
     affected.update(were_down)
     present = present_state(data)
-    left_out = present.impaired | (multi_node_resources(data) - {*_promoted_resources(data)})
+    with_primary = set(filter(present.promoted_nodes, _promoted_resources(data)))  # a status keeps a lost node's role
+    affected.update(service_name(data, name) for name in _promoted_resources(data) if name not in with_primary)
+    left_out = present.impaired | (multi_node_resources(data) - with_primary)
     left_out |= {service.name for service in state.flapping}
     names = dict.fromkeys(base_name(row.id) for row in data.resources)
     running = (name for name in names if name not in left_out and present.location(name).running)

@@ -7,7 +7,14 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import constraint_edges, linked_resources
 from ha_report.cluster.configured_tolerances import one_fencing_us
 from ha_report.cluster.event_lookups import TimeIndex
-from ha_report.cluster.time_tolerances import CAUSE_TO_SPLIT, CLOCK_SKEW, LONG_TRANSITION, NEW_MEMBERSHIP
+from ha_report.cluster.time_tolerances import (
+    CAUSE_TO_SPLIT,
+    CLOCK_SKEW,
+    LONG_TRANSITION,
+    LONGEST_BOOT,
+    NEW_MEMBERSHIP,
+    SETTLED,
+)
 from ha_report.facts.all_facts import facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
@@ -121,7 +128,7 @@ def _effects_of_absence(data: ClusterData, absence: Fact) -> Iterator[Fact]:
         stopped = _outages_begun_between(data, _earliest_shutdown_us(data, absence), absence.time_us + CLOCK_SKEW)
         last_stops = {outage.resource: outage for outage in stopped if outage.node == absence.node}
         requested = (outage for outage in last_stops.values() if outage.stop_cause is StopCause.REQUEST)
-        asked_us = shutdown_request_us(data, str(absence.node), absence.time_us)
+        asked_us = shutdown_request_us(data, str(absence.node), absence.time_us) or absence.time_us - SETTLED
         yield from (each for each in requested if not was_decided_before(data, each.resource, order_of(each), asked_us))
 
 
@@ -135,7 +142,14 @@ def _earliest_shutdown_us(data: ClusterData, absence: Fact) -> int:
 
 
 def _effects_of_request(data: ClusterData, request: Fact) -> Iterator[Fact]:
-    yield from _results_by_request(data).get(request.id, ())
+    """Yield the results.  Nodes that fence each other log none, and only a boot shows that the target went down."""
+    if results := _results_by_request(data).get(request.id):
+        yield from results
+    elif request.time_us:
+        absences = facts_during(data, (request.time_us, request.time_us + LONGEST_BOOT), FactKind.ABSENT)
+        unexplained = (fact for fact in absences if fact.node == request.node and fact.onset is Onset.UNKNOWN)
+        soon = (fact for fact in unexplained if 0 < order_of(fact) - request.time_us <= LONGEST_BOOT)
+        yield from (fact for fact in soon if facts_following(data, fact, FactKind.BOOTED))
 
 
 def _effects_of_fencing(data: ClusterData, result: Fact) -> Iterator[Fact]:

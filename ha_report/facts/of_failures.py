@@ -7,9 +7,9 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import migration_threshold_of, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped, in_runs
-from ha_report.cluster.model.core import Event, FailCount, OcfRc, Source, base_name
+from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, FailCount, OcfRc, Source, base_name
 from ha_report.cluster.time_order import follows_within
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_COLLECTION, ONE_MOMENT, ROUNDING
 from ha_report.common.times import microseconds
 from ha_report.facts.model import Fact, FactKind, distinct_sources, ids_of, sorted_with_ids
 from ha_report.facts.specifics import FailureMode, NodeBan, Operation, OperationFailure
@@ -29,7 +29,8 @@ from ha_report.history.operations.model import Failure
 from ha_report.history.operations.reported_failures import errors_without_resource, is_replayed_count
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import is_cleaned_up
-from ha_report.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
+from ha_report.history.statuses import ClusterStatus, statuses
+from ha_report.history.time_bounds import Bounds, at, first_of, is_later, is_same_or_later, last_of, within
 
 _ResourceAndNode = tuple[str, str]
 INFINITY = 1_000_000
@@ -280,7 +281,7 @@ def _node_with_fatal_error(data: ClusterData, resource: str) -> str | None:
 
 def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:
     events = _fail_count_events(data).get((resource, node), [])
-    threshold = _migration_threshold(data, resource, counts)
+    threshold = 0 if _ignores_failures(data, resource, node) else _migration_threshold(data, resource, counts)
     observations = list(_bans_from_fail_counts(data, resource, events, threshold))
     if not observations or threshold is None:  # fail counts are preferred: the scheduler can repeat a stale ban
         observations += _bans_from_scheduler(events)
@@ -299,9 +300,45 @@ def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailC
         starts = _start_observations(data, resource, failed_on)
         observations += (start._replace(time=start.time._replace(earliest_us=START_OF_TIME)) for start in starts)
     node_failures = failures_at(data, resource, failed_on)
-    if node_failures and all(is_cleaned_up(data, failure) for failure in node_failures):
+    is_cleaned = node_failures and all(is_cleaned_up(data, failure) for failure in node_failures)
+    if is_cleaned or _is_gone_from_cib(data, resource, failed_on, [each for each in observations if each.is_on]):
         observations.append(switch_in_status(data.window_us[1], None, is_on=False))
     return [run[0]._replace(end=run[-1].end) for run in in_runs(switched_on_periods(observations), _is_renewed_at_once)]
+
+
+def _ignores_failures(data: ClusterData, resource: str, node: str) -> bool:
+    """Say whether only operations with on-fail=ignore have failed: the scheduler then applies no migration-threshold."""
+    return {_on_fail(data, failure) for failure in failures_at(data, resource, node)} == {"ignore"}
+
+
+def _is_gone_from_cib(data: ClusterData, resource: str, node: str, signs: list[SwitchObservation]) -> bool:
+    """Say whether the collected CIBs are later than all signs of a ban, and have nothing left that it could rest on."""
+    cibs = _collected_cibs(data)
+    seen_us = max(sign.time.latest_us or END_OF_TIME for sign in signs)
+    if not (node and cibs) or (resource, node) in _failed_in_cibs(data):
+        return False
+    # A probe that finds no agent bans without counting as a failure.
+    may_be_by_probe = any(sign.ban_cause is not BanCause.FAILURES for sign in signs) and any(
+        cib.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
+        and not cib.snapshot.last_actions.get((resource, node))
+        for cib in cibs
+    )
+    return not may_be_by_probe and all(is_later(cib.time_us, seen_us + ONE_COLLECTION) for cib in cibs)
+
+
+@per_cluster
+def _collected_cibs(data: ClusterData) -> list[ClusterStatus]:
+    cibs = (each for each in statuses(data) if each.is_cib and each.snapshot.input_name is None)
+    return [each for each in cibs if not (each.snapshot.is_cut_off or each.snapshot.file in data.series.outdated)]
+
+
+@per_cluster
+def _failed_in_cibs(data: ClusterData) -> set[tuple[str, str | None]]:
+    snapshots = [cib.snapshot for cib in _collected_cibs(data)]
+    counted = {
+        (base_name(row.resource), row.node) for each in snapshots for row in each.fail_counts if row.value != "0"
+    }
+    return {(base_name(row.resource), row.node) for each in snapshots for row in each.operations} | counted
 
 
 def _is_renewed_at_once(run: list[SwitchedOnPeriod], ban: SwitchedOnPeriod) -> bool:

@@ -1,9 +1,12 @@
 """The operations that had begun, and had no result, when the last status was taken."""
 
+from collections.abc import Sequence
+
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import distinct_events, events_of
-from ha_report.cluster.model.core import Event, base_name
-from ha_report.cluster.time_tolerances import ONE_COLLECTION
+from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, Snapshot, base_name
+from ha_report.cluster.time_tolerances import ONE_COLLECTION, ROUNDING
+from ha_report.common.times import MILLISECOND, microseconds, utc
 from ha_report.history.final_status import last_status
 from ha_report.history.statuses import statuses
 
@@ -23,6 +26,10 @@ def operations_under_way(data: ClusterData) -> list[tuple[Event, int]]:
         return []
     events = distinct_events(events_of(data, "action-requested", "operation-requested", "operation-result"))
     last = {(event.base_resource, event.node or event.writer, event.operation): event for event in events}
+    failed = (
+        each for each in data.failed_operations if each.time and microseconds(each.time) > status.time_us + ROUNDING
+    )
+    pending -= {(base_name(each.resource), each.node, each.operation) for each in failed}
     return [
         (event, status.time_us - event.time_us)
         for key, event in last.items()
@@ -39,3 +46,25 @@ def _shown_as_pending(data: ClusterData, time_us: int) -> set[tuple[str, str | N
         for row in (*data.resources, *rows)
         if row.role in OPERATIONS_BY_ROLE
     }
+
+
+def with_ends_of_timeouts(failed: Sequence[FailedOperation], snapshots: Sequence[Snapshot]) -> list[FailedOperation]:
+    """Date a timeout by its end, if a status still shows it under way.  Without a log line, it has the time of its begin."""
+    pending_us: dict[tuple[str, str | None, str], int] = {
+        (base_name(row.id), row.node, OPERATIONS_BY_ROLE[row.role]): snapshot.time_us
+        for snapshot in snapshots
+        for row in snapshot.resources
+        if row.role in OPERATIONS_BY_ROLE and snapshot.time_us
+    }
+    files = {snapshot.file for snapshot in snapshots if snapshot.format == "cib"}
+
+    def dated(each: FailedOperation) -> FailedOperation:
+        seen_us = pending_us.get((base_name(each.resource), each.node, each.operation))
+        if not (seen_us and each.status == TIMED_OUT and each.time and each.exec_ms):
+            return each
+        begin_us = microseconds(each.time)
+        end_us = begin_us + each.exec_ms * MILLISECOND
+        is_unlogged = all(source.file in files for source in each.sources)
+        return each._replace(time=utc(end_us)) if is_unlogged and begin_us < seen_us <= end_us else each
+
+    return sorted(map(dated, failed), key=lambda each: (each.time is None, each.time))

@@ -63,10 +63,8 @@ def shutdown_request_us(data: ClusterData, node: str, left_us: int) -> int | Non
     return next((event.time_us for event in requests if _is_shutdown_of(event, node)), None)
 
 
-def was_decided_before(data: ClusterData, resource: str | None, stopped_us: int, request_us: int | None) -> bool:
+def was_decided_before(data: ClusterData, resource: str | None, stopped_us: int, request_us: int) -> bool:
     """Say whether a stop was planned, or already over, before a request, which then cannot have caused it."""
-    if request_us is None:
-        return False
     decision = decision_to_stop(data, resource, stopped_us)
     return (decision.time_us if decision else stopped_us) + ROUNDING < request_us
 

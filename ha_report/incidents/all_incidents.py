@@ -45,7 +45,7 @@ from ha_report.incidents.recorded_reasons import (
     decision_to_strand,
     lost_prerequisite,
 )
-from ha_report.incidents.repeated_losses import split_at_recoveries
+from ha_report.incidents.repeated_losses import split_at_new_partition, split_at_recoveries
 from ha_report.incidents.service_downtime import service_outages
 from ha_report.incidents.trouble_pieces import TroublePiece, links_by_absence, outage_piece, trouble_pieces
 
@@ -126,7 +126,8 @@ def _groups(data: ClusterData) -> list[list[TroublePiece]]:
     groups = grouped(positions, representatives(positions, links).get).values()
     firsts = representatives(positions, [*links, *_links_by_rebalancing(data, pieces, groups)])
     joined = ([pieces[position] for position in group] for group in grouped(positions, firsts.get).values())
-    parts = (part for group in joined for run in split_at_recoveries(group) for part in split_at_crash(data, run))
+    runs = (run for group in joined for part in split_at_recoveries(group) for run in split_at_new_partition(part))
+    parts = (part for run in runs for part in split_at_crash(data, run))
     return sorted(parts, key=lambda group: group[0].begin_us)
 
 

@@ -6,7 +6,7 @@ from itertools import filterfalse
 
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.trouble_pieces import TroublePiece
@@ -20,6 +20,21 @@ def split_at_recoveries(group: list[TroublePiece]) -> list[list[TroublePiece]]:
     unrest = TimeIndex(filterfalse(_is_mere_doubt, group), lambda piece: (_known_by_us(piece), piece.end_us))
     cuts_us = [time_us + SETTLED for time_us in returns_us if not unrest.touches(time_us + 1, time_us + SETTLED)]
     return list(grouped(group, lambda piece: bisect_left(cuts_us, _known_by_us(piece))).values())
+
+
+def split_at_new_partition(group: list[TroublePiece]) -> list[list[TroublePiece]]:
+    """Divide a group that began with a crash where the network first split, if all nodes and services were back by then."""
+    troubles = [piece.trouble for piece in group if piece.trouble]
+    partition = next((fact for fact in troubles if fact.kind is FactKind.SPLIT), None)
+    if partition is None or partition.begin.earliest_us is None:
+        return [group]
+    cut_us = order_of(partition) - CLOCK_SKEW
+    earlier = [piece for piece in group if _known_by_us(piece) < cut_us]
+    absences = [piece.trouble for piece in earlier if piece.trouble and piece.trouble.kind is FactKind.ABSENT]
+    ends_us = [*(fact.span[1] for fact in absences), *(piece.end_us for piece in earlier)]
+    if not any(fact.onset is Onset.ABRUPT for fact in absences) or max(ends_us) >= cut_us:
+        return [group]
+    return [earlier, [piece for piece in group if _known_by_us(piece) >= cut_us]]
 
 
 def _returns_before_losses(group: Sequence[TroublePiece]) -> Iterator[int]:

@@ -25,6 +25,7 @@ from ha_report.history.operations.assign_agent_lines import attribute_agent_line
 from ha_report.history.operations.execution import recovery_times
 from ha_report.history.operations.merge_records import failed_operations
 from ha_report.history.operations.scheduler_records import corrected_records
+from ha_report.history.pending_operations import with_ends_of_timeouts
 from ha_report.history.trace_writers import writer_of
 from ha_report.reading.clock_correction import on_one_clock
 from ha_report.reading.line_order import refine_times
@@ -59,7 +60,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         if instance.agent is not None
     }
     records = corrected_records(readings.records, readings.events)
-    failed = list(failed_operations(records, agents, recovery_times(events_by_time)))
+    failed = with_ends_of_timeouts(failed_operations(records, agents, recovery_times(events_by_time)), snapshots)
     views = views_of_cluster(snapshots)
     data = ClusterData(
         sources=sources,

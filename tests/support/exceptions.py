@@ -14,7 +14,7 @@ DISTRIBUTIONS = ("rhel8", "rhel9", "sles15")
 CHECKS = (
     *INVARIANTS,
     *DISTRIBUTIONS,
-    *("label", "text", "proofreading", "views", "segments", "laws", "no-symptoms", "noise", "blemishes"),
+    *("label", "text", "proofreading", "views", "segments", "laws", "present", "no-symptoms", "noise", "blemishes"),
     *("fewer-files", "hindsight", "together", "share", "no-cibs", "scheduler", "fault"),
 )
 ANYTHING = "..."

@@ -1,6 +1,6 @@
 """Marks claims as ended or harmless, based on the state at the end of the files."""
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import stack_facts
 from ha_report.cluster.model.core import base_name
 from ha_report.common.translation import Phrase
@@ -14,6 +14,7 @@ from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.specifics import FailureMode, Operation, Ticket
 from ha_report.history.later_recovery import cluster_recovered_after_finding
 from ha_report.history.operations.folded_failures import failures_of_resource
+from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.claim_subjects import explained_failures
@@ -25,7 +26,7 @@ from ha_report.results.finding import Aspect, Depth, Finding, Topic
 
 def as_notice_if_harmless(data: ClusterData, finding: Finding) -> Finding:
     """Downgrade a claim to a notice if no service was interrupted."""
-    if _is_repaired_probe(data, finding):
+    if _is_repaired_probe(data, finding) or _is_outdated_probe(data, finding):
         return finding._replace(severity="notice", claim=finding.claim._replace(topic=Topic.OLD_RECORD))
     if _is_noise(data, finding):
         return finding._replace(severity="notice", claim=finding.claim._replace(depth=Depth.ADVICE))
@@ -38,6 +39,23 @@ def is_lifted_lock(data: ClusterData, finding: Finding) -> bool:
     return bool(failures) and all(
         is_cleaned_up(data, each) and is_lock_removed(data, each.resource, str(each.node)) for each in failures
     )
+
+
+def is_outdated_attempt(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a claim's failures were cleared, and the same operations have since failed there with another result."""
+
+    def is_outdated(failure: Failure) -> bool:
+        latest = _latest_failures(data, failure.resource).get((failure.node, failure.operation), failure)
+        has_other_result = None not in (latest.rc, failure.rc) and latest.rc != failure.rc and not latest.timed_out
+        return has_other_result and is_cleaned_up(data, failure) and not is_cleaned_up(data, latest)
+
+    failures = explained_failures(data, finding)
+    return bool(failures) and all(map(is_outdated, failures))
+
+
+@per_cluster
+def _latest_failures(data: ClusterData, resource: str) -> dict[tuple[str | None, str], Failure]:
+    return {(each.node, each.operation): each for each in failures_of_resource(data, resource) if each.time_us}
 
 
 def with_recovery_time(data: ClusterData, finding: Finding) -> Finding:
@@ -66,6 +84,8 @@ def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
         return finding
     if FailureMode.TIMED_OUT in modes and _may_be_slow_again(finding):
         return finding
+    if is_outdated_attempt(data, finding) and not finding.claim.over_us:
+        return finding._replace(steps=(), checks=(), outcome=Phrase("a later attempt failed differently"))
     if finding.claim.over_us and all(fact.operation in (Operation.START, Operation.PROBE) for fact in facts):
         return finding._replace(steps=(), checks=())
     if all(is_lapse_of_fence_device(data, fact) for fact in facts):
@@ -96,6 +116,10 @@ def _is_repaired_probe(data: ClusterData, finding: Finding) -> bool:
     if not ran_us:
         return False
     return not any(is_same_or_later(failure.time_us, ran_us) for failure in resource_failures)
+
+
+def _is_outdated_probe(data: ClusterData, finding: Finding) -> bool:
+    return any(each.is_probe for each in explained_failures(data, finding)) and is_outdated_attempt(data, finding)
 
 
 def _is_noise(data: ClusterData, finding: Finding) -> bool:
