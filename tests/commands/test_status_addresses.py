@@ -325,3 +325,12 @@ def test_an_address_is_not_held_twice_while_its_service_is_being_started(tmp_pat
     for operation, is_told in ((finished, True), (pending, False)):
         (tmp_path / "cib.xml").write_text(CIB.replace(finished, operation).format(time=1800000000))
         assert ("at once" in unwrapped(printed("show", "--all", tmp_path))) is is_told
+
+
+def test_a_full_file_system_is_found_in_the_same_session_and_is_a_warning(run, nodes):
+    disks = "$ df -h\nFilesystem Size Used Avail Use% Mounted on\n/dev/b 9G 9G 0 100% /srv\n\n$ cat /proc/mounts\n/dev/b /srv xfs rw 0 0\n"
+    nodes.samples = [SOUND | {"red": SOUND["red"] | {"disks.txt": disks}}]
+    result = run("status", "--check")
+    assert "The file system /srv is full on red" in result.stdout
+    assert look.SPACE_ITEM in nodes.sessions["red"][0]
+    assert (result.exit_code, len(nodes.sessions["red"])) == (0, 1)

@@ -14,12 +14,14 @@ from ha_report.answer.outage_names import service_name
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED
 from ha_report.facts.model import FactKind, order_of
+from ha_report.facts.specifics import StopCause
 from ha_report.history.stop_causes import shutdown_request_us
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.present_state import present_state
 from ha_report.placement.cib_at_time import latest_state, scheduler_inputs, time_of
 
+NEWEST_FEATURE_SET = [3, 16, 1]  # that the scheduler of Pacemaker 2.1.5 takes
 SCORE = re.compile(r"(?m)^\w+: (\S+) allocation score on (\S+): (\S+)")
 
 
@@ -44,7 +46,8 @@ def scores_of(data, cib):
     if not shutil.which("crm_simulate"):
         pytest.skip("crm_simulate is not installed")
     cib.set("validate-with", "none")
-    cib.attrib.pop("crm_feature_set", None)
+    feature_set = [int(part) for part in cib.get("crm_feature_set", "3.0.1").split(".")]
+    cib.set("crm_feature_set", ".".join(map(str, min(feature_set, NEWEST_FEATURE_SET))))
     now = time_of(data, latest_state(data))
     with tempfile.TemporaryDirectory() as folder:
         ET.ElementTree(cib).write(path := Path(folder, "cib.xml"))
@@ -134,7 +137,8 @@ def causes(case, _cib):
             begin_us = shutdown_request_us(case.data, cause.node, cause.time_us) or begin_us - SETTLED
         elif cause.kind is FactKind.ABSENT and first.follows != cause.id and cause.node != first.node:
             begin_us = begin_us or cause.time_us  # nothing shows that this other node was away any earlier
-        if (each.request or first.follows) and begin_us > order_of(first) + (CLOCK_SKEW if each.request else ROUNDING):
+        has_lost_node = first.stop_cause is StopCause.LOST_NODE
+        if (each.request or has_lost_node) and begin_us > order_of(first) + (CLOCK_SKEW if each.request else ROUNDING):
             yield f"{cause.id} lies after {first.id}"
 
 

@@ -1,0 +1,66 @@
+"""A full file system is a warning; with a service's own complaint, it is that service's fault."""
+
+import pytest
+
+from ha_report.diagnosis.engine import findings_of
+from tests.diagnosis.checks.healthy import add, data_with
+
+STATUS = """Cluster Summary:
+  * Stack: corosync
+  * Current DC: node01 (version 2.1.5) - partition with quorum
+  * Last updated: Mon Mar  2 10:00:00 2026
+
+Node List:
+  * Online: [ node01 node02 ]
+
+Active Resources:
+  * vip\t(ocf:heartbeat:IPaddr2):\t Started node01
+  * web\t(ocf:heartbeat:apache):\t Started node01
+"""
+START = (
+    "2026-03-02T09:00:00+00:00 node01 pacemaker-controld[7]: notice: Result of start operation for web on node01: ok\n"
+)
+WARNING = ("warning", "The file system /srv is full on node01")
+
+
+def disks(free="0", mount="xfs rw", heading="Size Used Avail Use%", folders=("/srv",)):
+    rows = "".join(f"/dev/b 9G 9G {free} 100% {folder}\n" for folder in folders)
+    mounts = "".join(f"/dev/b {folder} {mount} 0 0\n" for folder in folders)
+    text = f"$ df\nFilesystem {heading} Mounted on\n{rows}\n$ cat /proc/mounts\n/dev/a / xfs rw 0 0\n{mounts}"
+    return add("node01/disks.txt", text)
+
+
+def complaint(path="/srv/upload", time="09:58:00"):
+    line = f"[Mon Mar 02 {time}.000000 2026] [core:error] [pid 7] (28)No space left on device: cannot write {path}"
+    return add("node01/service_logs.txt", f"==> /var/log/apache2/error.log\n{line}\n")
+
+
+CASES = {
+    "no space": ([disks()], [WARNING]),
+    "some kilobytes": ([disks("20K")], [WARNING]),
+    "a bind mount": ([disks(folders=("/srv", "/export"))], [WARNING]),
+    "a folder of the cluster without its CIB": ([disks(folders=("/var/log",))], [("warning", "The file system /var/log is full on node01")]),
+    "no inodes": ([disks(heading="Inodes IUsed IFree IUse%")], [("warning", "The file system /srv has no inodes left on node01")]),
+    "rounded up": ([disks("80M")], []),
+    "read-only": ([disks(mount="xfs ro")], []),
+    "not local": ([disks(mount="nfs4 rw")], []),
+    "a complaint": ([disks(), complaint()], [("error", "web on node01 cannot write to /srv, which is full")]),
+    "one on another file system": ([disks(), complaint("/home/upload")], [WARNING]),
+    "one before the start": ([disks(), complaint(time="08:00:00")], [WARNING]),
+    "one after which space was freed": ([disks("80M"), complaint()], []),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_what_is_said_of_a_file_system(name, tmp_path):
+    changes, expected = CASES[name]
+    collected = (
+        add("node01/crm_mon.txt", STATUS),
+        add("node01/syslog", START),
+        add("node01/sysinfo.txt", "Platform: Linux\n"),
+    )
+    with data_with(tmp_path, *collected, *changes) as (data, _):
+        own = (
+            each for each in findings_of(data) if each.rule in ("disk-full", "file-system-full", "service-not-serving")
+        )
+        assert [(each.severity, each.title) for each in own] == expected
