@@ -25,7 +25,7 @@ def is_for_clients(data: ClusterData, socket: Listener, address: str) -> bool:
     return (
         is_plainly_for(socket, address)
         or (address, str(socket.port)) in _named_servers(data)
-        or any(_is_configured_on(data, node, socket, address) for node in known_nodes(data))
+        or _is_configured_on_peer(data, socket, address)
         or any(_is_opened_on(data, node, socket, address) for node in known_nodes(data))
     )
 
@@ -41,13 +41,17 @@ def _named_servers(data: ClusterData) -> set[tuple[str, str]]:
     return servers
 
 
-def _is_configured_on(data: ClusterData, node: str, socket: Listener, address: str) -> bool:
-    """Say whether a node's configuration would have the port take the address, unlike the socket."""
-    binds = needs_of(data, node, str(socket.resource)).endpoints("binds")
-    hosts = {need.host for need in binds if need.port in (None, socket.port)}
-    if socket.address in _ALL_ADDRESSES or socket.address in hosts:
-        return False
-    return not hosts.isdisjoint((address, *_ALL_ADDRESSES))
+def _is_configured_on_peer(data: ClusterData, socket: Listener, address: str) -> bool:
+    """Say whether a node's configuration would have the port take the address, unlike the socket.
+
+    A setting without a port may be for another socket, unless a node has the socket's address in its place.
+    """
+    by_node = [needs_of(data, node, str(socket.resource)).endpoints("binds") for node in known_nodes(data)]
+    is_set_without_port = any((need.host, need.port) == (socket.address, None) for binds in by_node for need in binds)
+    ports = (socket.port, None) if is_set_without_port else (socket.port,)
+    hosts = ({need.host for need in binds if need.port in ports} for binds in by_node)
+    wanted = {address} if socket.address in _ALL_ADDRESSES else {address, *_ALL_ADDRESSES}
+    return any(socket.address not in own and own & wanted for own in hosts)
 
 
 def _is_opened_on(data: ClusterData, node: str, socket: Listener, address: str) -> bool:

@@ -193,6 +193,7 @@ NOTES = {
     "the same within a wide range of a peer": ([*SERVED, listening(ADMIN), firewall("tcp dport 1024-65535 accept", node="node02")], "blocks port 7500/tcp"),
     "an open port on the node's address": ([*SERVED, listening(ADMIN_ON_NODE), firewall("tcp dport 7500 accept")], "web listens on 10.0.1.1:7500, but not on 10.0.1.5"),
     "a peer that binds its own address": ([*SERVED, listening(ADMIN_ON_NODE), peer_binds("10.0.1.2:7500")], "web listens on 10.0.1.1:7500, but not on 10.0.1.5"),
+    "a source address in the configuration": ([*SERVED, listening(BACKEND), peer_binds("10.0.1.5")], "listens on 127.0.0.1:8080"),
     "loopback": ([*SERVED, listening(BACKEND)], "listens on 127.0.0.1:8080"),
     "loopback beside an unrelated listener": ([*SERVED, listening(BACKEND, OTHER_FRONT)], "listens on 127.0.0.1:8080"),
     "a web port behind a possible proxy": ([*SERVED, listening(WEB.replace("0.0.0.0:", "10.0.1.1:"), NGINX)], "listens on 10.0.1.1:80"),
