@@ -9,6 +9,7 @@ from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from reports.summary.answer_data import StateLine
 
+NOT_UNDERSTOOD = Phrase("Listed as failed, but not understood")
 _MAX_QUOTED = 3
 
 
@@ -20,4 +21,4 @@ def unread_failures(data: ClusterData) -> list[Source]:
 def unread_failure_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield the line that quotes them."""
     if texts := dict.fromkeys(f"“{line.text.strip()}”" for line in quotes(data, unread_failures(data))):
-        yield StateLine("doubtful", Phrase("Listed as failed, but not understood"), listed(texts, _MAX_QUOTED))
+        yield StateLine("doubtful", NOT_UNDERSTOOD, listed(texts, _MAX_QUOTED))

@@ -1,6 +1,7 @@
 """Checks that each sentence on what happened names its facts, and that these are in the report."""
 
 from ha_report.answer.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
+from ha_report.answer.unread_failures import NOT_UNDERSTOOD
 from ha_report.results.finding import Aspect
 from reports.timeline.lane_members import with_members
 
@@ -27,7 +28,7 @@ def is_about_files(report, part):
     lacks_names = (report.state.hidden and part.kind == "doubtful") or (
         not report.state.resources and part.kind == "good"
     )
-    is_about_lines = part.label in (UNKNOWN_STATE, "Still reporting errors")  # lines that are unreadable, or repeat
+    is_about_lines = part.label in (UNKNOWN_STATE, NOT_UNDERSTOOD, "Still reporting errors")  # unreadable, or repeated
     return (
         part.kind in ("source", "caveat")
         or is_about_lines

@@ -36,7 +36,6 @@ RULESETS = {
     "only the clients": (nft("ip saddr 192.0.2.128/25 tcp dport 8080 accept"), "restricted"),
     "all but the clients": (nft("ip saddr != 192.0.2.128/25 drop", policy="accept"), "restricted"),
     "a range of clients": (nft("ip saddr 192.0.2.129-192.0.2.140 accept"), "restricted"),
-    "one interface": (nft('iifname "eth1" accept'), "restricted"),
     "all interfaces": (nft('iifname "eth*" accept'), "open"),
     "an absent interface": (nft('iifname "docker0" accept'), "dropped"),
     "a mark": (nft("meta mark 0 accept"), "unknown"),
@@ -78,6 +77,14 @@ def test_the_verdict_agrees_with_real_connections_and_the_commands_open_the_port
             server.run(" && ".join(commands))
             assert all(admitted(server, clients, address).values())
             assert examined(server, tmp_path, address)[0] is Access.OPEN
+
+
+@pytest.mark.parametrize(("trusted", "expected"), [("eth0", Access.OPEN), ("eth1", Access.DROPPED)])
+def test_the_verdict_is_that_for_clients_on_the_interface_of_the_address(tmp_path, trusted, expected):
+    with network() as (server, clients):
+        server.run(nft(f'iifname "{trusted}" accept'))
+        assert examined(server, tmp_path, ADDRESS)[0] is expected
+        assert admitted(server, clients, ADDRESS)[CLIENT] == (expected is Access.OPEN)
 
 
 @pytest.mark.parametrize("closed", [nft(), iptables("-P INPUT DROP")], ids=["nft", "iptables"])
