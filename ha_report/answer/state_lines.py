@@ -82,7 +82,8 @@ def state_lines_of(
     ]
     if headline_incident or not is_about_present:
         lines += recovered_lines(data, headline_incident, is_healthy=is_healthy)
-    could_miss_failure = misses_files(data) or unread_failures(data) or _may_have_failed(data, state)
+    has_gaps = misses_files(data) or unread_failures(data)
+    could_miss_failure = has_gaps or _may_have_failed(data, state)
     if not (has_failures or could_miss_failure):
         lines += nothing_failed_lines(state, has_logs=has_logs)
     return (*lines, *as_of_lines(data, state))

@@ -46,8 +46,10 @@ def is_outdated_attempt(data: ClusterData, finding: Finding) -> bool:
 
     def is_outdated(failure: Failure) -> bool:
         latest = _latest_failures(data, failure.resource).get((failure.node, failure.operation), failure)
-        has_other_result = None not in (latest.rc, failure.rc) and latest.rc != failure.rc and not latest.timed_out
-        return has_other_result and is_cleaned_up(data, failure) and not is_cleaned_up(data, latest)
+        are_comparable = None not in (latest.rc, failure.rc) and not latest.timed_out
+        has_other_result = are_comparable and latest.rc != failure.rc
+        is_replaced = is_cleaned_up(data, failure) and not is_cleaned_up(data, latest)
+        return has_other_result and is_replaced
 
     failures = explained_failures(data, finding)
     return bool(failures) and all(map(is_outdated, failures))
