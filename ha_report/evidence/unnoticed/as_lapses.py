@@ -23,6 +23,7 @@ _CLAUSES = {
     Ailment.READ_ONLY: Phrase("its file system was read-only"),
     Ailment.OUT_OF_MEMORY: Phrase("it refused writes at maxmemory"),
     Ailment.CANNOT_SAVE: Phrase("it refused writes, as it could not save its data"),
+    Ailment.NO_SPACE: Phrase("a file system that it writes to was full"),
     Ailment.NO_REPLICA: Phrase("it refused writes, as no replica followed"),
     Ailment.FLOW_CONTROL: Phrase("flow control held up its writes"),
     Ailment.NOT_READY: Phrase("it refused queries (wsrep_ready was OFF)"),
