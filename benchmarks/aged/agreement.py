@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 HERE = Path(__file__).parent
 # Progress, the time of asking, and the numbers of lines in logs, which begin at other times.
-VARYING = re.compile(r"(?m)^node0\d: .*\n|^Saved as .*|as of\s.*|\s+node0\d/\S+:\d+")
+VARYING = re.compile(r"(?m)^node0\d: .*\n|^Saved as .*|^Only the logs around .*|as of\s.*|\s+node0\d/\S+:\d+")
 
 
 class Fault(NamedTuple):

@@ -253,7 +253,7 @@ def _from_logs(
         confirmed_bundle(folder / BUNDLE_FOLDER, collected, login, live) as data,
     ):
         answer = answer_on(data, view, None if choice is None else chosen_incident(data, choice))
-    if scope.end or scope.unread:
+    if scope.end or (manifest.not_examined and manifest.not_examined.periods):
         answer = _with_note(answer, Phrase("Only the logs around the failure were read; --from reads up to now."), view)
     if stopped := manifest.stopped_nodes():
         answer = _with_note(answer, Phrase("Pacemaker is not running on {nodes}.", nodes=listed(stopped)), view)

@@ -12,8 +12,7 @@ from ha_report.commands.status_scope import SCOPE_MARGIN_S, CloseLook, has_absen
 from ha_report.common.times import SECOND, microseconds
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.engine import findings_of
-from ha_report.facts.all_facts import fact_with_id
-from ha_report.history.changes.all_changes import changes_of
+from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.history.changes.machines import node_changes
 from ha_report.history.coverage.spans import subtract_spans
 from ha_report.incidents.present_state import present_state
@@ -79,8 +78,7 @@ def _has_same_error(finding: Finding, confirmed: Finding) -> bool:
 
 def _has_settled_trigger(data: ClusterData, finding: Finding, look: CloseLook) -> bool:
     """Say whether it is known what led to a fault.  Otherwise the logs of earlier hours may name a job or a tool."""
-    lines = {source for each in finding.claim.reasoning.triggers for source in fact_with_id(data, each).sources}
-    changes = [change for change in changes_of(data) if not lines.isdisjoint(change.sources)]
+    changes = [change for change, fact in change_facts(data).items() if fact.id in finding.claim.reasoning.triggers]
     if changes or any(part.is_trigger for part in finding.parts):
         return all(change.user or not look.leaves_out(change.time_us) for change in changes)
     return _is_in_untouched_configuration(data, finding, look)

@@ -52,7 +52,10 @@ def _had_recovered(data: ClusterData, failure: FailedOperation, by_us: int) -> b
         return False
     if not 0 < failure_time_us(failure) < by_us:
         return False
-    return failure.operation == "monitor" or all(time_us < by_us for time_us in _last_action_times_us(data, name))
+    last_us = max(_last_action_times_us(data, name), default=0)
+    if last_us < failure_time_us(failure):  # as with on-fail=ignore
+        return False
+    return failure.operation == "monitor" or last_us < by_us
 
 
 def _last_action_times_us(data: ClusterData, name: str) -> Iterator[int]:

@@ -104,6 +104,12 @@ def test_a_recent_recovery_is_news(status, history):
     assert Path("sent").exists()
 
 
+def test_a_failure_that_no_start_followed_is_not_called_recovered(status):
+    monitor = '<op_defaults><meta_attributes id="o"><nvpair id="p" name="on-fail" value="ignore"/></meta_attributes></op_defaults>'
+    history = recovered("cache", 9 * DAY, down_s=-DAY).replace('call-id="9"', 'call-id="6"')
+    assert "Old failure" not in status(history, before={"</configuration>": monitor}).stdout
+
+
 @pytest.mark.parametrize(("count", "is_old"), [("1", True), ("INFINITY", False)])
 def test_a_failure_that_still_bans_a_node_is_news(status, count, is_old):
     history = recovered("cache", 120 * DAY)
