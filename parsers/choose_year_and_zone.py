@@ -248,13 +248,6 @@ class BundleDates:
             dated.file.log and not all(dated.file.log.dated) for dated in self._logs
         ):
             readings.caveats.append(Phrase("the year is a guess"))
-            if self._guessed_dates:
-                year_note = Phrase(
-                    "The logs have no year. It is guessed from the date of an earlier failure that they mention."
-                )
-            else:
-                year_note = Phrase("The logs have no year. The year is inferred from the files' modification times.")
-            readings.notes.append(year_note)
 
 
 def _note_ambiguous_dates(files: Sequence[BundleFile], readings: Readings) -> None:

@@ -67,9 +67,7 @@ _LOST_CONNECTION = lazy_compile(r"(?i)connect")
 _MAX_EVIDENCE, _MAX_QUOTED = 6, 3  # errors in the evidence, and in the text
 _MAX_MESSAGE_LENGTH = 200  # characters of a message in a title
 _VARIABLE = lazy_compile(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
-_GIVE_FULL_LOG = Phrase(
-    "Give ha-report the full cluster log for that time. It will show what failed because of this problem."
-)
+_GIVE_FULL_LOG = Phrase("Give ha-report the full cluster log for that time.")
 _ERROR_PREFIXES = ("error: ", "crit: ", "emerg: ", "alert: ")
 _FUNCTION = lazy_compile(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
 

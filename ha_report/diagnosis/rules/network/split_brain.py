@@ -11,7 +11,6 @@ from ha_report.cluster.config.lookups import (
     agent_type,
     is_user_service,
     multi_node_resources,
-    parameters_of,
     property_source,
 )
 from ha_report.cluster.event_lookups import distinct_events, quotes
@@ -119,7 +118,7 @@ def _split_brain_finding(data: ClusterData, partition: Partition) -> Finding:
     is_still_split = reunion_us(data, partition) is None
     remedy: list[Step] = []
     if is_still_split:
-        remedy += _steps_to_join_sides(data, partition, names)
+        remedy += _steps_to_join_sides(data, names)
     else:
         remedy.append(Step(Phrase("Repair the cluster network.")))
     remedy += second_link_advice(data)
@@ -178,9 +177,15 @@ def _split_sources(data: ClusterData, partition: Partition) -> Iterator[Source |
     yield property_source(data, "no-quorum-policy")
 
 
-def _steps_to_join_sides(data: ClusterData, partition: Partition, names: list[str]) -> Iterator[Step]:
+def _steps_to_join_sides(data: ClusterData, names: list[str]) -> Iterator[Step]:
     """Yield the steps to end a split brain. Stopping one side is urgent, since the data keeps diverging."""
-    yield from _steps_to_choose_side(data, partition, names)
+    yield Step(
+        Phrase(
+            "Decide quickly which side to keep: both are running {names|the same resources}, and their data is diverging. Keep the side that"
+            " clients use, unless the other has newer data.",
+            names=listed(names),
+        )
+    )
     yield Step.run(
         Phrase(
             "If the cluster is still split, stop it on the side that you do not keep. This interrupts what runs there:"
@@ -196,28 +201,6 @@ def _steps_to_join_sides(data: ClusterData, partition: Partition, names: list[st
     yield Step.run(
         Phrase("Then start the cluster on the side that you stopped:"), start_cluster(data).on(Place.UNKNOWN)
     )
-
-
-def _steps_to_choose_side(data: ClusterData, partition: Partition, names: list[str]) -> Iterator[Step]:
-    """Yield advice on which side to keep, and which side the clients probably reach."""
-    yield Step(
-        Phrase(
-            "Decide quickly which side to keep: both are running {names|the same resources}, and their data is diverging. Keep the side that"
-            " clients use, unless the other has newer data.",
-            names=listed(names),
-        )
-    )
-    for _, later in concurrent_runs_during(data, partition):
-        if _is_address(data, later.resource):
-            # A start announces the address to the network: run_arp_sender in heartbeat/IPaddr2 of resource-agents.
-            sentence = Phrase(
-                "{node} was the last to start {resource}, so clients most likely reach {node}. On a client in the same network, check which MAC address it uses:",
-                node=later.node,
-                resource=later.resource,
-            )
-            address = (parameters_of(data, later.resource) or {}).get("ip")
-            yield Step.run(sentence, networking.NEIGHBOUR.fill(ip=address).on(Place.UNKNOWN))
-            return
 
 
 def _steps_to_find_fault(data: ClusterData) -> Iterator[Step]:
