@@ -7,7 +7,9 @@ from itertools import groupby
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.diagnosis import advice
+from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.knowledge.actions import Action, Verb
+from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.rehearsal.edits import affects_placement, cleared_with, recorded_failures
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
 from ha_report.placement.settings import resource_named
@@ -116,7 +118,12 @@ def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Co
         failed_on = {node for name in covered for _, node in nodes_by_resource.get(name, ())}
         is_everywhere = None in nodes or (state is not None and len(nodes) > 1 and failed_on <= nodes)
         fewest += [(resource, None)] if is_everywhere else failures
-    if len(fewest) > _MAX_CLEAN_UPS and state and recorded.issubset(asked) and advice.has_pacemaker(data, 2):
+    if (
+        len(fewest) > _MAX_CLEAN_UPS
+        and state
+        and recorded.issubset(asked)
+        and accepts(data, Form.CLEANUP_OF_FAILED_ONLY)
+    ):
         fewest = [(None, None)]
     return [advice.cleanup(data, resource, node) for resource, node in fewest]
 

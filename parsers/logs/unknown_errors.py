@@ -46,6 +46,7 @@ ROUTINE_MONITOR = lazy_compile(
 _MAX_SEARCHED_LENGTH = 2048  # characters of a message, for a site's symptoms
 AGENT_EVENT_KINDS = ("agent-error", "process-signalled")  # kinds of events that are about the resource in the header
 FENCE_AGENT_PREFIX = "fence_"  # they write to syslog without a level (lib/fencing.py of fence-agents)
+_STONITH_PLUGIN_PREFIX = "external/"
 _FENCERS = ("stonith-ng", "pacemaker-fenced")
 # "DEVICE:PID [ text ]" of log_operation(), and "DEVICE[PID] [ text ]" of log_async_result(), in fenced_commands.c.
 _DEVICE_OUTPUT = lazy_compile(r"\s*(?P<device>[\w.-]+)[:\[]\d+\]? \[ (?P<text>.*?)(?: \])?$")
@@ -140,6 +141,8 @@ def _error_kind(header: LineHeader) -> str | None:
     if header.program in DAEMONS or (header.program is None and header.format in ("qdevice", "headless")):
         return "unexplained"
     if header.format == "ha-log" or header.program in _AGENTS | _PYTHON_AGENTS:
+        return "agent-error"
+    if header.program and header.program.startswith(_STONITH_PLUGIN_PREFIX):
         return "agent-error"
     return None
 

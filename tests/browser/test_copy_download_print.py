@@ -101,7 +101,7 @@ def test_each_finding_can_be_copied_with_its_proof_and_commands(browser, pages):
     assert len(copied) == len([entry for entry in report["findings"] if entry["rule"] != "known-issue"]) > 2
     for part, finding in zip(copied, findings, strict=True):
         assert part.startswith("## ")
-        checks = [line for line in finding["verify"] if line != "$ crm_mon -1 -r -f"]  # a plain status is not printed
+        checks = [line for line in finding["verify"] if line != "$ crm_mon -1rf"]  # a plain status is not printed
         commands = [line[2:] for line in (*finding["remedy"], *checks) if line.startswith("$ ")]
         assert [text for text in commands if text not in part] == []
         assert [line for line in finding["evidence"] if f"{line['file']}:{line['line']}\n" not in part] == []

@@ -12,10 +12,11 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.shell_syntax import cluster_command
-from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat, shells
+from ha_report.diagnosis.advice.tools_and_versions import accepts, is_heartbeat, shells
 from ha_report.history.operations.agent_traces import trace_of
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.actions import Action, Tool, Verb
+from ha_report.knowledge.tool_versions import Form
 from ha_report.results.step import Step, StepKind
 
 _TRACE_FOLDER = "/var/lib/heartbeat/trace_ra"
@@ -32,15 +33,14 @@ def trace_steps(data: ClusterData, failure: Failure) -> Iterator[Step]:
             ),
             kind=StepKind.SEARCH,
         )
-    elif _is_shell_agent(data, failure.resource) and failure.knows_operation and not failure.is_probe:
+    elif _can_trace(data, failure.resource) and failure.knows_operation and not failure.is_probe:
         yield from _steps_to_trace(data, failure)
 
 
-def _is_shell_agent(data: ClusterData, resource: str) -> bool:
+def _can_trace(data: ClusterData, resource: str) -> bool:
     agent = agent_of(data, resource) or ""
-    return (
-        agent.startswith("ocf:") and not (agent_type(agent) or "").startswith(_NOT_IN_SHELL) and not is_heartbeat(data)
-    )
+    is_in_shell = agent.startswith("ocf:") and not (agent_type(agent) or "").startswith(_NOT_IN_SHELL)
+    return is_in_shell and accepts(data, Form.AGENT_TRACE) and not is_heartbeat(data)
 
 
 def _steps_to_trace(data: ClusterData, failure: Failure) -> Iterator[Step]:
@@ -56,7 +56,7 @@ def _steps_to_trace(data: ClusterData, failure: Failure) -> Iterator[Step]:
             kind=StepKind.SEARCH,
         )
         return
-    tool: Tool = "crm" if "crm" in shells(data) else "pacemaker"
+    tool: Tool = "crm" if "crm" in shells(data) and accepts(data, Form.CRM_TRACE) else "pacemaker"
     if tool == "crm":
         action = Action(Verb.CHANGE_CLUSTER, resource, name="trace_ra")
         restarts = operation != "monitor"

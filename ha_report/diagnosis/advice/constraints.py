@@ -12,9 +12,10 @@ from ha_report.cluster.config.lookups import clone_of, is_promotable
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.exact_settings import cibadmin_text
-from ha_report.diagnosis.advice.shell_syntax import PCS_WITH_PROMOTED_ROLE, cluster_command, for_each_shell
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version
+from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell
+from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.knowledge.actions import Action, Verb
+from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.placement.settings import NODE_FIELDS, node_naming_element
 from ha_report.results.command import Command
@@ -25,10 +26,8 @@ def add_colocation(data: ClusterData, resource: str, primary: str) -> tuple[Comm
     resource, primary = clone_of(data, resource), clone_of(data, primary)
     crm_role, pcs_role = "", ""
     if is_promotable(data, primary):
-        has_new_role_names, version = has_pacemaker(data, 2, 1), package_version(data, "pcs")
-        crm_role = ":Promoted" if has_new_role_names else ":Master"
-        pcs_has_new_names = version >= PCS_WITH_PROMOTED_ROLE if version else has_new_role_names
-        pcs_role = "Promoted " if pcs_has_new_names else "master "
+        crm_role = ":Promoted" if accepts(data, Form.PROMOTED_ROLE) else ":Master"
+        pcs_role = "Promoted " if accepts(data, Form.PCS_PROMOTED_ROLE) else "master "
     name = quote(f"{resource}-with-{primary}")
     return for_each_shell(
         data,
@@ -44,10 +43,11 @@ def add_order(data: ClusterData, first: str, then: str) -> tuple[Command, ...]:
     first, then = clone_of(data, first), clone_of(data, then)
     action = "promote" if is_promotable(data, first) else "start"
     name = quote(f"{first}-before-{then}")
+    kind = "Mandatory" if accepts(data, Form.CRM_MANDATORY_ORDER) else "inf"
     return for_each_shell(
         data,
         Action(Verb.ADD_ORDER, then, name=first, value=action),
-        f"crm configure order {name} Mandatory: {quote(f'{first}:{action}')} {quote(f'{then}:start')}",
+        f"crm configure order {name} {kind}: {quote(f'{first}:{action}')} {quote(f'{then}:start')}",
         f"pcs constraint order {action} {quote(first)} then start {quote(then)}",
         Phrase("This interrupts {resource} if {first} is not running.", resource=then, first=first),
     )
@@ -63,10 +63,11 @@ def start_after(data: ClusterData, resource: str, needed: str, kind: str) -> tup
 def move_in_group(data: ClusterData, group: str, resource: str, before: str) -> tuple[Command, ...]:
     """Return the commands that move a member before another.  With crm, it leaves the group for a moment."""
     modgroup, member = f"crm configure modgroup {quote(group)}", quote(resource)
+    move = f"{modgroup} remove {member} && {modgroup} add {member} before {quote(before)}"
     return for_each_shell(
         data,
         Action(Verb.MOVE_IN_GROUP, resource, name=before),
-        f"{modgroup} remove {member} && {modgroup} add {member} before {quote(before)}",
+        move if accepts(data, Form.CRM_MODGROUP) else f"crm configure edit {quote(group)}",
         f"pcs resource group add {quote(group)} {member} --before {quote(before)}",
     )
 

@@ -5,24 +5,28 @@ Sources: daemons/fenced and tools/stonith_admin.c of Pacemaker; the options that
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import agent_of, parameters_of, properties_of
-from ha_report.cluster.nodes.fence_devices import fence_devices, host_map
+from ha_report.cluster.config.lookups import agent_of, fencing_option, known_nodes, parameters_of, properties_of
+from ha_report.cluster.nodes.fence_devices import fence_devices, fencing_is_off, host_map
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice.exact_settings import where_it_is_set
+from ha_report.diagnosis.advice.command_template import blanks_of
+from ha_report.diagnosis.advice.exact_settings import cibadmin_text, where_it_is_set
 from ha_report.diagnosis.advice.nodes import set_property, watch
-from ha_report.diagnosis.advice.resources import show_resource
+from ha_report.diagnosis.advice.resources import set_parameter, show_resource
 from ha_report.diagnosis.advice.shell_syntax import cluster_command
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_pacemaker_1_0, pacemaker_version
+from ha_report.diagnosis.advice.tools_and_versions import accepts, is_pacemaker_1_0, pacemaker_version
 from ha_report.history.last_state import (
     current_away_periods,
 )
 from ha_report.history.model import Membership
 from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.knowledge.actions import Action, Place, Verb
-from ha_report.results.command import Command
+from ha_report.knowledge.tool_versions import Form
+from ha_report.placement.cib_at_time import latest_cib
+from ha_report.results.command import Blank, Command
 from ha_report.results.step import Step
 
 # Fence agent parameters that are also command-line options, with "-" for "_". Some also have a legacy name.
@@ -33,6 +37,7 @@ _OPTIONS = frozenset(
 _FLAGS = ("lanplus", "ssl", "ssl_insecure", "ssh", "msi")
 _NEW_NAMES = {"ipaddr": "ip", "login": "username", "secure": "ssh"}
 _PASSWORDS = ("passwd", "password", "passwd_script", "password_script")
+_STATE_OF_DOWN_NODE = {"ha": "dead", "in_ccm": "false", "crmd": "offline", "join": "down", "expected": "down"}
 _TRUE = ("1", "true", "yes", "on")
 _AGENTS_WITH_SHORT_OPTIONS = ("fence_xvm", "fence_virt")  # fence-virt's agents have no long options
 # Agents whose device controls a single machine. They have no --plug, or use it only for the device's address.
@@ -66,21 +71,25 @@ SINGLE_MACHINE_AGENTS = (
 
 def fencing_history(data: ClusterData) -> Command:
     """Return the command that lists the fencing of nodes with times and results."""
-    if has_pacemaker(data, 1, 1, 6):
+    if accepts(data, Form.HISTORY_OF_ALL_NODES):
         return cluster_command("stonith_admin --history '*'")
+    if accepts(data, Form.STONITH_ADMIN):
+        nodes = known_nodes(data) or [Blank("NODE")]
+        text = "; ".join(f"stonith_admin --history {quote(node)}" for node in nodes)
+        return replace(cluster_command(text), blanks=blanks_of(*nodes))
     return watch(data)
 
 
 def fence_devices_now(data: ClusterData) -> Command:
     """Return the command that lists the fence devices that the cluster can use."""
-    if has_pacemaker(data, 1, 1, 6):
+    if accepts(data, Form.DEVICES_WHILE_FENCING_IS_OFF if fencing_is_off(data) else Form.STONITH_ADMIN):
         return cluster_command("stonith_admin --list-registered")
     return watch(data)
 
 
 def installed_fence_agents(data: ClusterData) -> Command:
     """Return the command that lists the fence agents of a node."""
-    if has_pacemaker(data, 1, 1, 6):
+    if accepts(data, Form.STONITH_ADMIN):
         return Command("stonith_admin --list-installed", "pacemaker")
     return Command("stonith -L", "system")
 
@@ -91,8 +100,7 @@ def fencing_property(data: ClusterData) -> str:
     for name in ("fencing-enabled", "stonith-enabled"):
         if name in configured:
             return name
-    # Pacemaker 3.0.2 renamed it, but all versions accept the old name.
-    if pacemaker_version(data) >= (3, 0, 2):
+    if pacemaker_version(data) and accepts(data, Form.FENCING_ENABLED):
         return "fencing-enabled"
     return "stonith-enabled"
 
@@ -169,7 +177,7 @@ def _arguments(program: str, parameters: Mapping[str, str], target: str | None) 
 
 def fence_again(data: ClusterData, node: str) -> Iterator[Step]:
     """Yield the steps to fence a lost node now; nothing if it is back, fenced, or up and idle."""
-    if _may_need_fencing(data, node) and has_pacemaker(data, 1, 1, 6):
+    if _may_need_fencing(data, node) and accepts(data, Form.STONITH_ADMIN):
         yield Step.run(
             Phrase(
                 "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now. This powers {node} off:",
@@ -195,7 +203,7 @@ def reset_hung_node(data: ClusterData, node: str) -> Iterator[Step]:
         ),
         watch(data).on(Place.ANOTHER_NODE),
     )
-    if is_online(data, node) or not has_pacemaker(data, 1, 1, 6):
+    if is_online(data, node) or not accepts(data, Form.STONITH_ADMIN):
         yield Step(
             Phrase(
                 "If {node} is still hung, reset the machine through its BMC or hypervisor. Its resources then start elsewhere.",
@@ -217,10 +225,10 @@ def confirm_off(data: ClusterData, node: str) -> Iterator[Step]:
     if not _may_need_fencing(data, node):
         return
     action = Action(Verb.CONFIRM_OFF, node=node)
-    if is_pacemaker_1_0(data):
-        command = cluster_command(f"crm node clearstate {quote(node)}", action, "destroys", tool="crm")
-    else:
+    if accepts(data, Form.CONFIRM_OFF):
         command = cluster_command(f"stonith_admin --confirm {quote(node)}", action, "destroys")
+    else:
+        command = _replace_node_state(data, node, action)
     yield Step.run(
         Phrase(
             "If the device cannot be repaired soon, power {node} off yourself and make sure that the node is really off."
@@ -230,6 +238,34 @@ def confirm_off(data: ClusterData, node: str) -> Iterator[Step]:
         ),
         command,
     )
+
+
+def _replace_node_state(data: ClusterData, node: str, action: Action) -> Command:
+    """Return the command that records a node as down.
+
+    `crm node clearstate` takes the name for the id, so on Heartbeat, whose ids are UUIDs, the node stays unclean.
+    """
+    cib = latest_cib(data)
+    configured = cib.cluster.node(node) if cib else None
+    node_id = configured.id if configured else Blank("UUID")
+    text = cibadmin_text("replace", "node_state", id=node_id, uname=node, **_STATE_OF_DOWN_NODE)
+    return replace(cluster_command(f"{text} --scope status", action, "destroys"), blanks=blanks_of(node_id))
+
+
+def timeout_parameter(data: ClusterData) -> str | None:
+    """Return the parameter with which a device overrides the cluster's fencing timeout; None if this version has none."""
+    if accepts(data, Form.DEVICE_TIMEOUTS):
+        return "pcmk_reboot_timeout" if fencing_option(data, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
+    # The fencer of 1.1.0 to 1.1.7 lists this parameter too, but does not read it.
+    return "stonith-timeout" if is_pacemaker_1_0(data) else None
+
+
+def set_fencing_timeout(data: ClusterData, device: str, value: str) -> tuple[Command, ...]:
+    """Return the commands that set the time for a fencing by a device: its own parameter if it has one, or the property."""
+    parameter = timeout_parameter(data)
+    if parameter and parameter in (parameters_of(data, device) or {}):
+        return set_parameter(data, device, parameter, value)
+    return set_property(data, fencing_option(data, "timeout")[0], value)
 
 
 def _may_need_fencing(data: ClusterData, node: str) -> bool:

@@ -20,7 +20,7 @@ from ha_report.diagnosis.advice.command_template import SIDE_EFFECTS, blanks_of
 from ha_report.diagnosis.advice.fixed_commands import cluster_daemons
 from ha_report.diagnosis.advice.log_files import cluster_logs, may_lose_journal, system_log
 from ha_report.diagnosis.advice.tools_and_versions import (
-    has_pacemaker,
+    accepts,
     has_systemd,
 )
 from ha_report.evidence.voice import voice_of_resource
@@ -28,6 +28,7 @@ from ha_report.history.nodes.boots import has_booted_since
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.command_forms import JOURNAL_KERNEL_FILTER
+from ha_report.knowledge.tool_versions import Form
 from ha_report.logs.reader.node_messages import service_messages, system_lines
 from ha_report.results.command import Command
 from ha_report.results.step import Purpose, Step, StepKind
@@ -50,14 +51,14 @@ _SIDE_EFFECT_PARAMETERS = (
 
 def validate(data: ClusterData, resource: str) -> tuple[Command, ...]:
     """Return the command that has the agent validate its parameters, if this Pacemaker version supports it."""
-    if not (has_pacemaker(data, 1, 1, 17) and crm_resource_can_run(data, resource)):
+    if not (accepts(data, Form.VALIDATE) and crm_resource_can_run(data, resource)):
         return ()
     return (_run_agent(resource, "--validate"),)
 
 
 def check(data: ClusterData, resource: str) -> tuple[Command, ...]:
     """Return the command that runs the agent's monitor, if this version supports it and the monitor is read-only."""
-    if not (has_pacemaker(data, 1, 1, 8) and _is_monitor_read_only(data, resource)):
+    if not (accepts(data, Form.FORCE_CHECK) and _is_monitor_read_only(data, resource)):
         return ()
     return (_run_agent(resource, "--force-check --verbose"),)
 
@@ -160,7 +161,7 @@ def _discards_output(data: ClusterData, resource: str) -> bool:
 
 def recorder_steps(data: ClusterData) -> Iterator[Step]:
     """Yield the advice to switch the recorder on, where it is off and the cluster is new enough for `watch`."""
-    if not data.recorder_files and has_pacemaker(data, 1, 1, 15):
+    if not data.recorder_files and accepts(data, Form.WATCH):
         yield Step(
             Phrase('To find the cause next time, switch on the recorder with "ha-report watch on --record".')
         ).with_purpose(Purpose.PREVENT)

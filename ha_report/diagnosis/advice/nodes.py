@@ -20,6 +20,7 @@ from ha_report.diagnosis.advice.exact_settings import where_it_is_set
 from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import (
+    accepts,
     has_pacemaker,
     has_systemd,
     is_heartbeat,
@@ -31,6 +32,7 @@ from ha_report.history.last_state import is_node_up
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import READ, Action, Effect, Place, Verb
 from ha_report.knowledge.row_steps import Shell
+from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.placement.settings import node_values
@@ -45,7 +47,8 @@ COROSYNC_FILES = cluster.COROSYNC_FILES
 SHOW_TICKETS = cluster.SHOW_TICKETS
 CHECK_CONFIGURATION = cluster.CHECK_CONFIGURATION
 HEARTBEAT_FORMS = {
-    LINKS.template: "cl_status listhblinks NODE",
+    LINKS.template: cluster_daemons.HEARTBEAT_LINKS.template,
+    cluster_daemons.CLUSTER_NODES.template: "cl_status listnodes",
     QUORUM.template: "cl_status nodestatus NODE",
     cluster_daemons.CLUSTER_SERVICES.template: "service heartbeat status",
     cluster_daemons.CLUSTER_PROCESSES.template: "pgrep -lf heartbeat",
@@ -54,9 +57,9 @@ HEARTBEAT_FORMS = {
 }
 
 
-def watch(data: ClusterData) -> Command:
+def watch(_data: ClusterData) -> Command:
     """Return the command that shows the state of the cluster, with inactive resources and fail counts."""
-    return cluster_command("crm_mon -1 -r -f" if is_pacemaker_1_0(data) else "crm_mon -1rf", Action(Verb.SHOW_STATUS))
+    return cluster_command("crm_mon -1rf", Action(Verb.SHOW_STATUS))
 
 
 def status_check(data: ClusterData) -> Step:
@@ -71,7 +74,7 @@ def watch_operations(_data: ClusterData) -> Command:
 
 def watch_attributes(data: ClusterData) -> Command:
     """Return the command that shows the state of the cluster, with node attributes such as promotion scores."""
-    if has_pacemaker(data, 1, 1, 2):
+    if accepts(data, Form.STATUS_WITH_ATTRIBUTES):
         return cluster_command("crm_mon -1rfA", Action(Verb.SHOW_STATUS))
     return watch(data)
 
@@ -83,16 +86,13 @@ def show_configuration(data: ClusterData) -> tuple[Command, ...]:
 
 def show_scores(data: ClusterData) -> Command:
     """Return the command that shows the score of each resource on each node."""
-    # Before 1.1, crm_simulate was called ptest.
-    if is_pacemaker_1_0(data):
+    if not accepts(data, Form.SIMULATE):
         return cluster_command("ptest -Ls")
     return cluster_command("crm_simulate --live-check --show-scores")
 
 
-def show_utilization(data: ClusterData) -> Command:
+def show_utilization(_data: ClusterData) -> Command:
     """Return the command that shows what resources need, and how much of it each node has left."""
-    if is_pacemaker_1_0(data):
-        return cluster_command("ptest -LU")
     return cluster_command("crm_simulate --live-check --show-utilization")
 
 
@@ -100,8 +100,12 @@ def set_utilization(data: ClusterData, owner: str, name: str, value: str) -> tup
     """Return the commands that set how much of a capacity a resource needs, or a node has."""
     if resource_of(data, owner):
         noun, action = "resource", Action(Verb.SET_UTILIZATION, owner, name=name, value=value)
+        own = f"crm_resource --resource {quote(owner)} --utilization --set-parameter {quote(name)} --parameter-value"
     else:
         noun, action = "node", Action(Verb.SET_UTILIZATION, node=owner, name=name, value=value)
+        own = f"{_node_attribute(data, owner, name)} --utilization --update"
+    if "pcs" in shells(data) and not accepts(data, Form.PCS_UTILIZATION):
+        return (cluster_command(f"{own} {quote(value)}", action),)
     crm = f"crm {noun} utilization {quote(owner)} set {quote(name)} {quote(value)}"
     return for_each_shell(data, action, crm, f"pcs {noun} utilization {quote(owner)} {quote(f'{name}={value}')}")
 
@@ -152,15 +156,21 @@ def grant_ticket(data: ClusterData, ticket: str) -> Iterator[Step]:
 
 def set_attribute(data: ClusterData, node: str, name: str, value: str) -> tuple[Command, ...]:
     """Return the command that sets a permanent attribute of a node."""
-    text = f"crm_attribute --node {quote(node)} --name {quote(name)} --update {quote(value)}"
+    text = f"{_node_attribute(data, node, name)} --update {quote(value)}"
     return where_it_is_set(
         data, cluster_command(text, Action(Verb.SET_NODE_ATTRIBUTE, node=node, name=name, value=value))
     )
 
 
+def _node_attribute(data: ClusterData, node: str, name: str) -> str:
+    """Return the start of a command for a permanent attribute of a node."""
+    section = "" if accepts(data, Form.NODE_ATTRIBUTE_WITHOUT_TYPE) else " --type nodes"
+    return f"crm_attribute{section} --node {quote(node)} --name {quote(name)}"
+
+
 def delete_attribute(data: ClusterData, node: str, name: str) -> Command:
-    """Return the command that deletes a transient attribute of a node; before 1.1.13 it must run there."""
-    node_option = f" --node {quote(node)}" if has_pacemaker(data, 1, 1, 13) else ""
+    """Return the command that deletes a transient attribute of a node; in old versions it must run there."""
+    node_option = f" --node {quote(node)}" if accepts(data, Form.ATTRIBUTE_OF_OTHER_NODE) else ""
     run_on = None if node_option else node
     action = Action(Verb.DELETE_TRANSIENT_ATTRIBUTE, node=node, name=name)
     text = f"attrd_updater --delete --name {quote(name)}{node_option}"
@@ -296,15 +306,16 @@ def node_command(data: ClusterData, verb: str, node: str) -> tuple[Command, ...]
 
 
 def _permanent_node_commands(data: ClusterData, verb: str, action: Action) -> tuple[Command, ...]:
-    node, attribute = str(action.node), action.name
+    node, attribute = str(action.node), str(action.name)
     effect: Effect = "interrupts" if verb == "standby" else "changes"
-    if attribute == "standby" and "crm" in shells(data) and not is_node_up(data, node):
-        # From 4.4 on, crmsh skips a node that it cannot reach, and still exits with 0.
+    # From 4.4 on, crmsh skips a node that it cannot reach, and still exits with 0.
+    crm_skips = attribute == "standby" and "crm" in shells(data) and not is_node_up(data, node)
+    pcs_lacks = attribute == "maintenance" and "pcs" in shells(data) and not accepts(data, Form.PCS_NODE_MAINTENANCE)
+    if crm_skips or pcs_lacks:
         change = "--update on" if action.value else "--delete"
-        return (cluster_command(f"crm_attribute --node {quote(node)} --name standby {change}", action, effect),)
-    # In pcs for Pacemaker up to 1.1.14, the standby of a node is under "pcs cluster".
+        return (cluster_command(f"{_node_attribute(data, node, attribute)} {change}", action, effect),)
     noun = "node"
-    if attribute == "standby" and not has_pacemaker(data, 1, 1, 15):
+    if attribute == "standby" and not accepts(data, Form.PCS_NODE_STANDBY):
         noun = "cluster"
     texts = {"crm": f"crm node {_CRM_VERBS.get(verb, verb)} {quote(node)}", "pcs": f"pcs {noun} {verb} {quote(node)}"}
     return tuple(cluster_command(texts[shell], action, effect, tool=shell) for shell in shells(data))

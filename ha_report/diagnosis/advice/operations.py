@@ -20,12 +20,12 @@ from ha_report.diagnosis.advice.shell_syntax import (
     pcs_command_prefix,
     pcs_role,
 )
-from ha_report.diagnosis.advice.tools_and_versions import package_version, shells
+from ha_report.diagnosis.advice.tools_and_versions import accepts, shells
 from ha_report.knowledge.actions import Action, Verb
+from ha_report.knowledge.tool_versions import Form
 from ha_report.results.command import Command
 from ha_report.results.step import Step, without_void
 
-_CRMSH_WITH_SET_OPERATION = (4, 2, 1)  # the first crmsh version whose "configure set" supports operations
 # pcs refuses any other option of an operation, such as trace_ra.  With --force it would write that as an attribute of
 # <op>, which the CIB's schema does not allow: resource_operation_add() in pcs/resource.py.
 _PCS_OPTIONS = {"id", "description", "start-delay", "interval-origin", "enabled", "record-pending", "OCF_CHECK_LEVEL"}
@@ -122,7 +122,7 @@ def _crm_timeout_command(data: ClusterData, resource: str, operation: Configured
     configured = resource_of(data, resource)
     named = [operation.name for operation in configured.operations] if configured else []
     # crmsh splits the path at each dot.
-    has_path = "." not in resource and package_version(data, "crmsh") >= _CRMSH_WITH_SET_OPERATION
+    has_path = "." not in resource and accepts(data, Form.CRM_SET_OPERATION)
     if operation and has_path and named.count(operation.name) == 1:
         return f"crm configure set {quote(f'{resource}.{operation.name}.timeout')} {seconds}s"
     return f"crm configure edit {quote(resource)}"

@@ -10,11 +10,11 @@ from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.nodes.drbd_status import drbd_connections
 from ha_report.copies.drbd_health import cluster_resource_of
 from ha_report.diagnosis.advice.log_files import may_lose_journal
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version
+from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.incidents.present_state import present_state
+from ha_report.knowledge.tool_versions import Form
 
 _Names = Mapping[str, str]
-_LVM_WITH_DEVICES_FILE = (2, 3, 12)
 
 
 def _is_not_running_there(data: ClusterData, names: _Names) -> bool:
@@ -46,9 +46,7 @@ def _is_only_disk_and_unused(data: ClusterData, names: _Names) -> bool:
 
 
 def _has_lvm_devices_file(data: ClusterData, _names: _Names) -> bool:
-    """Say whether LVM is new enough.  If its version is not known, judge by Pacemaker: 2.1 is of the same year."""
-    version = package_version(data, "lvm2")
-    return version >= _LVM_WITH_DEVICES_FILE if version else has_pacemaker(data, 2, 1)
+    return accepts(data, Form.LVM_DEVICES_FILE)
 
 
 PRECONDITIONS: dict[str, Callable[[ClusterData, _Names], bool]] = {

@@ -16,12 +16,13 @@ from ha_report.diagnosis.advice.command_template import plain, template_of
 from ha_report.diagnosis.advice.nodes import node_command, start_cluster
 from ha_report.diagnosis.advice.recipe_values import is_in_standby, recipe_values
 from ha_report.diagnosis.advice.shell_syntax import cluster_command
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
+from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.history.last_state import is_node_up
 from ha_report.knowledge.actions import READ, Action, Means, Place, Verb
 from ha_report.knowledge.recipe_scripts import script_text
 from ha_report.knowledge.recipes import RECIPE_FILES, Recipe, RecipeScript, RecipeStep, recipe_for
 from ha_report.knowledge.templates import fill_template
+from ha_report.knowledge.tool_versions import Form
 from ha_report.results.command import Blank, Command
 from ha_report.results.step import Rejoin, Step, Steps, without_void
 
@@ -108,7 +109,7 @@ def _releasing_actions(data: ClusterData, resource: str, node: str) -> list[Acti
 
 def _can_ban(data: ClusterData, resource: str) -> bool:
     """A ban must name the clone."""
-    return has_pacemaker(data, 1, 1, 10) and clone_of(data, resource) != resource
+    return accepts(data, Form.BAN) and clone_of(data, resource) != resource
 
 
 def _hold(data: ClusterData, resource: str, node: str) -> Iterator[Command]:

@@ -22,8 +22,9 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.exact_settings import where_it_is_set
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell, format_options, pcs_command_prefix
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
+from ha_report.diagnosis.advice.tools_and_versions import accepts, shells
 from ha_report.knowledge.actions import Action, Effect, Verb
+from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.command import Blank, Command
 from ha_report.results.step import Step
@@ -45,12 +46,6 @@ CLONE_ATTRIBUTES = (
 )
 _CLONES = ("clone", "master")
 _PROMOTABLE_ATTRIBUTES = ("notify", "promotable", "promoted-max", "promoted-node-max", "master-max", "master-node-max")
-_PCS_WITH_CLONE_META = (0, 11, 6)  # pcs: attributes of a clone follow "meta"; without that word they are deprecated
-_PCS_WITH_DEFAULTS_UPDATE = (
-    0,
-    10,
-    7,
-)  # pcs: "resource defaults update"; in older versions the attribute follows "defaults"
 _HOUR_S = 3600
 _MIN_FAILURE_TIMEOUT_HOURS = 4  # overnight failures must still be listed in the morning
 
@@ -60,7 +55,7 @@ def cleanup(data: ClusterData, resource: str | None, node: str | None) -> Comman
 
     None stands for all.  Old versions need a resource: without one they refuse, or keep the fail counts.
     """
-    if resource == "" or (resource is None and not has_pacemaker(data, 1, 1, 14)):
+    if resource == "" or (resource is None and not accepts(data, Form.CLEANUP_WITHOUT_RESOURCE)):
         resource = Blank("RESOURCE")
     text = f"crm_resource --cleanup{_option('resource', resource and _findable(data, resource))}{_option('node', node)}"
     return cluster_command(text, Action(Verb.CLEAR_FAILURES, resource, node or None))
@@ -99,8 +94,7 @@ def _option(name: str, value: str | None) -> str:
 
 def reprobe_command(data: ClusterData, resource: str, node: str | None = None) -> Command:
     """Return the command that makes the cluster probe a resource again."""
-    # Before 1.1.18, --refresh had another meaning, and a clean-up checked everything again.
-    option = "refresh" if has_pacemaker(data, 1, 1, 18) else "cleanup"
+    option = "refresh" if accepts(data, Form.REFRESH) else "cleanup"
     text = f"crm_resource --{option} --resource {quote(_findable(data, resource))}{_option('node', node)}"
     return cluster_command(text, Action(Verb.REPROBE, resource, node))
 
@@ -123,14 +117,14 @@ def show_resource(_data: ClusterData, resource: str) -> Command:
 
 
 def ban(data: ClusterData, resource: str, node: str) -> tuple[Command, ...]:
-    """Return the command that keeps a resource off a node; none before Pacemaker 1.1.10."""
+    """Return the command that keeps a resource off a node; none if Pacemaker is too old."""
     text = f"crm_resource --resource {quote(resource)} --ban --node {quote(node)}"
-    return (cluster_command(text, Action(Verb.BAN, resource, node)),) if has_pacemaker(data, 1, 1, 10) else ()
+    return (cluster_command(text, Action(Verb.BAN, resource, node)),) if accepts(data, Form.BAN) else ()
 
 
 def clear_bans(data: ClusterData, resource: str, node: str | None = None) -> Command:
-    """Return the command that removes the constraints left by moves and bans; before 1.1.10, always for all nodes."""
-    if not has_pacemaker(data, 1, 1, 10):
+    """Return the command that removes the constraints left by moves and bans; in old versions, always for all nodes."""
+    if not accepts(data, Form.BAN):
         return cluster_command(
             f"crm_resource --resource {quote(resource)} --un-move", Action(Verb.CLEAR_BANS, resource)
         )
@@ -232,7 +226,7 @@ def _make_promotable(data: ClusterData, resource: str, name: str, value: str, wa
         attributes[name] = value
     options = format_options(attributes)
     action = Action(Verb.CHANGE_CLUSTER, resource, name=name, value=value)
-    if not has_pacemaker(data, 2):  # which replaced master/slave resources by promotable clones, as did pcs 0.10
+    if not accepts(data, Form.PROMOTABLE_CLONE):
         return for_each_shell(
             data,
             action,
@@ -240,8 +234,7 @@ def _make_promotable(data: ClusterData, resource: str, name: str, value: str, wa
             f"pcs resource master {quoted} {options}",
             warning,
         )
-    version = package_version(data, "pcs")
-    meta = "meta " if not version or version >= _PCS_WITH_CLONE_META else ""
+    meta = "meta " if accepts(data, Form.PCS_CLONE_META) else ""
     return for_each_shell(
         data,
         action,
@@ -254,8 +247,7 @@ def _make_promotable(data: ClusterData, resource: str, name: str, value: str, wa
 def set_default(data: ClusterData, name: str, value: str) -> tuple[Command, ...]:
     """Return the commands that set a meta attribute for all resources."""
     setting = quote(f"{name}={value}")
-    version = package_version(data, "pcs")
-    has_update = version >= _PCS_WITH_DEFAULTS_UPDATE if version else has_pacemaker(data, 2, 0, 5)
+    has_update = accepts(data, Form.PCS_DEFAULTS_UPDATE)
     pcs = f"pcs resource defaults update {setting}" if has_update else f"pcs resource defaults {setting}"
     action = Action(Verb.CHANGE_CLUSTER, name=name, value=value)
     return for_each_shell(data, action, f"crm configure rsc_defaults {setting}", pcs)
@@ -297,7 +289,7 @@ def stop(data: ClusterData, resource: str) -> tuple[Command, ...]:
 
 def restart(data: ClusterData, resource: str, node: str) -> tuple[Command, ...]:
     """Return the commands with which the cluster restarts a resource that it shows as running on a node."""
-    if not has_pacemaker(data, 1, 1, 13):
+    if not accepts(data, Form.RESTART):
         return *stop(data, resource), *start(data, resource)
     text = f"crm_resource --restart --resource {quote(_findable(data, resource))} --node {quote(node)}"
     return (cluster_command(text, Action(Verb.RESTART, resource, node), "interrupts"),)

@@ -8,17 +8,12 @@ from shlex import quote
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice.command_template import blanks_of
 from ha_report.diagnosis.advice.restarts import is_fence_device
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
+from ha_report.diagnosis.advice.tools_and_versions import accepts, shells
 from ha_report.knowledge.actions import READ, Action, Effect, Place, Tool
+from ha_report.knowledge.tool_versions import Form
 from ha_report.results.command import Command
 
-PCS_WITH_PROMOTED_ROLE = (0, 11)  # the pcs version that renamed the role "master" to "Promoted"
 _NEW_ROLES = {"Master": "Promoted", "Slave": "Unpromoted"}
-_PCS_WITH_STONITH_META = (
-    0,
-    11,
-    3,
-)  # pcs: "stonith meta" and "stonith op"; from 0.12 on, "resource" refuses fence devices
 
 
 def cluster_command(
@@ -45,21 +40,13 @@ def for_each_shell(
 
 
 def pcs_role(data: ClusterData, role: str) -> str:
-    """Return a role by the name that this pcs accepts: 0.11 knows the old and the new names, and 0.12 only the new."""
-    version = package_version(data, "pcs")
-    has_new_names = version >= PCS_WITH_PROMOTED_ROLE if version else has_pacemaker(data, 3)
-    return _NEW_ROLES.get(role.capitalize(), role) if has_new_names else role
+    """Return a role by the name that this pcs accepts."""
+    return _NEW_ROLES.get(role.capitalize(), role) if accepts(data, Form.PCS_PROMOTED_ROLE) else role
 
 
 def pcs_command_prefix(data: ClusterData, verb: str, resource: str, subject: str | None = None) -> str:
     """Return the start of a pcs command for a resource or fence device. `subject` is used instead of its id."""
-    version = package_version(data, "pcs")
-    if verb == "update":
-        has_verb = True
-    elif version:
-        has_verb = version >= _PCS_WITH_STONITH_META
-    else:
-        has_verb = has_pacemaker(data, 3)
+    has_verb = verb == "update" or accepts(data, Form.PCS_STONITH_META)
     noun = "stonith" if has_verb and is_fence_device(data, resource) else "resource"
     return f"pcs {noun} {verb} {quote(subject or resource)}"
 

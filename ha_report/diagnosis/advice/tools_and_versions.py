@@ -9,6 +9,7 @@ from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import MachineFacts, VersionFacts
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.knowledge.tool_versions import Form
 
 Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.
@@ -180,6 +181,16 @@ def has_pacemaker(data: ClusterData, *version: int) -> bool:
     return _last_daemon(data) not in _VERSION_1_DAEMONS or version < (2,)
 
 
+def accepts(data: ClusterData, form: Form) -> bool:
+    """Say whether the cluster's tools accept a form of a command."""
+    since = form.value
+    if since.package and (installed := package_version(data, since.package)):
+        return installed >= since.release
+    if since.backport and pacemaker_version(data)[:2] == since.backport[:2]:
+        return pacemaker_version(data) >= since.backport
+    return since.pacemaker is not None and has_pacemaker(data, *since.pacemaker)
+
+
 @per_cluster
 def may_be_pacemaker_1(data: ClusterData) -> bool:
     """Say whether only a failed action tells of the version, in the wording that crm_mon had from 1.1 to 2.1."""
@@ -208,7 +219,7 @@ def _last_version_by_wording(data: ClusterData) -> tuple[int, ...]:
 
 
 def is_pacemaker_1_0(data: ClusterData) -> bool:
-    """Say whether this is Pacemaker 1.0, which lacks many options."""
+    """Say whether this is Pacemaker 1.0."""
     return pacemaker_version(data)[:2] == (1, 0)
 
 

@@ -12,7 +12,7 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import set_default, set_meta, set_property
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
+from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.diagnosis.checks import fencing
 from ha_report.diagnosis.checks.cluster import (
     TWO_NODES,
@@ -36,6 +36,7 @@ from ha_report.diagnosis.checks.verdicts import (
 )
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.checks import check_texts
+from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib.values import milliseconds, score_of
 from ha_report.results.command import Command
 from ha_report.results.step import Purpose, Step
@@ -117,7 +118,7 @@ def delay_advice(data: ClusterData) -> Iterator[Step]:
     if undecided:
         sentence = Phrase("Add a random delay, so that the nodes cannot fence each other at the same moment:")
         yield Step.run(sentence, *undecided[0].commands).with_purpose(Purpose.PREVENT)
-    elif has_pacemaker(data, 2, 0, 4) and is_configuration_complete(data) and not has_priorities(data):
+    elif accepts(data, Form.PRIORITY_DELAY) and is_configuration_complete(data) and not has_priorities(data):
         lead_ms = max((_delay_range_ms(data, node)[1] for node in full_nodes(data)), default=0)
         sentence = Phrase("To let the node with the most resources win the next race, delay its fencing:")
         is_too_short = milliseconds(properties_of(data).get(PRIORITY_DELAY)) <= lead_ms

@@ -33,6 +33,8 @@ from ha_report.diagnosis.advice import (
     try_fence_device,
     turn_on_fencing,
 )
+from ha_report.diagnosis.advice.fencing import set_fencing_timeout, timeout_parameter
+from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.diagnosis.checks.cluster import (
     REMOTE_AGENT,
     TWO_NODES,
@@ -59,6 +61,7 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
+from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
 from ha_report.placement.cib_at_time import latest_cib
 
@@ -276,9 +279,8 @@ def check_fence_delay(data: ClusterData) -> Verdicts:
     elif len({_fixed_delay_ms(data, node) for node in full_nodes(data)}) > 1:
         yield PASSED
     else:
-        steps = [
-            step for switch in switches for step in set_parameter(data, switch.id, "pcmk_delay_max", _RANDOM_DELAY)
-        ]
+        delayed = switches if accepts(data, Form.RANDOM_DELAY) else []
+        steps = [step for switch in delayed for step in set_parameter(data, switch.id, "pcmk_delay_max", _RANDOM_DELAY)]
         yield Violation(
             "none", [device.source for device in switches], steps, devices=listed(switch.id for switch in switches)
         )
@@ -289,24 +291,16 @@ def fencing_timeout_ms(data: ClusterData, device: ConfiguredResource) -> int:
     return milliseconds(timeout_setting(data, device)[1]) or _DEFAULT_FENCING_MS
 
 
-def timeout_parameter(data: ClusterData) -> str:
-    """Return the parameter with which a device overrides the cluster's fencing timeout."""
-    if fencing_option(data, "action")[1] not in (None, "reboot"):
-        return "pcmk_off_timeout"
-    return "pcmk_reboot_timeout"
-
-
 def timeout_setting(data: ClusterData, device: ConfiguredResource) -> tuple[str, str | None]:
     """Return the name and value of the setting that limits a fencing by a device."""
     parameter = timeout_parameter(data)
-    if parameter in device.parameters:
+    if parameter and parameter in device.parameters:
         return parameter, device.parameters[parameter]
     return fencing_option(data, "timeout")
 
 
 @check("fence-timeout", needs_configuration, needs_fencing)
 def _check_fence_timeout(data: ClusterData) -> Verdicts:
-    parameter = timeout_parameter(data)
     for device in devices(data):
         name, value = timeout_setting(data, device)
         waits = [wait for wait in ("delay", "power_wait") if wait in device.parameters]  # the agent sleeps for both
@@ -315,12 +309,9 @@ def _check_fence_timeout(data: ClusterData) -> Verdicts:
             yield PASSED
             continue
         advised = f"{(minimum_ms + _DEFAULT_FENCING_MS) // 1000}s"
-        if name == parameter:
-            steps = set_parameter(data, device.id, parameter, advised)
-        else:
-            steps = set_property(data, name, advised)
+        steps = set_fencing_timeout(data, device.id, advised)
         sources = [
-            device.parameter_sources.get(parameter) or property_source(data, name),
+            device.parameter_sources.get(name) or property_source(data, name),
             *map(device.parameter_sources.get, waits),
         ]
         yield Violation("short", sources, steps, resource=device.id, setting=f"{name}={value or '60s'}")

@@ -16,7 +16,8 @@ from ha_report.cluster.model.configuration import ConfiguredResource, SbdHeader,
 from ha_report.cluster.nodes.fence_devices import fences_by_watchdog, fencing_is_off
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.diagnosis.advice import cluster_daemons, fence_devices, set_parameter, set_property
+from ha_report.diagnosis.advice import cluster_daemons, fence_devices, set_property
+from ha_report.diagnosis.advice.fencing import set_fencing_timeout
 from ha_report.diagnosis.checks.cluster import (
     TWO_NODES,
     corosync_number,
@@ -30,7 +31,7 @@ from ha_report.diagnosis.checks.cluster import (
     resources_with_agent,
     system_facts_by_name,
 )
-from ha_report.diagnosis.checks.fencing import fencing_timeout_ms, timeout_parameter, timeout_setting
+from ha_report.diagnosis.checks.fencing import fencing_timeout_ms, timeout_setting
 from ha_report.diagnosis.checks.verdicts import (
     NO_CIB,
     PASSED,
@@ -134,7 +135,6 @@ def _check_fencing_timeout(data: ClusterData) -> Verdicts:
 
 
 def _timeout_verdict(data: ClusterData, device: ConfiguredResource, header: SbdHeader) -> Verdict:
-    parameter = timeout_parameter(data)
     name, _ = timeout_setting(data, device)
     timeout_ms, msgwait_ms = fencing_timeout_ms(data, device), header.msgwait_s * 1000
     if timeout_ms >= msgwait_ms * 6 // 5:
@@ -142,13 +142,10 @@ def _timeout_verdict(data: ClusterData, device: ConfiguredResource, header: SbdH
     advised = f"{2 * header.msgwait_s}s"
     # external/sbd refuses once, and then raises the property itself: sbd_validate_timeout() in agent/sbd.in.
     has_no_fallback = agent_type(device.agent) == "fence_sbd" and len(devices(data)) == 1
-    if name == parameter:
-        steps = set_parameter(data, device.id, parameter, advised)
-    else:
-        steps = set_property(data, name, advised)
+    steps = set_fencing_timeout(data, device.id, advised)
     return Violation(
         "short",
-        [device.parameter_sources.get(parameter) or property_source(data, name), header.sources[1]],
+        [device.parameter_sources.get(name) or property_source(data, name), header.sources[1]],
         steps,
         at_most=failing_if(timeout_ms < msgwait_ms and has_no_fallback and not fences_by_watchdog(data)),
         resource=device.id,

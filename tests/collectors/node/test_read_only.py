@@ -9,6 +9,7 @@ import pytest
 
 from collectors.node import collected_items, program
 from collectors.node.program import CollectionScope, assemble_program
+from ha_report.diagnosis.advice import cluster_daemons
 from parsers.machine.firewall import listings
 from tests.collectors.collecting import ALL_SHELLS
 
@@ -39,6 +40,36 @@ def node(tmp_path, env):
         return done.stdout, calls.read_text().splitlines()
 
     return run
+
+
+@pytest.mark.parametrize(
+    ("version", "asked"),
+    [("1.1.9", ["red", "blue"]), ("1.1.14-70404b0", ["red", "blue"]), ("1.1.15", ["*"]), ("", ["*"])],
+)
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_an_old_fencer_is_asked_for_the_history_of_each_node(node, shell, version, asked):
+    programs = {
+        "stonith_admin": f'#!/bin/sh\n[ "$1" = --version ] && echo "Pacemaker {version}" || echo "$2"\n',
+        "cibadmin": """#!/bin/sh\necho '<nodes><node id="1" uname="red"/><node uname="blue" id="2"/></nodes>'\n""",
+    }
+    assert node(shell, COMMANDS["fence_history.txt"], programs)[0].split() == asked
+
+
+CL_STATUS = """#!/bin/sh
+case $* in
+hbstatus) echo 'Heartbeat is running on this machine.' ;;
+listnodes*) printf '%s\\n' blue red ;;
+listhblinks*) printf '\\t%s\\n' eth0 eth1 ;;
+'hblinkstatus blue eth1') echo dead; exit 1 ;;
+hblinkstatus*) echo up ;;
+esac
+"""
+
+
+@pytest.mark.parametrize("command", [COMMANDS["cl_status.txt"], cluster_daemons.HEARTBEAT_LINKS.text])
+def test_heartbeat_is_asked_for_the_state_of_each_link_to_another_node(node, command):
+    output, _ = node(["sh"], command, {"cl_status": CL_STATUS, "uname": "#!/bin/sh\necho Red\n"})
+    assert [line for line in output.splitlines() if "eth" in line] == ["blue eth0 up", "blue eth1 dead"]
 
 
 def test_every_item_says_what_it_may_touch():

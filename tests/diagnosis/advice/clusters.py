@@ -136,9 +136,10 @@ CALLS = {
 }
 
 
-def data_with(pacemaker, shell, resources=RESOURCES, **properties):
+def data_with(pacemaker, shell, resources=RESOURCES, shell_version=None, **properties):
     """Return cluster data that tells no more than a configuration and the versions of the tools."""
-    versions = {name: Version("0.11.5" if name == "pcs" else "4.4.1", HERE) for name in ([shell] if shell else [])}
+    shell_version = shell_version or ("0.11.5" if shell == "pcs" else "4.4.1")
+    versions = {shell: Version(shell_version, HERE)} if shell else {}
     named = {name.replace("_", "-"): value for name, value in properties.items()}
     facts = [
         FileFacts("cib.xml", None, None, Configuration("cib", resources, properties=named)),

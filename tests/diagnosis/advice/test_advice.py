@@ -141,9 +141,9 @@ def test_commands_reach_the_report_with_their_metadata():
     }
 
 
-@pytest.mark.parametrize(("pacemaker", "command"), [("1.1.13", "cluster"), ("2.1.5", "node")])
-def test_ending_a_standby_uses_the_syntax_of_the_installed_pcs(pacemaker, command):
-    data = data_with(pacemaker, "pcs")
+@pytest.mark.parametrize(("pcs", "command"), [("0.9.148", "cluster"), ("0.9.152", "node")])
+def test_ending_a_standby_uses_the_syntax_of_the_installed_pcs(pcs, command):
+    data = data_with("1.1.15", "pcs", shell_version=pcs)
     assert command_lines(advice.node_command(data, "unstandby", "node01")) == [f"$ pcs {command} unstandby node01"]
 
 

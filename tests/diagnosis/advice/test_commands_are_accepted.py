@@ -10,6 +10,8 @@ import pytest
 from ha_report.diagnosis import advice
 from ha_report.knowledge.base import built_in_symptoms
 from ha_report.knowledge.row_steps import Shell
+from ha_report.knowledge.tool_versions import Form
+from ha_report.results.step import commands_in
 from tests.diagnosis.advice.all_commands import (
     advice_for,
     command_lines,
@@ -18,6 +20,7 @@ from tests.diagnosis.advice.all_commands import (
 )
 from tests.diagnosis.advice.clusters import CALLS, CIB, VERSIONS, data_with
 from tests.diagnosis.advice.safe_commands import BESIDE_THE_CLUSTER, UNSAFE_SETTING
+from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
 from tests.support.sample import in_turns
 
@@ -85,6 +88,13 @@ def test_each_version_of_pacemaker_has_the_options_that_its_commands_use(version
     wrong = {" ".join(words): long_options(words) - options[words[0]] for words in used if words[0] in options}
     assert len(wrong) > 5
     assert {command: unknown for command, unknown in wrong.items() if unknown} == {}
+
+
+@pytest.mark.parametrize("form", [form for form in Form if re.fullmatch(r"\w+( --[\w-]+)+", form.value.form)])
+def test_the_table_of_forms_agrees_with_pacemakers_options(form):
+    tool, *options = form.value.form.replace("--", "").split()
+    rows = [line.split() for line in OPTIONS.read_text().splitlines()]
+    assert {numbers(row[2]) for row in rows if row[0] == tool and row[1] in options} == {form.value.pacemaker}
 
 
 def test_no_command_that_needs_a_stopped_resource_appears_alone():
@@ -162,6 +172,34 @@ class TestTheInstalledTools:
             [command] = advice.node_command(data_with(INSTALLED, "crmsh"), verb, "node01")
             assert run(words_of(command)) is None
             assert ('name="standby" value="on"' in cib.read_text().partition("</nodes>")[0]) == (verb == "standby")
+
+    def test_a_node_whose_state_was_replaced_is_not_fenced(self, run, cib):
+        """The way of Pacemaker 1.0, for ids that are not the nodes' names."""
+        status = (
+            '<status><node_state id="1" uname="node01" in_ccm="true" crmd="online" join="member" expected="member"/>'
+            '<node_state id="2" uname="node02" in_ccm="false" crmd="offline" join="down" expected="member"/></status>'
+        )
+        text = cib.read_text().replace("<status/>", status).replace('enabled" value="false"', 'enabled" value="true"')
+        cib.write_text(text.replace("<cib ", '<cib have-quorum="1" '))
+        with data_of(cib) as data:
+            data.cluster.versions["pacemaker"] = "1.0.12"
+            [command] = commands_in(advice.confirm_off(data, "node02"))
+        simulate = ["crm_simulate", "--run", "--xml-file", cib]
+        assert "Fence (reboot) node02" in subprocess.check_output(simulate, text=True)
+        assert run(words_of(command)) is None
+        assert "Fence" not in subprocess.check_output(simulate, text=True)
+
+    def test_take_the_forms_for_an_older_or_unknown_pcs(self, run, cib):
+        old = data_with("1.1.7", None)
+        commands = [
+            *advice.set_utilization(old, "r_app", "memory", "512"),
+            *advice.set_utilization(old, "node01", "memory", "2048"),
+            *advice.node_command(old, "maintenance", "node01"),
+        ]
+        assert [run(words_of(command)) for command in commands] == [None] * 3
+        assert re.findall(r'<utilization .*?value="(\d+)"', cib.read_text(), re.DOTALL) == ["2048", "512"]
+        _, pcs = advice.add_colocation(data_with(INSTALLED, None), "r_app", "c_st")
+        assert run(["pcs", "-f", str(cib), *words_of(pcs)[1:]]) is None
 
     def test_take_the_options_for_fence_agents(self):
         commands = [words_of(command) for command in commands_for(INSTALLED) if command.tool == "fence agent"]

@@ -127,7 +127,7 @@ CASES = {
     "symptoms/lvm-devices-missing/positive": ("set partial_activation",),
     "symptoms/pgsql-monitor-account/positive": ("delete monitor_user",),
     "rules/fencing-failed/positive": ("--reboot", "--confirm", "systemctl stop"),
-    "rules/fencing-failed/positive-heartbeat": ("clearstate", "heartbeat stop"),
+    "rules/fencing-failed/positive-heartbeat": ("<node_state", "heartbeat stop"),
     "rules/node-listed-twice/near-miss": ("--confirm",),
     "rules/split-brain/positive-keys": ("systemctl stop",),
     "rules/start-refused/positive-ticket": ("--grant --force",),

@@ -5,7 +5,11 @@ from dataclasses import replace
 import pytest
 
 from ha_report.diagnosis import advice
+from ha_report.diagnosis.advice.constraints import move_in_group
+from ha_report.diagnosis.advice.fencing import timeout_parameter
+from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.knowledge.actions import Place
+from ha_report.knowledge.tool_versions import Form
 from ha_report.results.step import commands_in
 from tests.diagnosis.advice.all_commands import command_lines
 from tests.diagnosis.advice.clusters import OPERATIONS, RESOURCES, data_with
@@ -63,6 +67,44 @@ def test_old_versions_clear_only_the_failures_of_a_named_resource(version, blank
 @pytest.mark.parametrize(("version", "expected"), [("1.1.17", False), ("1.1.18", True), ("2.0.0", True)])
 def test_a_feature_is_available_from_its_release_on(version, expected):
     assert advice.has_pacemaker(data_with(version, None), 1, 1, 18) is expected
+
+
+@pytest.mark.parametrize(
+    ("version", "expected"), [("1.0.10", False), ("1.0.11", True), ("1.1.1", False), ("1.1.2", True)]
+)
+def test_a_backported_form_counts_in_its_own_series(version, expected):
+    assert accepts(data_with(version, None), Form.STATUS_WITH_ATTRIBUTES) is expected
+
+
+@pytest.mark.parametrize(
+    ("pacemaker", "crmsh", "words"),
+    [("1.1.12", "1.2.4", "edit"), ("1.1.7", "1.2.5", "modgroup"), ("1.0.12", None, "edit")],
+)
+def test_the_version_of_a_shell_counts_before_that_of_pacemaker(pacemaker, crmsh, words):
+    data = data_with(pacemaker, crmsh and "crmsh", shell_version=crmsh)
+    assert move_in_group(data, "g", "ip", "web")[0].text.startswith(f"crm configure {words} g")
+
+
+@pytest.mark.parametrize(
+    ("version", "enabled", "program"),
+    [("2.1.4", "false", "crm_mon"), ("2.1.4", "true", "stonith_admin"), ("2.1.5", "false", "stonith_admin")],
+)
+def test_a_fencer_that_ignores_new_devices_is_not_asked_for_them(version, enabled, program):
+    assert advice.fence_devices_now(data_with(version, None, stonith_enabled=enabled)).text.split()[0] == program
+
+
+@pytest.mark.parametrize(
+    ("version", "name"), [("1.0.12", "stonith-timeout"), ("1.1.7", None), ("1.1.8", "pcmk_reboot_timeout")]
+)
+def test_a_device_gets_the_timeout_that_its_fencer_reads(version, name):
+    assert timeout_parameter(data_with(version, None)) == name
+
+
+def test_an_old_fencer_is_asked_for_the_history_of_each_node(tmp_path):
+    (tmp_path / "crm.txt").write_text("node 1: red\nnode 2: blue\nproperty dc-version=1.1.14\n")
+    with data_of(tmp_path) as data:
+        data.cluster.versions["pacemaker"] = "1.1.14"
+        assert advice.fencing_history(data).text == "stonith_admin --history red; stonith_admin --history blue"
 
 
 @pytest.mark.parametrize(("version", "name"), [("3.0.1", "stonith-enabled"), ("3.0.2", "fencing-enabled")])

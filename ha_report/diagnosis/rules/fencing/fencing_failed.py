@@ -20,7 +20,7 @@ from ha_report.diagnosis.advice import (
     fence_again,
     fencing_history,
 )
-from ha_report.diagnosis.advice.fencing import is_online
+from ha_report.diagnosis.advice.fencing import is_online, timeout_parameter
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, state_headline
 from ha_report.diagnosis.findings.from_cause import decided_finding, decision_on, worded
@@ -347,13 +347,13 @@ def _circumstance_parts(data: ClusterData, attempts: list[DeviceAttempt], failed
 
 
 def _longer_timeout_steps(data: ClusterData, attempt: DeviceAttempt) -> Iterator[Step]:
-    if attempt.device and attempt.timed_out:
+    if attempt.device and attempt.timed_out and (parameter := timeout_parameter(data)):
         sentence = Phrase(
-            "If {device} is merely slow, give it more time, and set stonith-timeout to more than that:",
+            "If {device} is merely slow, give it more time, and set the cluster's stonith-timeout to more than that:",
             device=attempt.device,
         )
         waited = fencing_option(data, "timeout")[1] or ""
-        yield Step.run(sentence, *allow_more_time(data, attempt.device, "pcmk_reboot_timeout", "120s", waited))
+        yield Step.run(sentence, *allow_more_time(data, attempt.device, parameter, "120s", waited))
 
 
 def _steps_after_repair(data: ClusterData, fencing: Fencing, failed: Fact) -> Iterator[Step]:
