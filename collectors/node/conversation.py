@@ -78,6 +78,7 @@ class Conversation:
         )
         try:
             self.greeting, initial_bytes = stream.read_greeting(pipe, self.access.idle_timeout_s)
+            session.note_login()
             for member in stream.stream_members(
                 stream.Frames(pipe, self.greeting.compressor, initial_bytes, self.access.idle_timeout_s)
             ):

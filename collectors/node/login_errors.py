@@ -1,6 +1,6 @@
 """Says why the program did not start on a node, and what to do about it.
 
-Sources: the messages of OpenSSH, sudo and PAM; "Legacy Options" of OpenSSH.
+Sources: the messages of OpenSSH, sudo, sudo-rs and PAM; "Legacy Options" of OpenSSH.
 """
 
 import os
@@ -8,12 +8,15 @@ import re
 import shlex
 
 from collectors.node.ssh import Access
+from collectors.node.ssh_password import NOT_TRIED
 from collectors.node.sudo_password import REFUSED
 from ha_report.common.safe_regex import lazy_compile
 
 LOST_NODE_MESSAGE = "it does not answer, and the cluster has lost or fenced it; try again when it is back"
 _NO_ANSWER, _NO_SSHD = "it does not answer", "sshd is not listening (connection refused)"
 _BOOTING, _CLOSED = "it is still booting", "it closed the connection at the login"
+# In the words of ssh: a banner may say that idle sessions are timed out.
+_SILENCE = r"(?:Connection|Operation|port \d+) timed out(?: during banner exchange)?\r?(?:\n|$)|Timeout, server \S+ not responding"
 
 # Errors, each with its explanation and remedy; the first match wins.  {ssh} includes the user's options.
 KNOWN_ERRORS = (
@@ -39,23 +42,29 @@ KNOWN_ERRORS = (
     (r"Please login as the user", "it does not let root log in", "log in as another user with -u USER --sudo"),
     (r"must have a tty to run sudo", "sudo only runs on a terminal there (requiretty)",
      "add `Defaults:{user} !requiretty` with visudo, or {root}"),
-    (r"not in the sudoers|not allowed to (?:execute|run sudo)|may not run sudo", "sudo does not let the user run /bin/sh as root",
+    (r"not in the sudoers|not allowed to (?:execute|run sudo)|may not run sudo|I'm afraid I can't do that", "sudo does not let the user run /bin/sh as root",
      "add `{user} ALL=(root) /bin/sh` with visudo, or {root}"),
-    (r"a (?:terminal|password) is required", "sudo requires a password", "add --ask-sudo-password, or {root}"),
+    (r"(?:a terminal|a password|interactive authentication) is required", "sudo requires a password", "add --ask-sudo-password, or {root}"),
+    (r"(?:/bin/sh|\bid): Permission denied", "the shell may run no programs there",
+     "if sudoers has noexec, add `Defaults:{user} !noexec` with visudo, or {root}"),
+    (r"ha-report-has-no-stderr\n", "its login script sends standard error to standard output, which hides the prompt of sudo",
+     "keep `exec 2>&1` to interactive shells there, or {root}"),
+    (r"Cannot execute command-line and remote command", "your ssh configuration has a RemoteCommand for it",
+     "add -X '-o RemoteCommand=none'"),
     (r"sudo: (?:[Cc]ommand )?not found", "sudo is not installed", "{root}, and leave out {sudo}"),
     (r"tar is not installed", "tar is not installed", "install it there"),
     (r"no room for a temporary directory", "it has no disk space left", "free some space there"),
     (r"Could not resolve hostname", "cannot resolve the host name", "add it to /etc/hosts or ~/.ssh/config"),
     (r"Connection refused", _NO_SSHD, "unless it is booting, start sshd there, or name its port in ~/.ssh/config"),
     (r"No route to host|Network is unreachable", _NO_ANSWER, "is it up? try: {ssh}"),
-    (r"timed out|not responding", _NO_ANSWER, "if it is only slow, raise --ssh-timeout; is it up? try: {ssh}"),
+    (_SILENCE, _NO_ANSWER, "if it is only slow, raise --ssh-timeout; is it up? try: {ssh}"),
     (r"Bad configuration option|unknown option|Bad owner or permissions", "ssh does not accept its options", "see -X and -F"),
     (r"Connection (?:closed|reset)|closed by remote host|Broken pipe|lost connection|kex_exchange_identification", _CLOSED,
      "unless it is rebooting, the log of its sshd says why; try: {ssh}"),
 )  # fmt: skip
 # How a node answers that is off, booting, frozen or cut off.
 _SIGNS_OF_ABSENCE = lazy_compile(
-    r"Connection (?:refused|closed|reset)|No route to host|Network is unreachable|timed out|not responding|System is booting"
+    rf"Connection (?:refused|closed|reset)|No route to host|Network is unreachable|{_SILENCE}|System is booting"
 )
 _DENIAL = lazy_compile(r"(?:(?P<user>\S+)@\S+: )?Permission denied \((?P<methods>[\w,@.-]*)\)")
 _NO_COMMON_ALGORITHM = lazy_compile(
@@ -94,7 +103,7 @@ def explain_failure(errors: str, status: int, node: str, access: Access | None =
 
     `output` is what the node printed in place of the program's greeting.
     """
-    if errors.startswith(REFUSED):
+    if errors.startswith((REFUSED, NOT_TRIED)):
         return errors
     login = access or Access()
     if node in login.lost_nodes and _SIGNS_OF_ABSENCE.search(errors):

@@ -16,6 +16,7 @@ from dataclasses import dataclass, field, replace
 from typing import IO, cast
 
 from collectors.node import sudo_password
+from collectors.node.ssh_password import PasswordLogin, SshPassword, without_mark
 from collectors.node.sudo_password import SudoDialogue, SudoPassword
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.errors import UserError
@@ -23,9 +24,9 @@ from ha_report.files.destination import NoTemporaryDirectory
 
 # Rejects names that ssh could take for an option, or that a shell could interpret.
 NODE_NAME = lazy_compile(r"[A-Za-z0-9_][A-Za-z0-9_.:%-]{0,252}")
-# Answers password prompts only; the user must accept host keys personally.
-ASKPASS = '#!/bin/sh\ncase $1 in *[Pp]assword*) printf "%s\\n" "$HA_REPORT_PASSWORD" ;; *) exit 1 ;; esac\n'
 SHELL = "/bin/sh -s"
+_SSH_FAILED = 255  # any other exit status is that of the remote command
+_MAX_ERROR_BYTES = 1_000_000
 IDLE_TIMEOUT_FACTOR = 15  # the idle timeout, in multiples of the connect timeout
 LOST_NODE_TIMEOUT_S, LOST_NODE_IDLE_FACTOR = 3, 4  # the same for a node that is probably off, frozen or cut off
 PROGRESS_LINE = lazy_compile(r"^ha-report-waits: (.{1,200})\n", re.MULTILINE)  # on standard error; see node.sh
@@ -42,7 +43,7 @@ class Access:
     timeout_s: int = 6  # to connect
     sudo: bool = False
     sudo_password: SudoPassword | None = None
-    environment: Mapping[str, str] = field(default_factory=dict)  # for a password
+    ssh_password: SshPassword | None = None
     addresses: Mapping[str, str] = field(default_factory=dict)  # of remote nodes, for names that do not resolve
     # The cluster has lost these or is about to fence them, so nobody waits long for them.
     lost_nodes: frozenset[str] = frozenset()
@@ -70,13 +71,20 @@ class Access:
     @property
     def asks_password(self) -> bool:
         """Whether ssh may ask for a password, which our askpass then gives."""
-        return bool(self.environment)
+        return self.ssh_password is not None
 
 
 class Session:
     """One run of the program."""
 
-    def __init__(self, argv: list[str], environment: Mapping[str, str], error_output: IO[bytes]) -> None:
+    def __init__(
+        self,
+        argv: list[str],
+        environment: Mapping[str, str],
+        error_output: IO[bytes],
+        login: PasswordLogin | None = None,
+    ) -> None:
+        self._login = login  # until it is known how it went
         self._dialogue: SudoDialogue | None = None
         self._writer: threading.Thread | None = None
         self.error_output = error_output  # standard error, which is read at the end
@@ -97,6 +105,15 @@ class Session:
         self._dialogue = SudoDialogue(
             password, node, self.error_output.fileno(), lambda: self.process.poll() is not None
         )
+
+    def note_login(self) -> None:
+        """Note that the node has answered, so that the other nodes need not wait for the session's end."""
+        if self._login:
+            self._login.succeeded(self._errors())
+            self._login = None
+
+    def _errors(self) -> str:
+        return os.pread(self.error_output.fileno(), _MAX_ERROR_BYTES, 0).decode(errors="replace")
 
     def feed(self, program: str) -> None:
         """Send the program.  Standard input stays open: its end tells the node that we are gone.
@@ -153,9 +170,11 @@ class Session:
         self._output.close()
         if self._dialogue and self._writer:
             self._writer.join(2)  # it notices the end at once, unless it is past the dialogue
-        self.error_output.seek(0)
-        with self.error_output as file:
-            errors = PROGRESS_LINE.sub("", file.read(1_000_000).decode("utf-8", "replace"))
+        if 0 <= status < _SSH_FAILED:
+            self.note_login()
+        with self.error_output:
+            errors = self._login.failed(self._errors()) if self._login else self._errors()
+        errors = without_mark(PROGRESS_LINE.sub("", errors))
         if self._dialogue:
             return status, self._dialogue.problem or sudo_password.without_dialogue(errors)
         return status, errors
@@ -173,6 +192,9 @@ def check_name(node: str) -> str:
 def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session:
     """Start a session on `node`, or locally if it is None; `is_slow` extends the connect timeout.  Raises UserError."""
     password = access.sudo_password if node or os.geteuid() else None
+    login = PasswordLogin(access.ssh_password, check_name(node)) if node and access.ssh_password else None
+    if login and login.is_withheld:
+        access = replace(access, ssh_password=None)
     if node:
         argv, remedy = (
             ssh_argv(access, check_name(node), is_slow=is_slow),
@@ -183,19 +205,28 @@ def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session
     else:
         become_root = ["sudo", "-n", "--"] if access.sudo and os.geteuid() else []
         argv, remedy = [*become_root, *SHELL.split()], "Run ha-report as root, without --sudo."
+    environment = access.ssh_password.environment if node and access.ssh_password else {}
+    try:
+        session = _open_session(argv, environment, login, remedy)
+    except UserError:
+        if login:
+            login.failed("")  # so that the other nodes do not wait
+        raise
+    if password:
+        session.expect_sudo(password, node or os.uname().nodename)
+    return session
+
+
+def _open_session(argv: list[str], environment: Mapping[str, str], login: PasswordLogin | None, remedy: str) -> Session:
     try:
         error_output = tempfile.TemporaryFile()  # noqa: SIM115 - closed at the end of the session
     except OSError as error:
         raise NoTemporaryDirectory(error) from error
     try:
-        environment = access.environment if node else {}
-        session = Session(argv, environment, error_output)
+        return Session(argv, environment, error_output, login)
     except OSError as error:
         error_output.close()
         raise UserError(f"{argv[0]} could not be run: {error.strerror}.\n{remedy}") from error
-    if password:
-        session.expect_sudo(password, node or os.uname().nodename)
-    return session
 
 
 def ssh_argv(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
@@ -203,6 +234,7 @@ def ssh_argv(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
     argv = [*shlex.split(access.command), *access.chosen_options, *access.sharing_options.get(node, ())]
     batch_mode = "no" if access.asks_password else "yes"
     argv += ["-T", "-a", "-x", "-o", f"BatchMode={batch_mode}"]
+    argv += ["-o", "ClearAllForwardings=yes"]  # the sessions would compete for the configuration's ports
     argv += ["-o", "LogLevel=INFO"]  # a lower level in the configuration would hide why a login fails
     timeout_s = access.idle_timeout_s if is_slow else access.timeout_s
     # It covers the exchange of keys, too.  sshd answers no keepalive while PAM opens the session.
@@ -217,25 +249,3 @@ def _remote_command(access: Access) -> str:
     if access.sudo_password:
         return f"exec /bin/sh -c {shlex.quote(sudo_password.SCRIPT)}"
     return f"exec sudo -n -- {SHELL}" if access.sudo else f"exec {SHELL}"
-
-
-def askpass_place() -> str | None:
-    """Return a directory from which a script can be run, if there is one.  Hardened machines mount /tmp noexec."""
-    for variable, default in (("TMPDIR", "/tmp"), ("XDG_RUNTIME_DIR", ""), ("HOME", "")):  # noqa: S108 - for mkdtemp
-        place = os.environ.get(variable) or default
-        with contextlib.suppress(OSError):
-            if not os.statvfs(place).f_flag & getattr(os, "ST_NOEXEC", 0) and os.access(place, os.W_OK):
-                return place
-    return None
-
-
-def askpass_environment(password: str, folder: str) -> dict[str, str]:
-    """Write an askpass script to `folder`; return the environment that makes ssh get `password` from it."""
-    script = os.path.join(folder, "askpass")  # noqa: PTH118 - a string for the environment
-    with os.fdopen(os.open(script, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o700), "w") as file:
-        file.write(ASKPASS)
-    # Before OpenSSH 8.4 (SSH_ASKPASS_REQUIRE), ssh uses askpass only with a DISPLAY and without a terminal.
-    return {
-        "SSH_ASKPASS": script, "SSH_ASKPASS_REQUIRE": "force", "DISPLAY": os.environ.get("DISPLAY", ":0"),
-        "HA_REPORT_PASSWORD": password,
-    }  # fmt: skip

@@ -7,15 +7,16 @@ Nothing is written until standard error shows who reads it:
     _PROMPT             the password, once; sudo may also ask for none
     _IS_ROOT            the program
 
-A wrong password counts towards locking the account, so the nodes take turns until one has accepted it.  Source: sudo(8).
+Source: sudo(8).
 """
 
 import os
 import re
-import threading
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
+
+from collectors.node.password_turns import POLL_S, PasswordTurns
 
 # `ssh -v` and sudo's errors repeat the command, so no pattern matches the command's own text.
 _LOGGED_IN = re.compile(r"ha-report-logged-in\n")
@@ -23,48 +24,31 @@ _PROMPT = re.compile(r"\[ha-report asks for ([^%\]\n]{1,64})\]")
 _IS_ROOT = re.compile(r"ha-report-is-root\n")
 # It is one line without "!" or a single quote, so that any login shell passes it on, even csh.
 SCRIPT = (
-    'unset TMOUT; echo ha-report-logged-in >&2; read go && LC_ALL=C exec sudo -S -p "[ha-report asks for %p]" --'
+    "[ /dev/fd/1 -ef /dev/fd/2 ] && echo ha-report-has-no-stderr && exit 1;"
+    ' unset TMOUT; echo ha-report-logged-in >&2; read go && LC_ALL=C exec sudo -S -p "[ha-report asks for %p]" --'
     ' /bin/sh -c "echo ha-report-is-root >&2; exec /bin/sh -s"'
 )
 REFUSED = "sudo refused the password"
-_POLL_S = 0.005
-_TURN_S = 20  # a node whose sudo hangs holds up the others no longer than this
 _MAX_BYTES = 1 << 20  # of a banner
 
 
 @dataclass(eq=False)
-class SudoPassword:
-    """The password, and how the nodes have taken it so far.  All sessions of a command share it."""
+class SudoPassword(PasswordTurns):
+    """The password for sudo."""
 
     text: str = field(repr=False)
-    is_accepted: bool = False  # by some node
-    refusals: dict[str, str] = field(default_factory=dict)  # by node: the account whose password sudo asked for
-    _holder: object = field(default=None, repr=False)  # of the turn
-    _turn_ends_at: float = 0.0
-    _lock: threading.Lock = field(default_factory=threading.Lock, repr=False)
-
-    def take_turn(self, session: object) -> bool:
-        """Return whether a session may run sudo now."""
-        with self._lock:
-            if not self.is_accepted and self._holder and time.monotonic() < self._turn_ends_at:
-                return False
-            self._holder, self._turn_ends_at = session, time.monotonic() + _TURN_S
-            return True
-
-    def end_turn(self, session: object) -> None:
-        """Let the next session run sudo."""
-        with self._lock:
-            if self._holder is session:
-                self._holder = None
+    accounts: dict[str, str] = field(default_factory=dict)  # by node: the one whose password sudo asked for
 
     def problem_on(self, node: str) -> str | None:
         """Return why the password cannot be used on a node; None if it may be tried."""
-        if account := self.refusals.get(node):
-            return f"{REFUSED}; try again with the password that {account} has there"
-        if self.refusals and not self.is_accepted:
-            first = next(iter(self.refusals))
-            return f"{REFUSED} on {first}, so it was not tried here, which could lock the account"
-        return None
+        refuser = self.refuser_for(node)
+        if refuser == node:
+            account = self.accounts[node]
+            return (
+                f"{REFUSED}; either it is not the one that {account} has there, or that account is locked;"
+                f" before you try again, check that as root: faillock --user {account}"
+            )
+        return refuser and f"{REFUSED} on {refuser}, so it was not tried here, which could lock the account"
 
 
 @dataclass
@@ -106,7 +90,8 @@ class SudoDialogue:
             self.password.is_accepted = True
             return True
         if _is_refusal(self._errors()[prompt.end() :]):
-            self.password.refusals[self.node] = prompt[1]
+            self.password.accounts[self.node] = prompt[1]
+            self.password.refused_on.append(self.node)
             self.problem = self.password.problem_on(self.node)
         return False
 
@@ -115,7 +100,7 @@ class SudoDialogue:
         while not condition(self._errors()):
             if self.has_ended():
                 return False
-            time.sleep(_POLL_S)
+            time.sleep(POLL_S)
         return True
 
     def _errors(self) -> str:

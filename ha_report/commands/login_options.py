@@ -19,6 +19,7 @@ from ha_report.files.destination import temporary_folder
 
 if TYPE_CHECKING:
     from collectors.node.ssh import Access
+    from collectors.node.ssh_password import SshPassword
     from collectors.node.sudo_password import SudoPassword
 
 _SSH, _TIMEOUT_S = "ssh", 6
@@ -36,7 +37,7 @@ class Login(NamedTuple):
     sudo: bool = False
     ask_password: bool = False
     ask_sudo_password: bool = False
-    environment: tuple[tuple[str, str], ...] = ()  # from which ssh gets the password
+    ssh_password: SshPassword | None = None
     sudo_password: SudoPassword | None = None
     sharing_options: tuple[tuple[str, tuple[str, ...]], ...] = ()  # of the nodes whose sessions share a login
 
@@ -53,7 +54,7 @@ class Login(NamedTuple):
             timeout_s=self.ssh_timeout,
             sudo=self.sudo,
             sudo_password=self.sudo_password,
-            environment=dict(self.environment),
+            ssh_password=self.ssh_password,
             sharing_options=dict(self.sharing_options),
         )
 
@@ -74,14 +75,15 @@ class Login(NamedTuple):
         if not (self.ask_password or self.ask_sudo_password):
             yield self
             return
-        from collectors.node.ssh import askpass_environment, askpass_place  # noqa: PLC0415 - as above
+        from collectors.node import ssh_password  # noqa: PLC0415 - as above
 
         login, password = self, None
         with ExitStack() as stack:
             if self.ask_password:
-                folder = stack.enter_context(temporary_folder(parent=askpass_place()))
+                folder = stack.enter_context(temporary_folder(parent=ssh_password.askpass_place()))
                 password = _ask("Password for the nodes")
-                login = login._replace(environment=tuple(askpass_environment(password, str(folder)).items()))
+                environment = ssh_password.askpass_environment(password, str(folder))
+                login = login._replace(ssh_password=ssh_password.SshPassword(environment))
             if self.ask_sudo_password:
                 login = login._replace(sudo=True, sudo_password=_ask_for_sudo_password(password))
             yield login
@@ -138,7 +140,7 @@ def _check_quotes(_context: click.Context, _parameter: click.Parameter, value: s
 
 
 LOGIN_FIELDS = tuple(
-    name for name in Login._fields if name not in ("environment", "sudo_password", "sharing_options")
+    name for name in Login._fields if name not in ("ssh_password", "sudo_password", "sharing_options")
 )  # each is an option
 login_options = in_group(
     "Reaching the nodes",

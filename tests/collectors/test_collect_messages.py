@@ -6,7 +6,7 @@ import pytest
 
 from collectors.collect import NodeProgress
 from collectors.description import description
-from collectors.node import ssh
+from collectors.node import ssh_password
 from ha_report.commands.collect import collect
 from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.collect_progress import ProgressDisplay
@@ -96,5 +96,5 @@ def test_the_description_names_the_cluster(cluster, line):
 
 def test_an_old_ssh_gets_the_display_without_which_it_asks_for_no_password(tmp_path, monkeypatch):
     monkeypatch.delenv("DISPLAY", raising=False)
-    assert ssh.askpass_environment("hunter22", str(tmp_path))["DISPLAY"] == ":0"
+    assert ssh_password.askpass_environment("hunter22", str(tmp_path))["DISPLAY"] == ":0"
     assert "hunter22" not in (tmp_path / "askpass").read_text()

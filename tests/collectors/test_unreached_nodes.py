@@ -1,15 +1,18 @@
 """What is said about a node that sent nothing, and how to get its files anyway."""
 
 import os
+import shlex
 import subprocess
 import time
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from datetime import datetime, timezone
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 
-from collectors.node import ssh
+from collectors.node import ssh, ssh_password
 from collectors.node.conversation import Conversation
 from collectors.node.item import Item
 from collectors.node.login_errors import explain_failure
@@ -91,7 +94,86 @@ def test_the_askpass_script_avoids_a_file_system_that_runs_nothing(tmp_path, mon
     real = os.statvfs
     noexec = SimpleNamespace(f_flag=os.ST_NOEXEC)
     monkeypatch.setattr(os, "statvfs", lambda path: noexec if path == str(tmp_path.parent) else real(path))
-    assert ssh.askpass_place() == str(tmp_path)
+    assert ssh_password.askpass_place() == str(tmp_path)
+
+
+def test_a_login_script_that_merges_the_outputs_is_named_at_once():
+    access = ssh.Access(command="""sh -c 'for last; do :; done; exec 2>&1; eval "$last"' -""")
+    access = replace(access, sudo=True, sudo_password=SudoPassword("secret"))
+    assert "exec 2>&1" in Conversation(access, "node02", lambda _: None).run("")
+
+
+@pytest.mark.parametrize("shell", ["sh", "bash"])
+def test_a_shell_under_noexec_is_named(shell):
+    library = Path("/usr/libexec/sudo/sudo_noexec.so")
+    if not library.exists():
+        pytest.skip("needs Debian's sudo")
+    assert "!noexec" in problem_of(f"LD_PRELOAD={library} exec {shell} -s")
+
+
+# A node that is named "key" needs no password, "other" has another one, and "off" does not answer.
+ASKING_SSH = """#!/bin/sh
+options=$*
+while [ "$1" != -- ]; do shift; done
+case "$2 $options" in
+key*) exec /bin/sh -s ;;
+off*) echo "ssh: connect to host $2 port 22: No route to host" >&2; exit 255 ;;
+*BatchMode=no*)
+    echo "$2" >>"${0%/*}/tries"
+    [ "$("$SSH_ASKPASS" Password:)" = right ] && [ "$2" != other ] && exec /bin/sh -s ;;
+esac
+echo "ann@$2: Permission denied (publickey,password)." >&2
+exit 255
+"""
+
+
+@pytest.fixture
+def log_in(tmp_path):
+    """Return a function that logs in to each list of nodes at once; it gives the problems, and who got the password."""
+    (tmp_path / "ssh").write_text(ASKING_SSH)
+    (tmp_path / "ssh").chmod(0o755)
+    text = assemble_program(CollectionScope(0, 0, 0), {"query": (Item("answer", "true"),)}, ["phase query"])
+
+    def run(typed, *rounds):
+        password = ssh_password.SshPassword(ssh_password.askpass_environment(typed, str(tmp_path)))
+        access = ssh.Access(command=str(tmp_path / "ssh"), user="ann", ssh_password=password)
+        problems = {}
+        with ThreadPoolExecutor() as pool:
+            for nodes in rounds:
+                results = pool.map(lambda node: Conversation(access, node, lambda _: None).run(text), nodes)
+                problems |= zip(nodes, results, strict=True)
+        return problems, (tmp_path / "tries").read_text().split()
+
+    return run
+
+
+def test_a_mistyped_ssh_password_goes_to_one_node(log_in):
+    nodes = ["elm", "oak", "yew"]
+    problems, [tried] = log_in("mistyped", ["key1", "off"], nodes, [*nodes, "key2"])
+    assert problems.pop(tried).startswith("the password was refused")
+    assert problems.pop("off").startswith("it does not answer")
+    assert problems.pop("key1") is problems.pop("key2") is None
+    assert [f"not tried here: {tried} refused it" in problem for problem in problems.values()] == [True, True]
+
+
+def test_an_accepted_ssh_password_goes_to_all_nodes_but_only_once_to_one_that_refuses_it(log_in):
+    problems, tries = log_in("right", ["elm"], ["other"], ["oak", "yew", "other"])
+    assert [node for node, problem in problems.items() if problem] == ["other"]
+    assert sorted(tries) == ["elm", "oak", "other", "yew"]
+
+
+def test_the_forwardings_of_the_configuration_are_not_set_up(tmp_path):
+    (tmp_path / "config").write_text("LocalForward 8080 localhost:80\n")
+    program, *arguments = ssh.ssh_argv(ssh.Access(config=str(tmp_path / "config")), "node02")
+    settings = subprocess.run([program, "-G", *arguments], capture_output=True, text=True, check=True).stdout
+    assert "localforward 8080" not in settings
+
+
+def test_the_advice_for_a_remote_command_in_the_configuration_works(tmp_path):
+    (tmp_path / "config").write_text("RemoteCommand tmux\nProxyCommand false\n")
+    access = ssh.Access(config=str(tmp_path / "config"))
+    options = shlex.split(Conversation(access, "node02", lambda _: None).run("").partition(" add -X ")[2])
+    assert "closed the connection" in Conversation(replace(access, options=options), "node02", lambda _: None).run("")
 
 
 def test_a_sudo_that_hangs_loses_its_turn(monkeypatch):

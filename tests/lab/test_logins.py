@@ -9,7 +9,8 @@ import pytest
 from collectors.node.conversation import Conversation
 from collectors.node.item import Item
 from collectors.node.program import CollectionScope, assemble_program
-from collectors.node.ssh import Access, askpass_environment
+from collectors.node.ssh import Access
+from collectors.node.ssh_password import SshPassword, askpass_environment
 from collectors.node.sudo_password import SudoPassword
 from tests.lab.live import SSH_TIMEOUT_S
 
@@ -87,7 +88,7 @@ def test_a_wrong_password_is_tried_once_on_one_node(lab, access):
         allow(lab, node, f"Defaults:ann targetpw\n{ALL}")
     problems = sorted(problem for problem, _ in log_in_to_both(access, TYPED))
     assert "it was not tried here" in problems[0]
-    assert problems[1] == "sudo refused the password; try again with the password that root has there"
+    assert problems[1].startswith("sudo refused the password; either it is not the one that root has there")
     logs = "".join(lab("exec", node, "cat", "/run/ann/log", check=False) for node in NODES)
     assert logs.count("COMMAND=") == logs.count(": 1 incorrect password attempt") == 1
 
@@ -106,10 +107,24 @@ def test_a_refusal_by_sudo_names_its_reason(lab, access, rule, password, words):
     assert words in log_in(replace(access, sudo=True, sudo_password=password and SudoPassword(password)))[0]
 
 
+def test_a_wrong_ssh_password_is_tried_on_one_node_and_a_right_one_on_all(access, tmp_path_factory):
+    def problems_with(typed):
+        password = SshPassword(askpass_environment(typed, str(tmp_path_factory.mktemp("askpass"))))
+        by_password = replace(access, options=("-o PubkeyAuthentication=no",), ssh_password=password)
+        with ThreadPoolExecutor() as pool:
+            problems = [problem for problem, _ in pool.map(lambda node: log_in(by_password, node, "true"), NODES)]
+        return problems, password.is_accepted
+
+    problems, _ = problems_with("mistyped")
+    assert sorted(problem[:24] for problem in problems) == ["the password was not tri", "the password was refused"]
+    assert problems_with(TYPED) == ([None, None], True)
+
+
 def test_a_barred_root_is_told_to_use_another_user(lab, access, tmp_path):
     configure_sshd(lab, "PermitRootLogin no")
     root = replace(access, user="root")
-    for problem, _ in (log_in(root), log_in(replace(root, environment=askpass_environment("any", str(tmp_path))))):
+    password = SshPassword(askpass_environment("any", str(tmp_path)))
+    for problem, _ in (log_in(root), log_in(replace(root, ssh_password=password))):
         assert "PermitRootLogin" in problem
         assert "-u USER --sudo" in problem
 
