@@ -80,6 +80,7 @@ status_of() {
     case $status_line in
     [-dbcsp][-r][-w]*) print_status "$1"; status_line=found ;;
     *': No such file or directory' | *': Not a directory') status_line=missing ;;
+    *' (os error 2)' | *' (os error 20)') status_line=missing ;;  # the same from uutils
     *) status_line=unknown ;;
     esac
     cd / || return  # the cluster must be able to unmount that directory

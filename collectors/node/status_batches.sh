@@ -73,7 +73,7 @@ keep_closed_statuses() {
     for kept_line; do
         case $kept_line in
         /*' '[-dbcsp][-r][-w]*) kept_path=${kept_line%% *} ;;
-        *"': No such file or directory")
+        *"': No such file or directory" | *"': No such file or directory (os error 2)")
             kept_path=/${kept_line#*/} kept_path=${kept_path%\'*} kept_line="$kept_path $kept_line" ;;
         *) continue ;;
         esac

@@ -29,7 +29,16 @@ def with_client_values(agent: str | None, parameters: Mapping[str, str]) -> dict
         return _postgresql_values(agent, values) | values
     if agent in ("mysql", "mariadb", "galera") and "socket" in values:
         return {"socket_option": f"--socket={values['socket']}", **values}
+    if agent in ("oracle", "oralsnr") and "home" in values:
+        return {"oracle_base": _oracle_base(values["home"]), **values}
     return values
+
+
+def _oracle_base(home: str) -> str:
+    """Return the directory that has an instance's logs: the usual home is BASE/product/VERSION/NAME."""
+    base, product, _ = home.partition("/product/")
+    parent = base if product else posixpath.dirname(home.rstrip("/"))
+    return parent if parent.strip("/") else home
 
 
 def _postgresql_values(agent: str, parameters: Mapping[str, str]) -> dict[str, str]:

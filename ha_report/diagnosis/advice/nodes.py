@@ -12,12 +12,13 @@ from ha_report.cluster.config.corosync import has_quorum_device
 from ha_report.cluster.config.lookups import agent_type, configured_resources, known_nodes, resource_of
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.nodes.membership_changes import name_if_known
-from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name
+from ha_report.cluster.nodes.node_network import NodeNetwork
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_template import blanks_of, template_of
 from ha_report.diagnosis.advice.exact_settings import where_it_is_set
 from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking
+from ha_report.diagnosis.advice.interfaces import remove_address
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import (
     accepts,
@@ -272,7 +273,7 @@ def _steps_to_stop_duplicates(data: ClusterData, node: str) -> Iterator[Step]:
 def remove_stray_address(data: ClusterData, resource: str, ip: str, holders: list[NodeNetwork]) -> list[Command]:
     """Return the commands that remove an address from all nodes but the one on which the cluster runs it."""
     location = present_state(data).location(resource)
-    commands = []
+    commands: list[Command] = []
     for network in holders:
         address = network.find_address(ip)
         if (
@@ -281,10 +282,7 @@ def remove_stray_address(data: ClusterData, resource: str, ip: str, holders: lis
             and location.running
             and network.node not in (*location.running, *location.possibly)
         ):
-            nic = base_interface_name(address.interface)
-            commands.append(
-                networking.REMOVE_ADDRESS.fill(ip=ip, cidr_netmask=str(address.prefix), nic=nic).on(network.node)
-            )
+            commands += (command.on(network.node) for command in remove_address(data, network, address))
     return commands or [
         networking.REMOVE_ADDRESS.fill(ip=ip, cidr_netmask=Blank("PREFIX"), nic=Blank("INTERFACE")).on(Place.UNKNOWN)
     ]

@@ -8,6 +8,7 @@ from ha_report.cluster.config.lookups import known_nodes
 from ha_report.common.translation import Phrase, words_in
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.command_template import SIDE_EFFECTS, CommandTemplate, template_of
+from ha_report.diagnosis.advice.own_layouts import fitting_command
 from ha_report.diagnosis.advice.preconditions import PRECONDITIONS
 from ha_report.knowledge.actions import CLUSTER_TOOLS, Place, Verb
 from ha_report.knowledge.base import commands
@@ -106,6 +107,10 @@ def _expand_command(data: ClusterData, entry: RowCommand, names: _Names) -> Iter
         return _call_advice(data, entry, concrete_values(names))
     if isinstance(entry, CommandStep) and entry.name in PRECONDITIONS and not PRECONDITIONS[entry.name](data, names):
         return ()
+    if isinstance(entry, CommandStep):
+        if (name := fitting_command(entry.name, names)) is None:
+            return ()
+        entry = CommandStep(name)
     filled = command_of(entry).for_each_disk(names)
     if isinstance(entry, CommandStep) and entry.name.startswith("containers.") and names.get("agent_type") == "docker":
         return map(_through_docker, filled)

@@ -249,7 +249,7 @@ def _no_link(fault: _Fault) -> Cause:
     )
     return state_cause(title, CERTAIN, details)._replace(
         evidence=(*quotes(fault.data, fault.check.sources[:1]), *_status_lines(fault)),
-        fix=(*_repair_or_move(fault, link_step(fault.path)), Step(prevention, purpose=Purpose.PREVENT)),
+        fix=(*_repair_or_move(fault, link_step(fault.data, fault.path)), Step(prevention, purpose=Purpose.PREVENT)),
         verify=(verify,),
     )
 

@@ -12,7 +12,8 @@ from ha_report.cluster.nodes.node_system import system_of
 from ha_report.common.numerals import whole_number
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import correct_address, delete_parameter, install_package, networking, set_parameter
+from ha_report.diagnosis.advice import correct_address, delete_parameter, install_package, set_parameter
+from ha_report.diagnosis.advice.interfaces import remove_address
 from ha_report.diagnosis.advice.packages_and_files import usual_package
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.diagnosis.probes.interfaces import LEAST_IPV6_MTU, step_to_raise_mtu
@@ -160,14 +161,13 @@ def _leftover_address(inquiry: Inquiry, network: NodeNetwork) -> Iterator[Fault]
         sentence = Phrase(
             "Unless {node} needs it, remove {address} there, and from its network configuration:", **words
         )
-        remove = networking.REMOVE_ADDRESS.fill(ip=held.address, cidr_netmask=str(held.prefix), nic=nic)
         fact = Phrase("The agent recognises its address only with the prefix length that it would set.")
         yield Fault(
             CERTAIN,
             held.address,
             Phrase("{nic} already has {address}", **words),
             (inquiry.fact(fact, held.source),),
-            inquiry.on_node(Step.run(sentence, remove)),
+            inquiry.on_node(Step.run(sentence, *remove_address(inquiry.data, network, held))),
         )
 
 

@@ -55,3 +55,12 @@ def test_a_path_does_not_wait_for_the_next(node, shell):
     reader = '{ read -r line; echo "$line"; timeout 60 tee "$work/answered" </dev/null; cat; }'
     said = node.sh(f'mkfifo "$work/answered"; {source} | statuses | {reader}', shell)
     assert said == "missing\t/absent\nmissing\t/absent2\n"
+
+
+def test_the_errors_of_uutils_also_show_that_a_path_is_missing(node, shell):
+    node.write("etc/file", "")
+    wording = r"s/No such file or directory$/& (os error 2)/; s/Not a directory$/& (os error 20)/"
+    node.write("uutils/stat", f'#!/bin/sh\n/usr/bin/stat "$@" 2>&1 | sed "{wording}"\n').chmod(0o755)
+    listed = node.write("list", f"{node.root}/etc/absent\n{node.root}/etc/file/below\n")
+    said = node.sh(f"PATH={node.root}/uutils:$PATH; {closed(node)}; statuses <{listed}", shell)
+    assert {"missing\t/etc/absent", "missing\t/etc/file/below"} <= set(said.splitlines())

@@ -1,5 +1,7 @@
 """Without a cause, a report claims none, and gives the checks that suit the agent or the message."""
 
+import subprocess
+
 import pytest
 
 from ha_report.diagnosis import advice
@@ -62,6 +64,47 @@ def test_the_checks_suit_the_agent_and_the_way_it_failed(tmp_path, kind, answer,
     finding = first_finding(tmp_path, status=failed_status(kind, answer, operation, state=state))
     [check] = [step for step in finding.steps if any(command in each.text for each in step.commands)]
     assert (check.kind, finding.basis) == (StepKind.SEARCH, Basis.NONE)
+
+
+@pytest.mark.parametrize(
+    ("kind", "parameters", "present", "absent"),
+    [
+        ("apache", "configfile=/etc/httpd/conf/httpd.conf", "apachectl configtest", " -f "),
+        ("apache", "configfile=/srv/shop.conf", " -t -f /srv/shop.conf", "/var/log/httpd"),
+        ("apache", "httpd=/opt/bin/httpd configfile=/opt/a.conf", "/opt/bin/httpd -t -f /opt/a.conf", "apachectl"),
+        ("nginx", "configfile=/srv/shop.conf", "-c /srv/shop.conf", "/var/log/nginx"),
+        ("tomcat", "catalina_home=/opt/cat catalina_out=/srv/cat.log", "tail -n 50 /srv/cat.log", "catalina.out"),
+        ("tomcat", "catalina_home=/opt/cat catalina_rotate_log=YES", "ss -ltnp", "catalina.out"),
+        ("oracle", "sid=SHOP home=/srv/ora/product/19/db", "find /srv/ora -name", "/u01"),
+        ("oracle", "sid=SHOP home=/oracle/SHOP/19", "find /oracle/SHOP -name", "/u01"),
+        ("podman", "image=shop reuse=true", "podman logs --tail 50 web", "docker"),
+        ("podman", "image=shop", "podman ps --all", "podman logs"),
+    ],
+)
+def test_the_checks_follow_the_parameters(tmp_path, kind, parameters, present, absent):
+    configuration = f"primitive web {kind} \\\n\tparams {parameters}\n"
+    finding = first_finding(tmp_path, status=failed_status(f"ocf::heartbeat:{kind}", ERROR), crm=configuration)
+    assert present in "\n".join(texts(finding))
+    assert absent not in "\n".join(texts(finding))
+
+
+def run_check(command, folder):
+    return subprocess.run(["sh", "-c", command.text], cwd=folder, capture_output=True, text=True, check=True).stdout
+
+
+@pytest.mark.parametrize(("directory", "is_listed"), [("{}", True), ('"{}"', True), ("./", False)])
+def test_the_files_of_redis_are_not_looked_for_in_the_current_directory(tmp_path, directory, is_listed):
+    (tmp_path / "redis.conf").write_text(f"dir {directory.format(tmp_path)}\n")
+    command = advice.databases.REDIS_FILES.fill(config=str(tmp_path / "redis.conf"))
+    assert ("redis.conf" in run_check(command, tmp_path)) is is_listed
+
+
+def test_another_httpd_is_tested_with_the_variables_that_the_agent_gives_it(tmp_path):
+    (tmp_path / "variables").write_text("export APACHE_RUN_DIR=/run/shop\n")
+    (tmp_path / "httpd").write_text('#!/bin/sh\necho "$APACHE_RUN_DIR $*"\n')
+    (tmp_path / "httpd").chmod(0o755)
+    command = advice.services.OWN_HTTP_CONFIGURATION.fill(envfiles="./variables", httpd="./httpd", configfile="/a b")
+    assert run_check(command, tmp_path) == "/run/shop -t -f /a b\n"
 
 
 def test_an_agent_that_gives_its_reason_gets_no_checks(tmp_path):

@@ -2,6 +2,8 @@
 
 import pytest
 
+from ha_report.cluster.nodes.node_network import network_at
+from ha_report.diagnosis.advice.interfaces import remove_address
 from ha_report.diagnosis.engine import findings_of
 from ha_report.results.step import StepKind, commands_in
 from reports.findings.remedy_steps import StepCommand
@@ -93,15 +95,15 @@ ROUTE_FAULTS = {
     ),
     "IPv6 off": (
         V6, ONLY_V4 | without_ipv6("eth1"), "turned off on eth1",
-        ["# sysctl -w net.ipv6.conf.eth1.disable_ipv6=0", "# set nic eth1"],
+        ["# sysctl -w net/ipv6/conf/eth1/disable_ipv6=0", "# set nic eth1"],
     ),
     "IPv6 off on its own interface": (
         "ip=2001:db8:1::50 nic=eth1", ONLY_V4 | without_ipv6("eth1"), "turned off on eth1",
-        ["sysctl -w net.ipv6.conf.eth1.disable_ipv6=0", "# set cidr_netmask 64"],
+        ["sysctl -w net/ipv6/conf/eth1/disable_ipv6=0", "# set cidr_netmask 64"],
     ),
     "IPv6 off everywhere": (
         V6, ONLY_V4 | without_ipv6("all", "eth0", "eth1"), "IPv6 is turned off",
-        ["sysctl -w net.ipv6.conf.all.disable_ipv6=0", "# set nic INTERFACE"],
+        ["sysctl -w net/ipv6/conf/all/disable_ipv6=0", "# set nic INTERFACE"],
     ),
     "a namespace": (f"{V4} network_namespace=blue", SOUND, "namespace blue has no", ["delete network_namespace"]),
     "three colons": ("ip=2001:db8:1:::50", SOUND, "is not a valid address", ["# set ip 2001:db8:1::50"]),
@@ -114,6 +116,36 @@ def test_the_facts_decide_why_findif_failed(diagnosed, fault):
     finding, first = diagnosed(parameters, files)
     assert words in finding.title
     assert first == commands
+
+
+@pytest.mark.parametrize(
+    ("gateway", "own", "added"),
+    [
+        ("192.0.2.254", "", ["ip route add default via 192.0.2.254 dev eth1"]),
+        ("10.0.0.254", "", []),
+        ("192.0.2.254", "default via 10.0.0.254 dev eth0\n", []),
+    ],
+)
+def test_an_interface_comes_up_with_the_default_route_that_it_lost(diagnosed, gateway, own, added):
+    peer = node(link("eth1", "192.0.2.2/24"), routes=f"{ROUTE}default via {gateway} dev eth1\n", name="blue")
+    _, first = diagnosed(V4, node(link("eth1", "192.0.2.1/24", flags="MULTICAST"), routes=own) | peer)
+    assert [command for command in first if command.startswith("ip ")] == ["ip link set eth1 up", *added]
+
+
+@pytest.mark.parametrize(
+    ("removed", "promotes", "programs"),
+    [("192.0.2.50", 0, ["sysctl", "ip"]), ("192.0.2.50", 1, ["ip"]), ("192.0.2.1", 0, ["ip"]), ("10.0.0.1", 0, ["ip"])],
+)
+def test_a_primary_address_is_removed_without_its_secondaries(tmp_path, removed, promotes, programs):
+    files = node(link("eth1", "192.0.2.50/24") + "    inet 192.0.2.1/24 scope global secondary eth1\n")
+    files["red/sysctl.txt"] = f"# ha-report: sysctl\nnet.ipv4.conf.all.promote_secondaries = {promotes}\n"
+    (tmp_path / "red").mkdir()
+    for name, text in (files | {"red/messages": start(1, "vip")}).items():
+        (tmp_path / name).write_text(text)
+    with data_of(tmp_path) as data:
+        network = network_at(data, "red", None)
+        commands = remove_address(data, network, network.find_address(removed))
+    assert [command.text.split()[0] for command in commands] == programs
 
 
 REFUSED, NO_IP = "Failed to add 2001:db8:1::50", "Setup problem: couldn't find command: ip"

@@ -17,7 +17,7 @@ def spare_path_faults(data: ClusterData, spare: Path) -> Iterator[tuple[Check, s
     for check in spare.faults:
         if check.question is Question.CARRIER and spare.interface and spare.interface.up:  # else it does not start
             nic = base_interface_name(spare.interface.name)
-            yield check, Phrase("{nic} of {node} has no carrier", nic=nic, node=spare.node), (link_step(spare),)
+            yield check, Phrase("{nic} of {node} has no carrier", nic=nic, node=spare.node), (link_step(data, spare),)
         elif check.question is Question.ROUTE:
             yield check, no_route_clause(spare, check), (route_step(data, spare, check),)
         elif check.question is Question.FIREWALL:

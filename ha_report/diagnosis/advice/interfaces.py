@@ -1,0 +1,44 @@
+"""Commands for interfaces and their addresses, which repair or avoid what the kernel removes along with them.
+
+Source: promote_secondaries in the kernel's ip-sysctl.rst.
+"""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.model.configuration import Address
+from ha_report.cluster.nodes.node_lookups import sysctl_of
+from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, network_at, network_of
+from ha_report.diagnosis.advice.fixed_commands import networking
+from ha_report.history.client_path.network import check_route
+from ha_report.results.command import Command
+
+_ANY_IPV4_ADDRESS = "192.0.2.1"
+
+
+def bring_up(data: ClusterData, node: str, nic: str) -> tuple[Command, ...]:
+    """Return the commands that bring an interface up, with the default route that it lost and the other nodes have."""
+    set_up = networking.SET_UP.fill(nic=nic)
+    network = network_at(data, node, None)
+    lacking = check_route(data, network, _ANY_IPV4_ADDRESS, known_nodes(data)).route if network else None
+    if not (network and lacking and lacking.gateway) or lacking.table not in (None, "main"):
+        return (set_up,)
+    if [name for name, _ in network.down_in_segment(lacking.gateway)] != [nic]:
+        return (set_up,)
+    return set_up, networking.ADD_DEFAULT_ROUTE.fill(gateway=lacking.gateway, nic=nic)
+
+
+def remove_address(data: ClusterData, network: NodeNetwork, held: Address) -> tuple[Command, ...]:
+    """Return the commands that remove an address, and no other: the secondary ones would go with their primary."""
+    nic = base_interface_name(held.interface)
+    remove = networking.REMOVE_ADDRESS.fill(ip=held.address, cidr_netmask=str(held.prefix), nic=nic)
+    has_secondaries = held.secondary is False and any(
+        other.secondary
+        and other.family == held.family == 4  # noqa: PLR2004 - IPv4
+        and base_interface_name(other.interface) == nic
+        and network_of(other.address, other.prefix) == network_of(held.address, held.prefix)
+        for other in network.addresses
+    )
+    promotes = sysctl_of(data, network.node, "net.ipv4.conf.all.promote_secondaries")
+    if has_secondaries and not (promotes and promotes.value == "1"):
+        return networking.KEEP_SECONDARIES, remove
+    return (remove,)
