@@ -5,6 +5,7 @@ Source: nft(8), "Verdict statement".
 """
 
 from collections import defaultdict
+from collections.abc import Sequence
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
@@ -58,10 +59,15 @@ def probe_firewall(data: ClusterData, node: str | None, packet: Packet, *, was_s
     If such a packet `was_sent`, a rule whose counter is zero cannot be shown to have stopped it.
     """
     filters = filters_of(data, node)
-    if not filters or len(filters) > MAX_FILTERS:
+    return probe_filters(filters, packet, was_sent=was_sent) if filters else FirewallAnswer(ProbeState.UNKNOWN)
+
+
+def probe_filters(filters: Sequence[PacketFilter], packet: Packet, *, was_sent: bool) -> FirewallAnswer:
+    """Like `probe_firewall`, for all filters that a node has or would have."""
+    if len(filters) > MAX_FILTERS:
         return FirewallAnswer(ProbeState.UNKNOWN)
     state, accepted_by = ProbeState.SOUND, None
-    for packet_filter in filters_for(data, node, packet):
+    for packet_filter in filters_passed(filters, packet):
         outcomes = outcomes_in(packet_filter, packet)
         if (accept := outcomes.get("accept")) and accept is not packet_filter.policy:
             accepted_by = accept
@@ -78,9 +84,14 @@ def probe_firewall(data: ClusterData, node: str | None, packet: Packet, *, was_s
 
 def filters_for(data: ClusterData, node: str | None, packet: Packet) -> list[PacketFilter]:
     """Return the filters of a node that a packet must pass, those before the routing first."""
+    return filters_passed(filters_of(data, node), packet)
+
+
+def filters_passed(filters: Sequence[PacketFilter], packet: Packet) -> list[PacketFilter]:
+    """Like `filters_for`, among these filters."""
     passed = [
         packet_filter
-        for packet_filter in filters_of(data, node)[:MAX_FILTERS]
+        for packet_filter in filters[:MAX_FILTERS]
         if packet_filter.direction == packet.direction and packet.ip_version in packet_filter.ip_versions
     ]
     return sorted(passed, key=lambda packet_filter: packet_filter.hook not in ("ingress", "prerouting"))

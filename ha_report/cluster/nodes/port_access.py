@@ -58,7 +58,7 @@ def is_catch_all(rule: FirewallRule) -> bool:
 def port_access(data: ClusterData, node: str, protocol: str, port: int, address: str | None = None) -> PortAccess:
     """Say who gets through the firewall of a node to a port, on the interface of an address; without one, over IPv4."""
     if not filters_of(data, node):
-        return PortAccess(Access.OPEN if _has_no_rules(data, node) else Access.UNKNOWN)
+        return PortAccess(Access.OPEN if has_no_rules(data, node) else Access.UNKNOWN)
     packet = Packet("in", protocol, port, receiver=address, interfaces=interfaces_for(data, node, address))
     answer = _ask(data, node, packet)
     if answer.blocked_by:
@@ -81,7 +81,7 @@ def port_access(data: ClusterData, node: str, protocol: str, port: int, address:
 def admits_strangers(data: ClusterData, node: str, protocol: str, port: int, address: str) -> bool:
     """Say whether a client whom no rule names surely gets through."""
     if not filters_of(data, node):
-        return _has_no_rules(data, node)
+        return has_no_rules(data, node)
     return _ask(data, node, client_packet(data, node, protocol, port, address)).state is ProbeState.SOUND
 
 
@@ -145,20 +145,6 @@ def peer_openings(
     return rules
 
 
-def senders_admitted_by_peers(
-    data: ClusterData, protocol: str, port: int, address: str | None = None
-) -> tuple[str, ...]:
-    """Return the hosts and networks to which the nodes' rules open a port; none if a rule opens it to all."""
-    senders: list[str] = []
-    for node in known_nodes(data):
-        for sender, rule in _openings(data, node, protocol, port, address).items():
-            if sender == STRANGER:
-                return ()
-            condition = rule.condition("sender")
-            senders += condition.values if condition and not condition.is_negated else (sender,)
-    return tuple(dict.fromkeys(senders))
-
-
 def client_packet(data: ClusterData, node: str, protocol: str, port: int, address: str | None) -> Packet:
     """Return the packet of a client whom no rule names, on the interface where the node has or would have an address."""
     return Packet("in", protocol, port, STRANGER, address, interfaces=interfaces_for(data, node, address))
@@ -187,7 +173,7 @@ def _ask(data: ClusterData, node: str, packet: Packet) -> FirewallAnswer:
     return probe_firewall(data, node, packet, was_sent=False)
 
 
-def _has_no_rules(data: ClusterData, node: str) -> bool:
+def has_no_rules(data: ClusterData, node: str) -> bool:
     """Say whether the latest collection listed the node's rules, and there were none."""
     if not data.manifests:  # the look of `status` has none, and keeps only the outputs of commands that succeeded
         skipped = {entry.path: entry.skipped for entry in data.inputs}

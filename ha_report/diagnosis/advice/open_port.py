@@ -1,21 +1,28 @@
 """Opens a port with the program that manages a node's firewall: firewalld, ufw, iptables or nft.
 
+A command is printed only after its rule has been tried on our model of that firewall.
 Sources: firewall-cmd(1), firewalld.richlanguage(5), ufw(8), iptables(8), nft(8).
 """
 
 from collections.abc import Iterator, Sequence
+from itertools import product
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.firewall import FirewallRule, PacketFilter
-from ha_report.cluster.nodes.firewall import STRANGER, Packet, address_range, filters_for, rule_applies
-from ha_report.cluster.nodes.node_system import system_of
-from ha_report.cluster.nodes.port_access import (
-    client_packet,
-    filters_in_the_way,
-    is_catch_all,
-    senders_admitted_by_peers,
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.model.firewall import FirewallRule, PacketCondition, PacketFilter
+from ha_report.cluster.nodes.firewall import (
+    STRANGER,
+    Packet,
+    filters_for,
+    filters_of,
+    outcomes_in,
+    rule_applies,
 )
+from ha_report.cluster.nodes.node_network import ip_of
+from ha_report.cluster.nodes.port_access import Access, client_packet, filters_in_the_way, is_catch_all, port_access
+from ha_report.cluster.nodes.port_clients import WantedClients, wanted_clients
+from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.fixed_commands import networking
@@ -23,10 +30,11 @@ from ha_report.results.command import Command
 from ha_report.results.step import Step, Steps
 
 _PLAIN_NAMES = lazy_compile(r"\w[\w./-]*(?: \w[\w./-]*)*")  # nft parses its arguments again, so quotes do not help
-_PLAIN_ADDRESSES = lazy_compile(r"[0-9a-f.:/-]+")
+_PLAIN_INTERFACE = lazy_compile(r"\w[\w.-]*")
 _ZONE_DISPATCH = lazy_compile(r"(?:filter_)?INPUT_(?:ZONES(?:_SOURCE)?|POLICIES)")
 _ZONE_CHAIN = lazy_compile(r"(?:filter_)?IN_(?!policy_)(\S+)")
 _IPV6 = 6
+_MAX_HOSTS = 12
 
 
 class Opening(NamedTuple):
@@ -35,87 +43,181 @@ class Opening(NamedTuple):
     packet: Packet  # an example, with the protocol and the port
     hosts: tuple[str, ...] = ()  # the addresses or networks at the other end; none: all
     service: str | None = None  # firewalld's name for the port, together with those that belong to it
+    interface: str | None = None  # if only packets that come in through it are to pass
+    address: str | None = None  # if only those for this address of the node are
+    is_last: bool = False  # the rule follows the others in its chain, where it can
 
 
 class _Repair(NamedTuple):
+    """The commands that add a rule to one filter, and where that rule ends up."""
+
     commands: list[Command]
-    lasts: bool
+    opening: Opening
+    chains: tuple[str, ...]
+    is_last: bool = False
+    is_managed: bool = False  # by firewalld or ufw, which save the rule, and load it for both versions of IP
+
+
+class _Proposal(NamedTuple):
+    repairs: list[_Repair]
+    filters: list[PacketFilter]  # all of the node, after the repairs
 
 
 def steps_to_open_port(data: ClusterData, node: str, protocol: str, port: int, address: str | None = None) -> Steps:
-    """Return the step that opens a port for clients: for those that the other nodes admit, or else for all."""
+    """Return the step that opens a port for the clients of a working peer, or else for all."""
     packet = client_packet(data, node, protocol, port, address)
-    admitted = senders_admitted_by_peers(data, protocol, port, address)
-    hosts = tuple(host for host in admitted if _PLAIN_ADDRESSES.fullmatch(host) and address_range(host))
-    if hosts and (bounds := address_range(hosts[0])):
-        packet = packet._replace(sender=str(bounds[0]))
-    return (step_to_open(data, node, [Opening(packet, hosts)]),)
+    clients = wanted_clients(data, node, packet)
+    proposals = (_proposal(data, node, opening) for opening in _openings_to_try(clients))
+    repairs = next((each.repairs for each in proposals if each and clients.are_admitted_by(each.filters)), [])
+    return (_step(node, [packet], repairs, clients.peer),)
 
 
-def step_to_open(data: ClusterData, node: str, openings: Sequence[Opening]) -> Step:
-    """Return a step with a command for each filter that is in the way, or without any if one of them is not known."""
-    ports = ", ".join(dict.fromkeys(f"{each.packet.port}/{each.packet.protocol}" for each in openings))
-    words = {"node": node, "ports": ports}
-    found = [repair for opening in openings for repair in _repairs(data, node, opening)]
-    repairs = [repair for repair in found if repair]
-    if not repairs or len(repairs) < len(found):
-        return Step(Phrase("Open {ports} in the firewall of {node}, and in its saved rules.", **words))
-    all_commands = [command.on(node) for repair in repairs for command in repair.commands]
-    commands = reversed(dict.fromkeys(reversed(all_commands)))  # one that saves the rules stays last
-    if all(repair.lasts for repair in repairs):
-        return Step.run(Phrase("Open {ports} in the firewall of {node}, now and permanently:", **words), *commands)
-    sentence = Phrase(
-        "Open {ports} in the firewall of {node}. This lasts only until a reboot or a reload of the firewall, so add"
-        " the same to its saved rules:",
-        **words,
+def _openings_to_try(clients: WantedClients) -> Iterator[Opening]:
+    """Yield the simplest rule first."""
+    if not (clients.is_known and clients.count) or len(hosts := clients.networks()) > _MAX_HOSTS:
+        return
+    packet, ip = clients.example, ip_of(clients.example.receiver)
+    is_named = len(packet.interfaces) == 1 and _PLAIN_INTERFACE.fullmatch(packet.interfaces[0])
+    addresses, interfaces = [None, str(ip)] if ip else [None], [None, *packet.interfaces] if is_named else [None]
+    for address, interface, is_last in product(addresses, interfaces, (False, True)):
+        yield Opening(packet, hosts, interface=interface, address=address, is_last=is_last)
+
+
+def step_to_admit_nodes(data: ClusterData, node: str, openings: Sequence[Opening]) -> Step:
+    """Return the step that opens a port between nodes.  It admits other hosts only if no peer limits that port."""
+    repairs: list[_Repair] = []
+    for opening in openings:
+        peer = _limiting_peer(data, node, opening.packet)
+        proposal = _proposal(data, node, opening._replace(service=None) if peer else opening)
+        if proposal is None or (peer and not opening.hosts):
+            return _step(node, [each.packet for each in openings], [], peer)
+        repairs += proposal.repairs
+    return _step(node, [each.packet for each in openings], repairs)
+
+
+def _limiting_peer(data: ClusterData, node: str, packet: Packet) -> str | None:
+    peers = (peer for peer in known_nodes(data) if peer != node and filters_of(data, peer))
+    limited = (Access.RESTRICTED, Access.UNKNOWN)
+    return next(
+        (each for each in peers if port_access(data, each, str(packet.protocol), packet.port or 0).access in limited),
+        None,
     )
+
+
+def _step(node: str, packets: Sequence[Packet], repairs: Sequence[_Repair], peer: str | None = None) -> Step:
+    words = {"node": node, "ports": ", ".join(dict.fromkeys(f"{each.port}/{each.protocol}" for each in packets))}
+    if not repairs:
+        if peer is None:
+            return Step(Phrase("Open {ports} in the firewall of {node}, and in its saved rules.", **words))
+        sentence = Phrase(
+            "Open {ports} in the firewall of {node}, and in its saved rules, only for those whom {peer} admits.",
+            peer=peer,
+            **words,
+        )
+        return Step(sentence)
+    words["clients"] = _admitted([each.opening for each in repairs], peer)
+    commands = dict.fromkeys(command.on(node) for repair in repairs for command in repair.commands)
+    if all(repair.is_managed for repair in repairs):
+        sentence = Phrase("Open {ports} in the firewall of {node} for {clients}, now and permanently:", **words)
+    else:
+        sentence = Phrase(
+            "Open {ports} in the firewall of {node} for {clients}. This lasts only until a reboot or a reload of the"
+            " firewall, so add the same to its saved rules:",
+            **words,
+        )
     return Step.run(sentence, *commands)
 
 
-def _repairs(data: ClusterData, node: str, opening: Opening) -> Iterator[_Repair | None]:
-    filters = filters_for(data, node, opening.packet)
+def _admitted(openings: Sequence[Opening], peer: str | None) -> str:
+    is_limited = all(each.hosts for each in openings)
+    clients = listed(host for each in openings for host in each.hosts) if is_limited else Phrase("everybody")
+    if interface := openings[0].interface:
+        clients = Phrase("{clients} on {interface}", clients=clients, interface=interface)
+    return Phrase("{clients} (like {peer})", clients=clients, peer=peer) if peer else clients
+
+
+def _proposal(data: ClusterData, node: str, opening: Opening) -> _Proposal | None:
+    """Return a repair for each filter that is in the way; None if one is not known, or would not help."""
+    passed, changed, repairs = filters_for(data, node, opening.packet), filters_of(data, node), []
     for position, drop in filters_in_the_way(data, node, opening.packet).items():
-        packet_filter = filters[position]
-        if packet_filter.is_firewalld:
-            yield _with_firewalld(packet_filter, drop, opening)
-        elif not _PLAIN_NAMES.fullmatch(f"{packet_filter.table} {packet_filter.first_chain}"):
-            yield None
-        elif packet_filter.program == "nft":
-            yield _with_nft(packet_filter, opening)
-        elif any("-" in host for host in opening.hosts):
-            yield None  # a range of addresses
-        elif _is_up_to_ufw(packet_filter, drop):
-            yield _with_ufw(drop, opening)
-        else:
-            yield _with_iptables(data, node, packet_filter, opening)
+        packet_filter = passed[position]
+        repair = _repair(packet_filter, drop, opening)
+        if repair is None:
+            return None
+        rule = FirewallRule("", tuple(_conditions(repair.opening)), "accept", drop.source)
+        if outcomes_in(_with_rule(packet_filter, rule, repair), opening.packet).get("drop") is drop:
+            return None
+        table = packet_filter.program, packet_filter.table
+        changed = [
+            _with_rule(each, rule, repair) if repair.is_managed or (each.program, each.table) == table else each
+            for each in changed
+        ]
+        repairs.append(repair)
+    return _Proposal(repairs, changed) if repairs else None
+
+
+def _conditions(opening: Opening) -> Iterator[PacketCondition]:
+    packet = opening.packet
+    yield PacketCondition("protocol", (str(packet.protocol),))
+    yield PacketCondition("port", (str(packet.port),))
+    if opening.hosts:
+        yield PacketCondition("sender" if packet.direction == "in" else "receiver", opening.hosts)
+    if opening.address:
+        yield PacketCondition("receiver" if packet.direction == "in" else "sender", (opening.address,))
+    if opening.interface:
+        yield PacketCondition("interface", (opening.interface.lower(),))
+
+
+def _with_rule(packet_filter: PacketFilter, rule: FirewallRule, repair: _Repair) -> PacketFilter:
+    chains = dict(packet_filter.chains)
+    for name in chains.keys() & repair.chains:
+        chains[name] = [*chains[name], rule] if repair.is_last else [rule, *chains[name]]
+    return packet_filter._replace(chains=chains)
+
+
+def _repair(packet_filter: PacketFilter, drop: FirewallRule, opening: Opening) -> _Repair | None:
+    if packet_filter.is_firewalld:
+        return _with_firewalld(packet_filter, drop, opening)
+    if not _PLAIN_NAMES.fullmatch(f"{packet_filter.table} {packet_filter.first_chain}"):
+        return None
+    if packet_filter.program != "nft" and _is_up_to_ufw(packet_filter, drop):
+        return _with_ufw(drop, opening)
+    is_last = opening.is_last and drop is packet_filter.policy
+    command = _nft_command if packet_filter.program == "nft" else _iptables_command
+    return _Repair([command(packet_filter, opening, is_last=is_last)], opening, (packet_filter.first_chain,), is_last)
 
 
 def _with_firewalld(packet_filter: PacketFilter, drop: FirewallRule, opening: Opening) -> _Repair | None:
-    packet = opening.packet
-    if packet_filter.hook != "input":
+    if packet_filter.hook != "input" or opening.interface:  # only its zones select interfaces
         return None
-    if packet_filter.is_from_zones or is_catch_all(drop):
-        priority = ""
-    elif any(chain.endswith("_pre") for chain in packet_filter.chains):
-        priority = " priority=-32768"  # ahead of the rich rule that refuses it
-    else:
-        return None
-    accept = f"port port={packet.port} protocol={packet.protocol} accept"
-    if opening.service and not priority:
-        additions = [("service", opening.service)]
-    elif opening.hosts:
-        rule = f"rule{priority} family=ipv{packet.ip_version}"
-        additions = [("rich-rule", f"{rule} source address={host} {accept}") for host in opening.hosts]
-    elif priority:
-        additions = [("rich-rule", f"rule{priority} {accept}")]
+    is_ahead = not (packet_filter.is_from_zones or is_catch_all(drop))  # of the rich rule that refuses it
+    packet, zone = opening.packet, _zone_of(packet_filter, opening.packet)
+    if opening.service and not is_ahead:
+        additions, opening = [("service", opening.service)], opening._replace(hosts=())
+    elif opening.hosts or opening.address or is_ahead:
+        additions = [("rich-rule", _rich_rule(opening, host, is_ahead=is_ahead)) for host in opening.hosts or (None,)]
     else:
         additions = [("port", f"{packet.port}/{packet.protocol}")]
-    zone = _zone_of(packet_filter, packet)
     templates = (networking.OPEN_ZONE, networking.OPEN_ZONE_PERMANENTLY)
-    return _Repair(
-        [template.fill(zone=zone, kind=kind, opening=text) for kind, text in additions for template in templates],
-        lasts=True,
-    )
+    commands = [template.fill(zone=zone, kind=kind, opening=text) for kind, text in additions for template in templates]
+    zones = [zone] if zone else [match[1] for match in map(_ZONE_CHAIN.fullmatch, packet_filter.chains) if match]
+    chains = [f"{prefix}IN_{each}_{'pre' if is_ahead else 'allow'}" for each in zones for prefix in ("", "filter_")]
+    if packet_filter.is_from_zones:
+        chains = [packet_filter.first_chain]
+    return _Repair(commands, opening, tuple(chains), is_last=not is_ahead, is_managed=True)
+
+
+def _rich_rule(opening: Opening, host: str | None, *, is_ahead: bool) -> str:
+    packet = opening.packet
+    parts = [
+        "rule",
+        is_ahead and "priority=-32768",
+        (host or opening.address) and f"family=ipv{packet.ip_version}",
+        host and f"source address={host}",
+        opening.address and f"destination address={opening.address}",
+        f"port port={packet.port} protocol={packet.protocol} accept",
+    ]
+    return " ".join(part for part in parts if isinstance(part, str))
 
 
 def _zone_of(packet_filter: PacketFilter, packet: Packet) -> str | None:
@@ -146,40 +248,49 @@ def _with_ufw(drop: FirewallRule, opening: Opening) -> _Repair | None:
     packet = opening.packet
     names = {"direction": packet.direction, "protocol": str(packet.protocol), "port": str(packet.port)}
     other_end, own_end = ("sender", "receiver") if packet.direction == "in" else ("receiver", "sender")
-    own_address: str | None = "any"
     if drop.conditions:
         names["prepend"] = "prepend"
         if not drop.condition(own_end):  # ufw skips a rule that differs from an existing one only in its verdict
-            own_address = packet.receiver if packet.direction == "in" else packet.sender
-    if own_address is None:
-        return None
-    ends = [{other_end: host, own_end: own_address} for host in opening.hosts or ("any",)]
-    return _Repair([networking.OPEN_UFW.fill(**names, **each) for each in ends], lasts=True)
+            opening = opening._replace(address=packet.receiver if packet.direction == "in" else packet.sender)
+            if opening.address is None:
+                return None
+    if opening.interface:
+        names |= {"on": "on", "interface": opening.interface}
+    ends = [{other_end: host, own_end: opening.address or "any"} for host in opening.hosts or ("any",)]
+    commands: list[Command] = [networking.OPEN_UFW.fill(**names, **each) for each in ends]
+    chains = tuple(f"{prefix}-user-{packet.direction}put" for prefix in ("ufw", "ufw6"))
+    return _Repair(commands, opening, chains, is_last=not drop.conditions, is_managed=True)
 
 
-def _with_nft(packet_filter: PacketFilter, opening: Opening) -> _Repair:
+def _nft_command(packet_filter: PacketFilter, opening: Opening, *, is_last: bool) -> Command:
     packet, hosts = opening.packet, opening.hosts
-    rule = f"{packet.protocol} dport {packet.port} accept"
+    header = "ip6" if packet.ip_version == _IPV6 else "ip"
+    parts = [f'iifname "{opening.interface}"'] if opening.interface else []
     if hosts:
-        header = "ip6" if packet.ip_version == _IPV6 else "ip"
         field = "saddr" if packet.direction == "in" else "daddr"
         values = hosts[0] if len(hosts) == 1 else f"{{ {', '.join(hosts)} }}"
-        rule = f"{header} {field} {values} {rule}"
+        parts.append(f"{header} {field} {values}")
+    if opening.address:
+        parts.append(f"{header} daddr {opening.address}")
     family, _, table = packet_filter.table.partition(" ")
-    command = networking.OPEN_NFTABLES.fill(family=family, table=table, chain=packet_filter.first_chain, rule=rule)
-    return _Repair([command], lasts=False)
+    return networking.OPEN_NFTABLES.fill(
+        place="add" if is_last else "insert",
+        family=family,
+        table=table,
+        chain=packet_filter.first_chain,
+        rule=" ".join([*parts, f"{packet.protocol} dport {packet.port} accept"]),
+    )
 
 
-def _with_iptables(data: ClusterData, node: str, packet_filter: PacketFilter, opening: Opening) -> _Repair:
-    packet, program = opening.packet, packet_filter.program or "iptables"
+def _iptables_command(packet_filter: PacketFilter, opening: Opening, *, is_last: bool) -> Command:
+    packet = opening.packet
     names = {"table": packet_filter.table, "chain": packet_filter.first_chain, "port": str(packet.port)}
+    if opening.interface:
+        names |= {"interface_option": "-i", "interface": opening.interface}
     if opening.hosts:
         names |= {"side": "-s" if packet.direction == "in" else "-d", "hosts": ",".join(opening.hosts)}
-    insertion = networking.OPEN_IPTABLES.fill(iptables=program, protocol=packet.protocol, **names)
-    enabled = {unit.name for unit in system_of(data, node).unit_files if unit.state == "enabled"}
-    service = program.removesuffix("-legacy")
-    if "netfilter-persistent.service" in enabled:
-        return _Repair([insertion, networking.SAVE_NETFILTER], lasts=True)
-    if f"{service}.service" in enabled:
-        return _Repair([insertion, networking.SAVE_IPTABLES.fill(iptables=service)], lasts=True)
-    return _Repair([insertion], lasts=False)
+    if opening.address:
+        names |= {"address_option": "-d", "address": opening.address}
+    return networking.OPEN_IPTABLES.fill(
+        iptables=packet_filter.program or "iptables", place="-A" if is_last else "-I", protocol=packet.protocol, **names
+    )

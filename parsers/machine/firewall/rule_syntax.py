@@ -39,7 +39,9 @@ _NFT_SYN = lazy_compile(
 )
 _NFT_SET_NAME = lazy_compile(r"(?<= )@(\S+)")
 _NFT_VERDICT_MAP = lazy_compile(r" vmap \{([^{}]*)\}$")
-_NFT_NO_CONDITION = lazy_compile(r'\bcounter\b|\blog\b(?: prefix "[^"]*"| (?:level|flags|group) \w+)*')
+_NFT_NO_CONDITION = lazy_compile(
+    r'(?<!\S)(?<!jump )(?<!goto )(?:counter\b|log\b(?: prefix "[^"]*"| (?:level|flags|group) \w+)*)'
+)
 _NFT_OPERATOR = lazy_compile(r" [.&|<>!/]=? ")
 _IPTABLES_FIELDS = {
     "-p": "protocol",

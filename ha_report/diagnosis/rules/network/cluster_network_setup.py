@@ -28,7 +28,7 @@ from ha_report.diagnosis.advice.membership import (
     restart_stray_nodes,
     step_to_restore_address,
 )
-from ha_report.diagnosis.advice.open_port import Opening, step_to_open
+from ha_report.diagnosis.advice.open_port import Opening, step_to_admit_nodes
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import fault_of_network, fault_of_node
@@ -228,4 +228,4 @@ def _step_to_admit_peers(data: ClusterData, node: str, blocked: Sequence[Blocked
         hosts = [ip_of(packet.sender if direction == "in" else packet.receiver) for packet in alike]
         service = "high-availability" if (alike[0].protocol, alike[0].port) == ("udp", DEFAULT_PORT) else None
         openings.append(Opening(alike[0], tuple(map(str, hosts)) if all(hosts) else (), service))
-    return step_to_open(data, node, openings)
+    return step_to_admit_nodes(data, node, openings)

@@ -1,11 +1,12 @@
-"""The verdict on a port beside the peers' rules, and the commands for firewalld, ufw and saved rules."""
+"""The verdict on a port beside the peers' rules, and the commands for firewalld and ufw."""
 
 from datetime import datetime, timezone
 
 import pytest
 
+from ha_report.cluster.nodes.firewall import Packet
 from ha_report.cluster.nodes.port_access import Access, peer_openings, port_access
-from ha_report.diagnosis.advice.open_port import steps_to_open_port
+from ha_report.diagnosis.advice.open_port import Opening, step_to_admit_nodes, steps_to_open_port
 from ha_report.files.bundle_format import COMPLETE, EMPTY, FAILED, ItemRecord, Manifest, NodeRecord
 from tests.history.nodes.firewalls.listings import iptables, nft
 from tests.support.cluster_data import data_of
@@ -29,8 +30,11 @@ goto filter_IN_public
 chain filter_IN_internal {
 jump filter_IN_internal_pre
 INTERNAL
+jump filter_IN_internal_allow
 }
 chain filter_IN_internal_pre {
+}
+chain filter_IN_internal_allow {
 }
 chain filter_IN_public {
 PUBLIC
@@ -54,12 +58,12 @@ def firewalld(internal="", public=""):
     return FIREWALLD.replace("INTERNAL", internal).replace("PUBLIC", public)
 
 
-def cluster(folder, own, peer="", units=""):
+def cluster(folder, own, peer=""):
     for node, rules in (("oak", own), ("elm", peer)):
         (folder / node).mkdir()
         (folder / node / "firewall.txt").write_text(rules)
         (folder / node / "ip_addr.txt").write_text(LINKS)
-    (folder / "oak/unit_files.txt").write_text(f"# ha-report: unit-files\n{units}\n")
+    (folder / "oak/unit_files.txt").write_text("# ha-report: unit-files\nnetfilter-persistent.service enabled\n")
     (folder / "oak/crm_mon.txt").write_text("Current DC: oak - partition with quorum\nOnline: [ oak elm ]\n")
     return data_of(folder)
 
@@ -95,41 +99,85 @@ def test_a_node_without_rules_is_open_only_if_the_collector_could_list_them(tmp_
         assert port_access(data, "oak", *WEB).access is access
 
 
+ZONE = "firewall-cmd --permanent --zone=internal"
+BLOCKED = "ip saddr 203.0.113.9 drop"
 COMMANDS = {
-    "the zone of the address": (firewalld(), "", "", "firewall-cmd --permanent --zone=internal --add-port=80/tcp"),
-    "the peer's clients": (firewalld(), FOR_CLIENTS, "", "firewall-cmd --permanent --zone=internal --add-rich-rule='rule family=ipv4 source address=203.0.113.0/24 port port=80 protocol=tcp accept'"),
-    "ahead of a rich rule": (firewalld("tcp dport 80 reject"), "", "", "firewall-cmd --permanent --zone=internal --add-rich-rule='rule priority=-32768 port port=80 protocol=tcp accept'"),
-    "ufw": (UFW.replace("RULE", ""), "", "", "ufw allow in proto tcp from any to any port 80"),
-    "ahead of ufw's rule": (UFW.replace("RULE", "-A ufw-user-input -p tcp --dport 80 -j DROP"), "", "", "ufw prepend allow in proto tcp from any to 192.0.2.50 port 80"),
-    "Red Hat's service": (iptables(policy="DROP"), "", "iptables.service enabled", "service iptables save"),
-    "Debian's service": (iptables(policy="DROP"), "", "netfilter-persistent.service enabled", "netfilter-persistent save"),
+    "the zone of the address": (firewalld(), "", "everybody", f"{ZONE} --add-port=80/tcp"),
+    "the peer's zone": (firewalld(), firewalld("tcp dport 80 accept"), "everybody (like elm)", f"{ZONE} --add-port=80/tcp"),
+    "behind the zone's block list": (firewalld(BLOCKED), OPEN, "everybody (like elm)", f"{ZONE} --add-port=80/tcp"),
+    "the peer's clients": (firewalld(), FOR_CLIENTS, "203.0.113.0/24 (like elm)", f"{ZONE} --add-rich-rule='rule family=ipv4 source address=203.0.113.0/24 port port=80 protocol=tcp accept'"),
+    "the peer's address": (firewalld(), nft("ip daddr 192.0.2.50 accept", policy="drop"), "everybody (like elm)", f"{ZONE} --add-rich-rule='rule family=ipv4 destination address=192.0.2.50 port port=80 protocol=tcp accept'"),
+    "ahead of a rich rule": (firewalld("tcp dport 80 reject"), "", "everybody", f"{ZONE} --add-rich-rule='rule priority=-32768 port port=80 protocol=tcp accept'"),
+    "ufw": (UFW.replace("RULE", ""), "", "everybody", "ufw allow in proto tcp from any to any port 80"),
+    "ufw on the peer's interface": (UFW.replace("RULE", ""), UFW.replace("RULE", "-A ufw-user-input -i eth0 -p tcp --dport 80 -j ACCEPT"), "everybody on eth0 (like elm)", "ufw allow in on eth0 proto tcp from any to any port 80"),
+    "ahead of ufw's rule": (UFW.replace("RULE", "-A ufw-user-input -p tcp --dport 80 -j DROP"), "", "everybody", "ufw prepend allow in proto tcp from any to 192.0.2.50 port 80"),
 }  # fmt: skip
 
 
 @pytest.mark.parametrize("name", COMMANDS)
-def test_the_last_command_makes_the_opening_permanent(tmp_path, name):
-    *files, command = COMMANDS[name]
-    with cluster(tmp_path, *files) as data:
+def test_the_step_says_whom_it_admits_and_its_last_command_makes_that_permanent(tmp_path, name):
+    own, peer, clients, command = COMMANDS[name]
+    with cluster(tmp_path, own, peer) as data:
         [step] = steps_to_open_port(data, "oak", *WEB)
-    assert step.sentence == "Open 80/tcp in the firewall of oak, now and permanently:"
+    assert step.sentence == f"Open 80/tcp in the firewall of oak for {clients}, now and permanently:"
     assert (step.commands[-1].text, step.commands[-1].nodes) == (command, ("oak",))
 
 
 @pytest.mark.parametrize("rules", [CLOSED, iptables(policy="DROP")])
-def test_an_opening_that_does_not_last_says_so(tmp_path, rules):
-    with cluster(tmp_path, rules, units="iptables.service disabled") as data:
+def test_the_running_rules_are_never_saved_as_a_whole(tmp_path, rules):
+    with cluster(tmp_path, rules) as data:
         [step] = steps_to_open_port(data, "oak", *WEB)
     assert "lasts only until a reboot" in step.sentence
+    assert len(step.commands) == 1
+
+
+MANY_CLIENTS = ", ".join(f"10.0.{number}.1" for number in range(60))
+
+
+@pytest.mark.parametrize(
+    ("own", "peer"),
+    [
+        (CLOSED, nft("ip saddr @dynamic tcp dport 80 accept", policy="drop")),
+        (CLOSED, nft('iifname "eth1" tcp dport 80 accept', policy="drop")),
+        (CLOSED, nft(f"ip saddr {{ {MANY_CLIENTS} }} tcp dport 80 accept", policy="drop")),
+        (CLOSED, nft(BLOCKED)),
+        (CLOSED, nft("ip saddr { 203.0.113.7, 203.0.113.8%;flush ruleset;-x } tcp dport 80 accept", policy="drop")),
+        (firewalld(f"{BLOCKED}\ntcp dport 80 reject"), OPEN),
+        (iptables("-m set --match-set bad src -j DROP", "-j REJECT"), OPEN),
+        (nft("ip saddr @bad drop", "tcp dport 80 drop", policy="drop"), FOR_CLIENTS),
+    ],
+)  # fmt: skip
+def test_without_a_rule_that_admits_just_the_clients_of_the_peer_there_is_no_command(tmp_path, own, peer):
+    with cluster(tmp_path, own, peer) as data:
+        [step] = steps_to_open_port(data, "oak", *WEB)
+    assert (step.sentence.endswith("only for those whom elm admits."), step.commands) == (True, ())
+
+
+def test_a_block_list_that_both_nodes_have_need_not_be_understood(tmp_path):
+    rule = "-m set --match-set bad src -j DROP"
+    peer = iptables(rule, "-p tcp --dport 80 -j ACCEPT", policy="DROP")
+    with cluster(tmp_path, iptables(rule, policy="DROP"), peer) as data:
+        [step] = steps_to_open_port(data, "oak", *WEB)
+    assert [each.text for each in step.commands] == ["iptables -t filter -A INPUT -p tcp --dport 80 -j ACCEPT"]
+
+
+@pytest.mark.parametrize(
+    ("peer", "hosts", "ending"),
+    [
+        (CLOSED, ("192.0.2.2",), "--add-service=high-availability"),
+        (nft("ip saddr 192.0.2.1 accept", policy="drop"), ("192.0.2.2",), "address=192.0.2.2 port port=5405 protocol=udp accept'"),
+        (nft("ip saddr 192.0.2.1 accept", policy="drop"), (), "only for those whom elm admits."),
+    ],
+)  # fmt: skip
+def test_the_port_of_corosync_is_opened_to_everybody_only_if_no_peer_limits_it(tmp_path, peer, hosts, ending):
+    opening = Opening(Packet("in", "udp", 5405, "192.0.2.2", interfaces=("eth0",)), hosts, "high-availability")
+    with cluster(tmp_path, firewalld(), peer) as data:
+        step = step_to_admit_nodes(data, "oak", [opening])
+    assert (step.commands[-1].text if step.commands else step.sentence).endswith(ending)
+    assert ("for everybody" in step.sentence) == (peer == CLOSED)
 
 
 def test_a_name_that_nft_would_run_gets_no_command(tmp_path):
     with cluster(tmp_path, CLOSED.replace("chain c", "chain c;flush")) as data:
         [step] = steps_to_open_port(data, "oak", *WEB)
     assert (step.sentence, step.commands) == ("Open 80/tcp in the firewall of oak, and in its saved rules.", ())
-
-
-def test_an_address_that_nft_would_run_is_left_out_of_the_command(tmp_path):
-    peer = nft("ip saddr { 203.0.113.7, 203.0.113.8%;flush ruleset;-203.0.113.9 } tcp dport 80 accept", policy="drop")
-    with cluster(tmp_path, CLOSED, peer) as data:
-        [step] = steps_to_open_port(data, "oak", *WEB)
-    assert step.commands[0].text.endswith("'ip saddr 203.0.113.7 tcp dport 80 accept'")

@@ -5,7 +5,16 @@ import pytest
 from ha_report.cluster.nodes.port_access import Access, port_access
 from ha_report.diagnosis.advice.open_port import steps_to_open_port
 from ha_report.results.step import commands_in
-from tests.history.nodes.firewalls.machines import ADDRESS, ADDRESS_V6, CLIENT, PORT, admitted, network
+from tests.history.nodes.firewalls.machines import (
+    ADDRESS,
+    ADDRESS_V6,
+    CLIENT,
+    OTHER_CLIENT,
+    PEER,
+    PORT,
+    admitted,
+    network,
+)
 from tests.support.cluster_data import data_of
 
 pytestmark = [pytest.mark.firewall, pytest.mark.long]
@@ -87,11 +96,56 @@ def test_the_verdict_is_that_for_clients_on_the_interface_of_the_address(tmp_pat
         assert admitted(server, clients, ADDRESS)[CLIENT] == (expected is Access.OPEN)
 
 
-@pytest.mark.parametrize("closed", [nft(), iptables("-P INPUT DROP")], ids=["nft", "iptables"])
-def test_a_port_is_opened_only_to_those_whom_the_peer_admits(tmp_path, closed):
-    with network() as (peer, _), network() as (server, clients):
-        peer.run(nft("ip saddr { 192.0.2.128/25, 203.0.113.7 } tcp dport 8080 accept"))
+CLIENTS = "192.0.2.128/25"
+PEERS = {
+    "named clients": (nft(f"ip saddr {{ {CLIENTS}, 203.0.113.7 }} tcp dport 8080 accept"), {CLIENT}),
+    "a range": (nft("ip saddr 192.0.2.129-192.0.2.140 tcp dport 8080 accept"), {CLIENT}),
+    "an interface": (nft('iifname "eth0" tcp dport 8080 accept'), {CLIENT, OTHER_CLIENT}),
+    "a trusted subnet": (iptables("-P INPUT DROP", f"-A INPUT -s {CLIENTS} -j ACCEPT"), {CLIENT}),
+    "an allow list": (nft("tcp dport 8080 jump web", before=f"chain web {{ ip saddr {CLIENTS} accept; }}"), {CLIENT}),
+    "a chain for a subnet": (nft(f"ip saddr {CLIENTS} jump lan", before="chain lan { tcp dport 8080 accept; }"), {CLIENT}),
+    "all others dropped": (nft(f"ip saddr != {CLIENTS} drop", policy="accept"), {CLIENT}),
+    "only the address": (nft(f"ip daddr {ADDRESS} tcp dport 8080 accept"), {CLIENT, OTHER_CLIENT, PEER}),
+    "only IPv4": (iptables("-P INPUT DROP", program="ip6tables"), {CLIENT, OTHER_CLIENT, PEER}),
+}  # fmt: skip
+CLOSED = {"nft": nft(), "iptables": iptables("-A INPUT -j REJECT") + iptables("-P INPUT DROP", program="ip6tables")}
+
+
+def who_gets_in(server, clients):
+    """Return the clients that reach the service's address, the node's own, and one of IPv6."""
+    results = (admitted(server, clients, address) for address in (ADDRESS, "192.0.2.1", ADDRESS_V6))
+    return [{client for client, is_in in each.items() if is_in} for each in results]
+
+
+@pytest.mark.parametrize("closed", CLOSED)
+@pytest.mark.parametrize("name", PEERS)
+def test_a_port_is_opened_to_those_whom_the_peer_admits_and_to_nobody_else(tmp_path, name, closed):
+    rules, expected = PEERS[name]
+    with network() as (peer, its_clients), network() as (server, clients):
+        peer.run(f"set -e\n{rules}")
         peer.save(tmp_path / "elm")
-        server.run(closed)
+        server.run(CLOSED[closed])
         server.run(" && ".join(examined(server, tmp_path, ADDRESS)[1]))
-        assert [client for client, is_in in admitted(server, clients, ADDRESS).items() if is_in] == [CLIENT]
+        on_node, on_peer = who_gets_in(server, clients), who_gets_in(peer, its_clients)
+    assert on_node[0] == on_peer[0] == expected
+    assert all(own <= peers for own, peers in zip(on_node, on_peer, strict=True))
+
+
+BLOCK_LISTS = {
+    "a rule": nft(f"ip saddr {OTHER_CLIENT} drop"),
+    "a set that changes": nft("ip saddr @bad drop", before=f"set bad {{ type ipv4_addr; flags timeout; elements = {{ {OTHER_CLIENT} timeout 1h }} }}"),
+    "a chain": iptables("-P INPUT DROP", "-N bad", "-A INPUT -j bad", f"-A bad -s {OTHER_CLIENT} -j REJECT"),
+    "a chain that logs": iptables("-P INPUT DROP", "-N log", f"-A INPUT -s {OTHER_CLIENT} -j log", "-A log -j DROP"),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("has_peer", [True, False])
+@pytest.mark.parametrize("name", BLOCK_LISTS)
+def test_the_own_block_list_of_the_node_still_holds(tmp_path, name, has_peer):
+    with network() as (peer, _), network() as (server, clients):
+        if has_peer:
+            peer.run(nft("tcp dport 8080 accept"))
+            peer.save(tmp_path / "elm")
+        server.run(f"set -e\n{BLOCK_LISTS[name]}")
+        server.run(" && ".join(examined(server, tmp_path, ADDRESS)[1]))
+        assert admitted(server, clients, ADDRESS) == {CLIENT: True, OTHER_CLIENT: False, PEER: True}
