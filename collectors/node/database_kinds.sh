@@ -9,11 +9,7 @@
 postgresql_query="SELECT 'replay_paused ' || pg_is_wal_replay_paused() WHERE pg_is_in_recovery()
 UNION ALL SELECT 'waiting_commit ' || pid || ' ' || floor(extract(epoch FROM query_start)) || concat(' ', backend_xid)
   FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query_start < now() - interval '3 s'
-UNION ALL SELECT 'replica ' || state || ' ' || sync_state || ' ' || application_name FROM pg_stat_replication
-UNION ALL SELECT DISTINCT 'allows_rewind true' FROM pg_roles, pg_hba_file_rules
-  WHERE rolname = current_setting('ha_report.repuser') AND has_function_privilege(rolname, 'pg_read_binary_file(text)', 'execute')
-  AND type <> 'local' AND address NOT IN ('127.0.0.1', '::1') AND auth_method <> 'reject'
-  AND database && ARRAY['all', current_database()::text] AND user_name && ARRAY['all', rolname::text]"
+UNION ALL SELECT 'replica ' || state || ' ' || sync_state || ' ' || application_name FROM pg_stat_replication"
 
 galera_query="SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_ready', 'wsrep_local_state_comment',
   'wsrep_last_committed', 'wsrep_flow_control_active', 'wsrep_flow_control_requested', 'Threads_connected');
@@ -76,12 +72,10 @@ postgresql_processes() (
 
 # Arguments: the owner, psql, the directory of the socket, and the port.  A monitor_user may not see other sessions.
 ask_postgresql() (
-    login=$(database_parameter repuser postgres)
-    case $login in *[!A-Za-z0-9._-]*) login='' ;; esac
     answer=$(run_client "$1" PGPASSWORD '' env PGAPPNAME=ha-report PGDATABASE="$(database_parameter pgdb template1)" \
-        PGOPTIONS="-c statement_timeout=2500 -c default_transaction_read_only=on -c search_path=pg_catalog -c ha_report.repuser=$login" \
+        PGOPTIONS="-c statement_timeout=2500 -c default_transaction_read_only=on -c search_path=pg_catalog" \
         "$2" -X -w -A -t -h "$3" -p "$4" -c "$postgresql_query") || end_unanswered $? "$answer"
-    printf '%s\n' "$answer" | matching '^replay_paused \|^waiting_commit \|^replica \|^allows_rewind ' | head -n 1000
+    printf '%s\n' "$answer" | matching '^replay_paused \|^waiting_commit \|^replica ' | head -n 1000
     case $answer in *'replay_paused true'* | *'waiting_commit '*) suspect ;; esac
     echo 'result answered'
 )

@@ -2,7 +2,7 @@
 # Notes what it takes to rebuild a standby of PostgreSQL, without connecting to a server.  Part of the node program; it
 # uses databases.sh.  The lines "NAME VALUE" of each resource stand below "==> RESOURCE".
 #
-# Sources: "Database File Layout" and pg_rewind(1) of PostgreSQL.
+# Source: "Database File Layout" of PostgreSQL.
 
 database_layouts() (
     [ -n "$(cib_lines ' type="pgsql')" ] || exit 127
@@ -14,7 +14,7 @@ database_layouts() (
 # Runs as the owner of the data directory $1.  That account can set the links, so only its own directories count.
 # shellcheck disable=SC2016
 postgresql_links='cd -P "$1" && [ -O . ] && read -r version <PG_VERSION || exit
-printf "directory %s\nversion %d\nmount_point %s\n" "$PWD" "${version%%.*}" "$(stat -c %m .)"
+printf "directory %s\nversion %d\n" "$PWD" "${version%%.*}"
 for link in pg_wal pg_xlog pg_tblspc/*; do
     [ ! -h "$link" ] || (cd -P "$link" && [ -O . ] && printf "link %s %s\n" "$link" "$PWD") || exit
 done'
@@ -22,7 +22,7 @@ done'
 # Likewise, if a recipe has saved the data, and no server has run on its replacement.
 # shellcheck disable=SC2016
 postgresql_unfinished='cd -P "$1" && [ -O . ] && [ ! -e postmaster.opts ] && read -r version <"$PWD.old/PG_VERSION" || exit
-printf "directory %s\nversion %d\nmount_point %s\nunfinished yes\n" "$PWD" "${version%%.*}" "$(stat -c %m .)"
+printf "directory %s\nversion %d\nunfinished yes\n" "$PWD" "${version%%.*}"
 for link in pg_wal pg_xlog pg_tblspc/*; do
     [ ! -h "$link" ] || (cd -P "$link" && [ -O . ] && printf "link %s %s\n" "$link" "$PWD")
 done
@@ -42,10 +42,5 @@ layout_of_postgresql() (
     printf '==> %s\n%s\n' "$1" "$links" | head -n 200
     run_client "$owner" PGPASSWORD '' /bin/sh -c "$postgresql_lock" sh "$(database_parameter tmpdir /var/lib/pgsql/tmp)" |
         matching '^locked '
-    programs=$(database_parameter pgctl /usr/bin/pg_ctl)
-    programs=$(database_parameter bindir "${programs%/*}")
-    case $(run_client "$owner" PGPASSWORD '' "$programs/pg_controldata" "$folder" | tr -s ' ') in
-    *'wal_log_hints setting: on'* | *'Data page checksum version: '[1-9]*) echo 'logs_hints yes' ;;
-    esac
     note_progress
 )

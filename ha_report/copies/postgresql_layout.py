@@ -1,4 +1,4 @@
-"""Where a PostgreSQL server keeps its files, and whether it can be rewound, as the collector found it."""
+"""Where a PostgreSQL server keeps its files, as the collector found it."""
 
 import posixpath
 from typing import NamedTuple
@@ -7,18 +7,16 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
 from ha_report.cluster.nodes.node_paths import statuses_of
 from ha_report.copies.agent_tables import PGSQL
-from ha_report.files.bundle_format import DATABASE_LAYOUT_FILE, DATABASES_FILE
+from ha_report.files.bundle_format import DATABASE_LAYOUT_FILE
 from ha_report.history.nodes.database_samples import first_sample
 
 _LOG_DIRECTORIES = ("pg_wal", "pg_xlog")  # renamed in version 10
-_REWIND_RECOVERS = 13  # the version from which pg_rewind accepts a server that has crashed
 
 
 class Layout(NamedTuple):
     """A data directory.  Links are given by their path inside it, with their target."""
 
     directory: str  # without links
-    is_mount_point: bool
     log_links: dict[str, str]
     tablespaces: dict[str, str]
     is_unfinished: bool  # its data is saved beside it, and no server has run on what replaces that
@@ -33,7 +31,6 @@ def layout_of(data: ClusterData, resource: str, node: str) -> Layout | None:
     links = {name: target for name, _, target in pairs if target.startswith("/")}
     return Layout(
         sample.text("directory"),
-        is_mount_point=sample.text("mount_point") == sample.text("directory"),
         log_links={name: target for name, target in links.items() if name in _LOG_DIRECTORIES},
         tablespaces={name: target for name, target in links.items() if name.startswith("pg_tblspc/")},
         is_unfinished=sample.text("unfinished") == "yes",
@@ -51,17 +48,6 @@ def linked_directories(data: ClusterData, resource: str, node: str) -> dict[str,
         return {}
     logs = [path for path in statuses_of(data, node) if posixpath.basename(path) in _LOG_DIRECTORIES]
     return {posixpath.basename(logs[0]): logs[0]} if len(logs) == 1 else {}
-
-
-def can_be_rewound(data: ClusterData, resource: str, node: str, primary: str) -> bool:
-    """Say whether all that pg_rewind(1) requires is known to hold, and a failed rewind is simple to replace by a copy."""
-    own, layout = first_sample(data, resource, node, DATABASE_LAYOUT_FILE), layout_of(data, resource, node)
-    if layout is None or layout.is_unfinished:
-        return False
-    if layout.is_mount_point or layout.tablespaces:
-        return False
-    is_prepared = own.text("logs_hints") == "yes" and own.number("version") >= _REWIND_RECOVERS
-    return is_prepared and first_sample(data, resource, primary, DATABASES_FILE).text("allows_rewind") == "true"
 
 
 def settings_files(data: ClusterData, resource: str) -> list[str]:

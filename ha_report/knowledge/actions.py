@@ -30,13 +30,13 @@ class Means(Enum):
     FOLLOW = "follow"  # it runs, and reconnects once the cause is repaired
     START = "start"
     LATE_START = "late-start"  # only after the primary, as its agent would promote older data
-    REWIND = "rewind"  # the changes that only it has are discarded
+    DISCARD = "discard"  # only the changes that no other copy has are given up
     COPY = "copy"
 
     @property
     def replaces_data(self) -> bool:
         """Whether the node's own data is given up."""
-        return self in (Means.REWIND, Means.COPY)
+        return self in (Means.DISCARD, Means.COPY)
 
 
 class Verb(Enum):

@@ -119,9 +119,7 @@ class _Replica:
             return Means.LATE_START
         if not self._is_to_return(steps):
             return None
-        if self._damage or self._is_erased():
-            return Means.COPY
-        return Means.REWIND if is_locked(*place) else Means.START
+        return Means.COPY if self._damage or self._is_erased() or is_locked(*place) else Means.START
 
     def _could_overtake_primary(self, steps: Steps) -> bool:
         """Say whether the plan restores the last primary, and lets this stale copy compete with it."""

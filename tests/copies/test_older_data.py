@@ -170,7 +170,7 @@ def test_a_redis_that_still_runs_writes_its_data_to_disk_before_that_is_copied(t
     with logs(tmp_path, with_redis_log(files, [*refused("node02"), *stuck])) as data:
         [gap] = [each for each in findings_of(data) if each.rule == "replica-out-of-sync" and each.node == "node01"]
     commands = [command.text.partition(".saved")[0] for command in commands_in(gap.steps)]
-    assert commands[:2] == ["redis-cli -s /run/kv/redis.sock save", "cp -aL /srv/kv /srv/kv"]
+    assert commands[:2] == ["redis-cli -s /run/kv/redis.sock save 2>&1 | sed '/^OK$/!q1'", "cp -aL /srv/kv /srv/kv"]
     assert sum(command.startswith("cp ") for command in commands) == 1
 
 

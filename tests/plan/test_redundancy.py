@@ -11,14 +11,12 @@ from ha_report.plan.lock_files import with_primaries_unlocked, without_locked_st
 from ha_report.results.finding import Finding
 from ha_report.results.step import Outcome, Rejoin, Step, Transition, lines_of
 from tests.copies.replicated_clusters import CRASH, STARTS, cluster, output
-from tests.diagnosis.advice.safe_commands import harms_in
 from tests.plan.standbys import LAYOUT, LOCK, TAKEOVER, assert_in_order, postgresql
 from tests.support.timed_logs import line, logs
 from tests.vendors.vendor_clusters import result
 
 LOCKED = ["# ha-report: paths", f"-rw-r-----\tuid=0(root)\tgid=0(root)\t1\t1\t0\t-\t{LOCK}"]
 SECOND_CRASH = [result(900, "monitor", "db", "node02", outcome="not running"), result(904, "stop", "db", "node02")]
-ALLOWS_REWIND = ["# ha-report: databases", "==> db postgresql", "allows_rewind true", "result answered"]
 
 
 def both_locked():
@@ -26,9 +24,9 @@ def both_locked():
     return files | {"node01/paths.txt": LOCKED, "node02/paths.txt": LOCKED}
 
 
-def recipe(folder, files, means=Means.REWIND):
+def recipe(folder, files):
     with logs(folder, files) as data:
-        return steps_to_rejoin(data, Rejoin("db", "node01", means))
+        return steps_to_rejoin(data, Rejoin("db", "node01", Means.COPY))
 
 
 def test_a_former_primary_is_held_saved_copied_unlocked_and_checked(tmp_path):
@@ -57,22 +55,6 @@ def test_a_plan_that_starts_the_last_primary_unlocks_only_that(tmp_path):
         steps = without_locked_starts(data, (*starts, unlocking, *starts))
         assert [bool(step.outcome) for step in steps] == [False, False, False, False, True]
     assert last.is_clean_up
-
-
-@pytest.mark.parametrize(
-    ("layout", "answer", "program"),
-    [
-        ([*LAYOUT, "logs_hints yes"], ALLOWS_REWIND, "pg_rewind"),
-        (LAYOUT, ALLOWS_REWIND, "pg_basebackup"),
-        ([*LAYOUT, "logs_hints yes"], ALLOWS_REWIND[:2], "pg_basebackup"),
-        ([*LAYOUT, "logs_hints yes", "link pg_tblspc/7 /space"], ALLOWS_REWIND, "pg_basebackup"),
-    ],
-)
-def test_a_rewind_is_chosen_only_if_its_requirements_are_known_to_hold(tmp_path, layout, answer, program):
-    steps = recipe(tmp_path, postgresql() | {"node01/database_layout.txt": layout, "node02/databases.txt": answer})
-    assert program in steps[1].sentence
-    assert ("pg_rewind" in steps[1].commands[0].text) is (program == "pg_rewind")
-    assert list(harms_in(steps)) == []
 
 
 @pytest.mark.parametrize(

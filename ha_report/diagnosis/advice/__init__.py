@@ -86,7 +86,6 @@ from ha_report.diagnosis.advice.repair_by_hand import (
     keep_newest_data,
     rebuild_mysql_replica,
     rebuild_replica,
-    rebuild_standby,
     recover_crashed_primary,
     repair_file_system,
     unlock_postgresql,

@@ -61,4 +61,4 @@ def steps_to_reconnect(data: ClusterData, device: str) -> Iterator[Step]:
 
 def _steps_to_discard(data: ClusterData, name: str | None, victim: DrbdStatus) -> Steps:
     values = {"node": node_of(victim), "drbd_resource": name or Blank("DRBD_RESOURCE")}
-    return filled_recipe(data, recipe_for("drbd"), Means.REWIND, values)
+    return filled_recipe(data, recipe_for("drbd"), Means.DISCARD, values)

@@ -9,7 +9,6 @@ from ha_report.cluster.config.lookups import clone_of, parents_of
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import TABLES
-from ha_report.copies.postgresql_layout import can_be_rewound
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.sources import awaited_primary, has_server, is_following, source_for
 from ha_report.diagnosis.advice.command_template import plain, template_of
@@ -52,8 +51,6 @@ def steps_to_rejoin(data: ClusterData, rejoin: Rejoin) -> Steps:
         return ()
     if rejoin.means.replaces_data and is_following(data, resource, node):
         return ()
-    if rejoin.means is Means.REWIND and not can_be_rewound(data, resource, node, primary):
-        rejoin = rejoin._replace(means=Means.COPY)
     steps = filled_recipe(data, recipe_for(agent), rejoin.means, recipe_values(data, rejoin, agent, primary))
     return tuple(replace(step, rejoin=rejoin, subject=resource) for step in steps)
 

@@ -39,7 +39,7 @@ from ha_report.results.step import Rejoin, Step
 UNLOCK_PRIMARY = "unlock-primary"  # the name of the step that removes a lock file, and keeps the data
 _POSTGRESQL = ("pgsql", "pgsqlms")
 _RECOVER_POSTGRESQL = Shell(
-    "runuser -u {system_user|postgres} -- {postgres|postgres} --single -D {pgdata|PGDATA} postgres </dev/null",
+    "runuser -u {system_user|postgres} -- {postgres|postgres} --single -D {pgdata|PGDATA} {config_option|} postgres </dev/null",
     "destroys",
     Action(Verb.CHANGE_MACHINE, name="{pgdata}"),
 )
@@ -167,17 +167,12 @@ def recover_crashed_primary(data: ClusterData, resource: str, node: str) -> Iter
 
 
 def rebuild_replica(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
-    """Yield the steps for a PostgreSQL server that is ahead of its primary: a rewind, or else a fresh copy."""
-    if recipe := steps_to_rejoin(data, Rejoin(resource, node, Means.REWIND)):
+    """Yield the steps for a PostgreSQL server that only a fresh copy can help."""
+    if recipe := steps_to_rejoin(data, Rejoin(resource, node, Means.COPY)):
         yield from recipe
     elif not is_following(data, resource, node):
         yield from keep_newest_data(data, resource)
         yield from _copy_without_recipe(data, resource, node)
-
-
-def rebuild_standby(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
-    """Yield the steps for a PostgreSQL server that only a fresh copy can help."""
-    yield from steps_to_rejoin(data, Rejoin(resource, node, Means.COPY)) or rebuild_replica(data, resource, node)
 
 
 def _copy_without_recipe(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
@@ -285,7 +280,7 @@ def unlock_postgresql(data: ClusterData, resource: str, node: str, lock: str | N
     if erased := erased_primary(data, resource):
         yield from steps_after_erasure(data, resource, erased[0])
         return
-    if recipe := steps_to_rejoin(data, Rejoin(resource, node, Means.REWIND, lock)):
+    if recipe := steps_to_rejoin(data, Rejoin(resource, node, Means.COPY, lock)):
         yield from recipe
         return
     yield from rebuild_replica(data, resource, node)

@@ -13,7 +13,7 @@ from ha_report.cluster.config.lookups import known_nodes, parameters_of
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice.repair_by_hand import rebuild_standby
+from ha_report.diagnosis.advice.repair_by_hand import rebuild_replica
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.results.command import Command
 from ha_report.results.step import Step
@@ -34,7 +34,7 @@ def catch_up_from_archive(data: ClusterData, resource: str, node: str, segment: 
             segment=segment,
             node=node,
         )
-        if rebuilding := [*rebuild_standby(data, resource, node)]:
+        if rebuilding := [*rebuild_replica(data, resource, node)]:
             yield Step.caution(sentence)
             yield from rebuilding
         return

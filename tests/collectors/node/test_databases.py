@@ -165,11 +165,10 @@ def test_the_layout_is_noted_without_a_query_unless_a_link_leads_to_another_owne
     node.ask("pgsqlms", "true", switch="")
     node.write("PGSQL.lock", "")
     node.write("PG_VERSION", "9.6\n")
-    node.write("bin/pg_controldata", "#!/bin/sh\necho 'wal_log_hints setting:      on'\n", 0o755)
     log = node.write("the log/segment", "").parent
     (node.root / "pg_xlog").symlink_to("the log")
     lines = node.run("query_limit_s=60; database_layouts", ("dash",)).splitlines()
-    assert {f"directory {node.root}", "version 9", f"link pg_xlog {log}", "logs_hints yes", "locked yes"} <= set(lines)
+    assert {f"directory {node.root}", "version 9", f"link pg_xlog {log}", "locked yes"} <= set(lines)
     assert (node.root / "calls").read_text() == ""
     os.chown(log, 1, 1)
     assert "directory" not in node.run("query_limit_s=60; database_layouts", ("dash",))
@@ -177,7 +176,7 @@ def test_the_layout_is_noted_without_a_query_unless_a_link_leads_to_another_owne
 
 def test_a_rebuild_is_unfinished_until_a_server_has_started(node):
     def layout():
-        return node.run('sh -c "$postgresql_unfinished" sh ' + f"'{directory}' || true", ("dash",)).splitlines()[3:]
+        return node.run('sh -c "$postgresql_unfinished" sh ' + f"'{directory}' || true", ("dash",)).splitlines()[2:]
 
     directory, log = (node.write(f"{name}/file", "").parent for name in ("db", "log"))
     node.write("db.old/PG_VERSION", "15\n")

@@ -104,7 +104,6 @@ CALLS = {
     "rebuild_mysql_replica": [("r_app", "node01")],
     "rebuild_replica": [("r_st", "node01")],
     "catch_up_from_archive": [("r_app", "node01", "000000010000000000000003")],
-    "rebuild_standby": [("r_app", "node01")],
     "recover_crashed_primary": [("r_st", "node01")],
     "remove_node_entry": [("3",), (None,)],
     "repair_file_system": [("r_app", "node01", "/dev/sdb1")],

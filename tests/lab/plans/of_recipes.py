@@ -94,11 +94,7 @@ def copy_failed(cluster: Cluster) -> None:
         reader = Driver(cluster, SCENARIOS[0], "crm", Path(folder))
         for command in (each for step in reader.ask() for each in step["commands"]):
             if command["effect"] != "reads":
-                text = (
-                    command["command"]
-                    .replace("\npg_basebackup=", "\npg_basebackup=false #")
-                    .replace("\npg_rewind=", "\npg_rewind=false #")
-                )
+                text = command["command"].replace(" -X stream ", " -X broken ")
                 cluster.attempt("exec", reader.machines_of(command)[0], "bash", "-c", text)
     if not cluster.having(f"test ! -e {PG_DATA}/PG_VERSION"):
         raise LabBroke("no data directory was emptied")
@@ -118,14 +114,6 @@ def restart_by_hand(cluster: Cluster, setting: str, *nodes: str) -> None:
 
 def setting_raised(cluster: Cluster) -> None:
     restart_by_hand(cluster, "max_locks_per_transaction = 256", roles(cluster)[0])
-
-
-def crash_of_rewindable(cluster: Cluster) -> None:
-    for node in cluster.nodes:
-        cluster.on(node, f"echo 'host all repuser 192.168.100.0/24 scram-sha-256' >>{PG_DATA}/pg_hba.conf")
-    restart_by_hand(cluster, "wal_log_hints = on", *cluster.nodes)
-    cluster.on(roles(cluster)[0], f"{PSQL} -c 'alter role repuser superuser'")
-    crash_with_unsent_changes(cluster)
 
 
 def damage(cluster: Cluster, node: str, server: str, code: str) -> None:
@@ -157,7 +145,6 @@ SCENARIOS = (
     scenario("pgsql", "locked", crash_with_unsent_changes, "pg_basebackup"),
     scenario("pgsql", "diverged", lock_removed, "pg_basebackup"),
     scenario("pgsql", "setting", setting_raised, "--restart"),
-    scenario("pgsql", "rewind", crash_of_rewindable, "pg_rewind: Done"),
     scenario("pgsql", "both-locked", both_crashed, "pg_basebackup"),
     scenario("pgsql", "copy-failed", copy_failed, "An earlier run has saved"),
     scenario("redis", "damaged", snapshot_damaged, "/var/lib/redis.old"),

@@ -35,6 +35,8 @@ POSTGRESQL = SHARED | {
     "linked-wal": Layout('move_behind_link $WAL "$NODE/the log"; volume "$NODE/the log"'),
     "debian": Layout("configuration_elsewhere", parameters=DEBIAN),
     "linked-settings": Layout("move_behind_link $DATA/pg_ident.conf $NODE/ident"),
+    "own-files": Layout("own_files"),
+    "linked-log": Layout("own_files; move_behind_link $DATA/messages $NODE/messages"),
     "tablespace": Layout("volume $NODE/space bare", "tablespace"),
     "all-apart": Layout(
         "configuration_elsewhere; move_behind_link $WAL $NODE/log; volume $NODE/log; volume $DATA", "tablespace", DEBIAN
@@ -59,6 +61,8 @@ REDIS = SHARED | {
 }
 GALERA = SHARED | {
     "logs-elsewhere": Layout("logs_elsewhere"),
+    "relay-log-inside": Layout("echo relay_log=$DATA/relay >>$CONFIG"),
+    "relay-log-elsewhere": Layout("echo relay_log=$NODE/logs/relay >>$CONFIG", refusal="relay_log puts files elsewhere"),
     "other-files": Layout("rm -r $DATA/*; mkdir $DATA/mysql", refusal="mysql exists, but ibdata1 does not"),
     "transfer-by-dump": Layout("echo wsrep_sst_method=mysqldump >>$CONFIG", refusal="needs a server that has data"),
     "logs-inside": Layout("mkdir $DATA/redo; echo innodb_log_group_home_dir=redo >>$CONFIG", refusal="own directory inside"),
@@ -75,14 +79,12 @@ _REDIS = "config=/mnt/node/redis.conf rundir=/mnt socket_name=own.sock client_bi
 _GALERA = "config=/mnt/node/my.cnf datadir=/mnt/node/data socket=/mnt/run/own.sock client_binary=mariadb"
 RECIPES = {
     "rebuild-postgresql": Recipe("postgresql", "pgsql", Means.COPY, _PGSQL, POSTGRESQL),
-    "rewind-postgresql": Recipe("postgresql", "pgsql", Means.REWIND, _PGSQL, POSTGRESQL),
     "rebuild-redis": Recipe("redis", "redis", Means.COPY, _REDIS, REDIS),
     "rebuild-galera": Recipe("galera", "galera", Means.COPY, _GALERA, GALERA),
 }
-# The scripts are killed only with the first server.  pg_rewind is chosen from version 13 on.
+# The scripts are killed only with the first server.
 SERVERS = {
     "rebuild-postgresql": ("postgresql", "postgresql=9.6", "postgresql=18"),
-    "rewind-postgresql": ("postgresql", "postgresql=13", "postgresql=18"),
     "rebuild-redis": ("redis", "redis-server=6.2"),
     "rebuild-galera": ("mariadb",),
 }

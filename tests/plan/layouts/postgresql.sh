@@ -110,6 +110,19 @@ configuration_elsewhere() {
         >>$NODE/etc/postgresql.conf
 }
 
+# Both nodes have files of these names, each with its own contents.
+own_files() {
+    for place in $DATA /mnt/primary/data; do
+        pg mkdir -p $place/messages $place/settings.d $place/tls $place/extension
+        for file in server.cer .secret messages/log settings.d/more.conf tls/ca extension/data; do
+            echo "# $place" | pg tee $place/$file
+        done
+    done
+    echo 'unknown = 1' | pg tee /mnt/primary/data/settings.d/primary.conf
+    printf '%s\n' "include_dir 'settings.d'" 'LOG_DIRECTORY=messages' >>$DATA/postgresql.conf
+    echo "ssl_ca_file = '$DATA/tls/ca'" >>$DATA/settings.d/more.conf
+}
+
 has_rows_of_primary() {
     [ "$(sql 127.0.0.1 'TABLE orders ORDER BY n')" = "$(sql 127.0.0.2 'TABLE orders ORDER BY n')" ]
 }
@@ -123,7 +136,14 @@ check_standby() {
     stop_own
 }
 
-has_own_settings() { cat $DATA/pg_ident.conf $NODE/etc/pg_ident.conf 2>/dev/null | grep -x '# own'; }
+has_own_settings() {
+    cat $DATA/pg_ident.conf $NODE/etc/pg_ident.conf 2>/dev/null | grep -x '# own'
+    [ -e /mnt/old/server.cer ] || return 0
+    for entry in server.cer .secret messages settings.d tls; do
+        diff -r /mnt/old/$entry $DATA/$entry
+    done
+    diff -r /mnt/primary/data/extension $DATA/extension
+}
 
 invalidate_slot() {
     sql 127.0.0.2 "SELECT pg_create_physical_replication_slot('db', true)"

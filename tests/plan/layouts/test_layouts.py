@@ -6,7 +6,7 @@ from functools import cache
 
 import pytest
 
-from ha_report.diagnosis.advice import recreate_postgresql_slot
+from ha_report.diagnosis.advice import databases, recreate_postgresql_slot
 from ha_report.knowledge.toml_files import built_in_rows
 from tests.copies.replicated_clusters import cluster
 from tests.plan.layouts.matrix import RECIPES, SERVERS
@@ -15,9 +15,8 @@ from tests.support.timed_logs import logs
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.long]
 
-REBUILD, REWIND = "rebuild-postgresql", "rewind-postgresql"
-IN_CI = {(REBUILD, "wal-volume"), (REWIND, "debian"), (REBUILD, "inner-volume")}
-REWINDS = ("plain", "linked-data", "wal-volume", "debian", "tablespace")  # in the others, a copy may take over
+REBUILD = "rebuild-postgresql"
+IN_CI = {(REBUILD, name) for name in ("wal-volume", "debian", "own-files", "inner-volume")}
 OBSTACLES = {
     "another node": ("stand_in uname 'echo node03'", "This script is for node01"),
     "no primary": (": >/mnt/located", "waiting for node02 to be promoted"),
@@ -32,8 +31,7 @@ OBSTACLES = {
 # Each leaves only a part of its work.
 HALF_DONE = {
     "cp": '/bin/cp "$@"; find /mnt/node/*.part -type f -size +4k -delete',
-    "pg_rewind": "echo >/mnt/node/data/global/pg_control",
-    "pg_basebackup": '{prefix}/bin/pg_basebackup -n "$@"; find /mnt/node/data/new* /mnt/node/space -type f -size +8k -delete',
+    "pg_basebackup": 'case $* in *tar*) exec {prefix}/bin/pg_basebackup "$@" ;; esac; {prefix}/bin/pg_basebackup -n "$@"; find /mnt/node/data/new* /mnt/node/space -type f -size +8k -delete',
 }
 
 
@@ -54,11 +52,11 @@ def nodes():
 
 @pytest.fixture
 def staged(nodes, tmp_path):
-    def stage(script, server=None, name="plain"):
+    def stage(script, server=None, name="plain", parameters=""):
         recipe = RECIPES[script]
         layout = recipe.layouts[name]
         node = nodes(recipe.kind, server or SERVERS[script][0], layout.variant)
-        parameters = f"{recipe.parameters.format(prefix=node.prefix)} {layout.parameters}"
+        parameters = f"{recipe.parameters.format(prefix=node.prefix)} {layout.parameters} {parameters}"
         node.install_scripts(tmp_path, recipe.agent, recipe.means, parameters)
         node.do(f"start_primary; reset; {layout.code}")
         if not layout.refusal:
@@ -83,10 +81,8 @@ def assert_refused(node, words):
 @pytest.mark.parametrize(("script", "server", "layout"), [*cases(refused=False)])
 def test_the_standby_is_right_and_keeps_its_layout(staged, script, server, layout):
     node = staged(script, server, layout)
-    said = node.do("sh /mnt/pasted")
+    node.do("sh /mnt/pasted")
     assert_rebuilt(node)
-    if script == REWIND and layout in REWINDS:
-        assert "pg_basebackup" not in said
 
 
 @pytest.mark.parametrize(("script", "server", "layout"), [*cases(refused=True, first_server_only=True)])
@@ -116,7 +112,6 @@ def test_a_script_can_be_killed_at_each_statement_and_run_again(staged, script, 
     [
         (REBUILD, "pg_basebackup"),
         pytest.param(REBUILD, "cp", marks=pytest.mark.sweeps),
-        pytest.param(REWIND, "pg_rewind", marks=pytest.mark.sweeps),
     ],
 )
 def test_a_script_can_be_run_again_after_a_program_was_killed_halfway(staged, script, program):
@@ -186,21 +181,41 @@ def test_a_primary_that_rejects_the_copy_costs_no_data(staged):
     assert_refused(node, 'role "nobody" does not exist')
 
 
+@pytest.mark.parametrize(
+    "server", [pytest.param(each, marks=pytest.mark.sweeps if "=" in each else ()) for each in SERVERS[REBUILD]]
+)
+@pytest.mark.parametrize("layout", ["plain", pytest.param("tablespace", marks=pytest.mark.sweeps)])
+def test_a_directory_that_the_primary_cannot_read_costs_no_data(staged, server, layout):
+    node = staged(REBUILD, server, layout)
+    node.do("mkdir -m 700 /mnt/primary/data/lost+found")
+    assert_refused(node, 'could not open directory "./lost+found"')
+
+
 @pytest.mark.sweeps
-def test_a_rewind_that_sees_no_promotion_is_not_trusted(staged):
-    node = staged(REWIND)
-    node.do("stand_in pg_rewind 'echo source and target cluster are on the same timeline; echo no rewind required'")
-    node.do("sed -i 's/^pg_rewind=.*/pg_rewind=pg_rewind/' /mnt/script; sh /mnt/script")
+def test_a_primary_with_only_one_free_sender_costs_no_data(staged):
+    node = staged(REBUILD)
+    node.do("stop_primary; echo max_wal_senders=1 >>/mnt/primary/data/postgresql.conf; run_primary")
+    assert_refused(node, "max_wal_senders")
+
+
+@pytest.mark.sweeps
+def test_the_copy_logs_in_with_the_options_of_the_resource(staged):
+    node = staged(REBUILD, parameters="repuser=copier primary_conninfo_opt=passfile=/mnt/node/tmp/pass")
+    node.do("""sql 127.0.0.2 "CREATE ROLE copier LOGIN REPLICATION PASSWORD 'word'"
+        sed -i '1i host replication copier 127.0.0.0/8 md5' /mnt/primary/data/pg_hba.conf
+        sql 127.0.0.2 'SELECT pg_reload_conf()'
+        echo '*:*:*:copier:word' | pg tee $NODE/tmp/pass; chmod 600 $NODE/tmp/pass; sh /mnt/script""")
     assert_rebuilt(node)
 
 
 @pytest.mark.sweeps
-def test_a_failed_rewind_costs_no_files_where_the_primary_has_a_new_tablespace(staged):
-    node = staged(REWIND)
-    node.do("pg touch $NODE/space/dump")
-    node.do("stand_in pg_rewind 'ln -s /mnt/node/space /mnt/node/data/pg_tblspc/7; exit 1'")
-    node.do("sed -i 's/^pg_rewind=.*/pg_rewind=pg_rewind/' /mnt/script; sh /mnt/script; test -e $NODE/space/dump")
-    assert_rebuilt(node)
+@pytest.mark.parametrize("server", SERVERS["rebuild-redis"])
+def test_saving_the_data_of_redis_fails_without_its_password(staged, server):
+    node = staged("rebuild-redis", server, "password")
+    saving = databases.REDIS_SAVE.fill(client_bin="redis-cli", rundir="/mnt", socket_name="primary.sock").text
+    refused = node.attempt(saving)
+    assert (refused.returncode, "NOAUTH" in refused.stdout) == (1, True)
+    node.do(f"rm -f /mnt/primary/dump.rdb; REDISCLI_AUTH='two words' {saving}; test -s /mnt/primary/dump.rdb")
 
 
 @pytest.mark.sweeps

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # The functions of the scripts for PostgreSQL.
 #
-# Sources: "Database File Layout", pg_basebackup(1) and pg_rewind(1); pgsql_replication_start() of heartbeat/pgsql.
+# Sources: "Database File Layout" and pg_basebackup(1); pgsql_replication_start() of heartbeat/pgsql.
 
 as_owner() {
     runuser -u "$owner" -- "$@"
@@ -10,8 +10,7 @@ as_owner() {
 find_files() {
     lock_data
     server='postgres|postmaster'
-    settings='.*\.\(conf\|pcmk\|crt\|key\|pem\)\|.*/conf\.d' # the node keeps its own
-    marker=$data.rebuilding                                  # a link to the saved data, until the node has rejoined
+    marker=$data.rebuilding # a link to the saved data, until the node has rejoined
     new=$data/new-copy.tmp
     wal=$data/pg_wal
     [ ! -e "$data/pg_xlog" ] && [ ! -L "$data/pg_xlog" ] || wal=$data/pg_xlog
@@ -29,15 +28,41 @@ check_layout() {
         done
     fi
     [ -e "$data" ] || return 0
-    [ -e "$wal" ] || [ -e "$data/global" ] || [ -L "$marker" ] ||
-        refuse_if_found "exists, but PostgreSQL's files do not. Is $data the right directory?" \
-            "$data" -mindepth 1 ! -name lost+found ! -regex "$settings"
-    refuse_if_found "is a link." "$data" -type l ! -path "$wal" ! -path '*/pg_tblspc/*' ! -regex "$settings"
+    for entry in "$data"/* "$data"/.[!.]*; do
+        [ -e "$entry" ] || [ -L "$entry" ] || continue
+        [ -e "$wal" ] || [ -e "$data/global" ] || [ -L "$marker" ] || check_leftover
+        is_own "$entry" || refuse_if_found "is a link." "$entry" -type l ! -path "$wal" ! -path '*/pg_tblspc/*'
+    done
     check_owner "$data"
     check_wal
     for space in "$data"/pg_tblspc/*; do
         [ ! -L "$space" ] || check_tablespace
     done
+}
+
+check_leftover() {
+    case ${entry##*/} in
+    lost+found | *.conf | *.pcmk | *.crt | *.cer | *.key | *.pem | conf.d) ;;
+    *) refuse "$entry exists, but PostgreSQL's files do not. Is $data the right directory?" ;;
+    esac
+}
+
+# Says whether the node keeps an entry of its data directory: any file that the server does not manage, and a directory
+# that the settings name.  Another directory may have the data of an extension.
+is_own() {
+    case ${1##*/} in
+    *.conf | *conf.d | log | pg_log) return 0 ;;
+    PG_VERSION | backup_label* | backup_manifest | tablespace_map* | postmaster.* | *.signal) return 1 ;;
+    recovery.done | current_logfiles | base | global | pg_wal | pg_xlog | pg_stat_tmp | lost+found) return 1 ;;
+    esac
+    [ -f "$1" ] || named_paths "${1%/*}" | grep -qF "/${1##*/}/"
+}
+
+# Prints each path in the settings, between slashes.  $1 is the data directory, or the saved one.
+named_paths() {
+    find -L "$1" ${config:+"${config%/*}"} -maxdepth 3 \( -name base -o -name global \) -prune -o \
+        -type f -name '*.conf' -exec cat {} + 2>/dev/null |
+        sed -nE "s,^\s*(include\w*|\w+_(file|dir|directory))[[:space:]=]+('([^']*)'|(\S+)).*,/\4\5/,Ip"
 }
 
 check_owner() {
@@ -69,7 +94,20 @@ check_link() {
 }
 
 accepts_replication() {
-    as_owner timeout 10 "$psql" -XAtw -d "$source replication=true" -c IDENTIFY_SYSTEM
+    as_owner timeout 10 "$psql" -XAtw -d "$source $source_options replication=true" -c IDENTIFY_SYSTEM
+}
+
+# Begins a copy and drops it.  For -P, the primary first opens each of its directories.  The copy takes two connections.
+check_primary() {
+    answer=$({
+        as_owner "$pg_basebackup" -w -d "$source $source_options" -D - -F tar -X fetch -c fast -P | {
+            [ "$(head -c 1 | wc -c)" = 1 ] && accepts_replication && say "The copy can begin."
+        } >&2
+    } 2>&1)
+    case $answer in
+    *'The copy can begin.'* | *'single tablespace to stdout'*) ;;
+    *) stop "$primary could not send a copy, so this script has changed nothing. $answer" ;;
+    esac
 }
 
 # Only a start of the server writes postmaster.opts.  Without it, the data is what an earlier run has left.
@@ -100,31 +138,6 @@ resume() {
     keep_off_node
 }
 
-# Fails if the data needs a fresh copy instead.  The agent writes standby.signal again.
-rewind_data() {
-    say "Rewinding $data"
-    rm -f "$data/standby.signal" || return
-    # pg_rewind would run this recovery itself, but without a configuration that is outside the data.
-    if ! as_owner "$pg_controldata" "$data" | grep -q 'state: *shut down'; then
-        as_owner "$postgres" --single -D "$data" -c config_file="${config:-$data/postgresql.conf}" \
-            -c wal_keep_size=1TB template1 </dev/null || return
-    fi
-    # Before version 16, pg_rewind sees a promotion only after a checkpoint.  Without that, it does nothing.
-    as_owner "$psql" -Xqw -d "$source dbname=$database" -c CHECKPOINT
-    answer=$(as_owner "$pg_rewind" -D "$data" --source-server="$source dbname=$database" 2>&1)
-    status=$?
-    say "$answer"
-    [ $status = 0 ] && say "$answer" | grep -q 'servers diverged at'
-}
-
-# pg_rewind may have linked a new tablespace of the primary.  What this node has in that place is not saved, and stays.
-copy_instead() {
-    for link in "$data"/pg_tblspc/*; do
-        [ ! -L "$link" ] || [ -e "$saved/pg_tblspc/${link##*/}" ] || run rm "$link"
-    done
-    copy_data
-}
-
 # The directories and links stay, so each file returns to its own file system.
 copy_data() {
     for place in "$data"/pg_tblspc/* "$new"/pg_tblspc/* "$wal" "$data"; do
@@ -132,7 +145,7 @@ copy_data() {
         run as_owner find "$place/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name "${wal##*/}" ! -name pg_tblspc \
             -exec rm -rf --one-file-system {} +
     done
-    run as_owner "$pg_basebackup" -w -d "$source" -D "$new" -X stream -c fast -P
+    run as_owner "$pg_basebackup" -w -d "$source $source_options" -D "$new" -X stream -c fast -P
     if [ -d "$wal" ]; then
         move_contents "$new/${wal##*/}" "$wal/"
     fi
@@ -147,7 +160,11 @@ move_contents() {
 }
 
 restore_settings() {
-    run find "$saved" -mindepth 1 -maxdepth 1 -regex "$settings" -exec cp -a --remove-destination -t "$data" {} +
+    for entry in "$saved"/* "$saved"/.[!.]*; do
+        [ -L "$entry" ] || is_own "$entry" || continue
+        run rm -rf --one-file-system "${data:?}/${entry##*/}"
+        run cp -a -t "$data" "$entry"
+    done
     run flush "$data"
 }
 

@@ -30,7 +30,7 @@ main() {
 find_files() {
     lock_data
     server='mysqld|mariadbd'
-    settings='.*\.\(cnf\|pem\|crt\|key\|enc\)' # the node keeps its own
+    settings='.*\.\(cnf\|pem\|crt\|cer\|key\|enc\)' # the node keeps its own
     hallmarks='.*/\(ibdata1\|aria_log_control\|galera\.cache\)'
     options=$(my_print_defaults ${config:+"--defaults-file=$config"} --mysqld) ||
         refuse "MariaDB's my_print_defaults could not read the server's options."
@@ -83,12 +83,17 @@ check_layout() {
     link=$(for_data_files -type l -print)
     [ -z "$link" ] || refuse "$link is a link."
     refuse_if_found "stands for a table in another directory." "$data" -name '*.isl'
-    for name in innodb_data_home_dir innodb_data_file_path innodb_undo_directory aria_log_dir_path log_bin_index \
-        log_basename relay_log wsrep_data_home_dir rocksdb_datadir rocksdb_wal_dir tokudb_data_dir tokudb_log_dir; do
+    for name in innodb_data_home_dir innodb_data_file_path innodb_undo_directory aria_log_dir_path \
+        log_basename wsrep_data_home_dir rocksdb_datadir rocksdb_wal_dir tokudb_data_dir tokudb_log_dir; do
         case $(option $name) in
-        "$data" | "$data/" | ./ | "$binlog_directory/$binlog.index") ;;
+        "$data" | "$data/" | ./) ;;
         */* | ..) refuse "The option $name puts files elsewhere." ;;
         esac
+    done
+    for name in log_bin_index relay_log relay_log_index; do
+        find_directory "$(dirname "$(option $name)")"
+        [ -z "$outside" ] || [ "$(option $name)" = "$binlog_directory/$binlog.index" ] ||
+            refuse "The option $name puts files elsewhere."
     done
     case $(option wsrep_provider_options) in
     *base_dir*) refuse "The option base_dir of Galera puts files elsewhere." ;;

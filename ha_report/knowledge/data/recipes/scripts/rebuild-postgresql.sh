@@ -14,6 +14,7 @@ config='{config|}'
 lock='{lock}'
 owner='{pgdba|postgres}'
 source='host={master_ip|{primary}} port={pgport|5432} user={repuser|postgres}'
+source_options='{primary_conninfo_opt|}'
 psql='{psql|psql}'
 pg_basebackup='{pg_basebackup|pg_basebackup}'
 # If there is no room beside the data, name another directory for the old data.
@@ -27,6 +28,7 @@ main() {
     check_layout
     await "$primary to be promoted" is_promoted
     await "$primary to accept a replication connection" accepts_replication
+    check_primary
 
     if is_saved; then
         resume
