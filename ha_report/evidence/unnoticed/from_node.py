@@ -88,7 +88,7 @@ def space_faults(data: ClusterData, resource: str, node: str) -> Iterator[Unnoti
         for mount in (mount_of(data, node, path) for path in paths):
             if mount and mount.directory in full:
                 proof = (message.lines[0], *quotes(data, [full[mount.directory].source]))
-                yield UnnoticedFault(Ailment.NO_SPACE, proof, culprit=mount.directory)
+                yield UnnoticedFault(Ailment.NO_SPACE, proof, culprit=mount.directory, time_us=message.time_us)
                 return
 
 

@@ -37,4 +37,4 @@ class UnnoticedFault(NamedTuple):
     pids: tuple[str, ...] = ()  # of the suspended processes behind it
     value: int = 0  # the memory or the connections in use, or the standby's setting
     limit: int = 0  # maxmemory, or the primary's setting
-    time_us: int | None = None  # when it began
+    time_us: int | None = None  # when it began; for a full file system, the service's last complaint

@@ -1,6 +1,9 @@
 """The account of an outage that the cluster did not notice."""
 
+from collections.abc import Iterable
+
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of_resource
@@ -43,6 +46,12 @@ def services_named_by(data: ClusterData, finding: Finding) -> set[str]:
     """Return the services that a finding is about."""
     names = finding.resource, *finding.claim.resources, *finding.claim.outages
     return {client_service_name(data, name) for name in names if name}
+
+
+def rests_on(finding: Finding, lines: Iterable[Source | Evidence]) -> bool:
+    """Say whether a finding has a line of a lapse in its proof.  One that explains no failure names no resource."""
+    proof = {(line.file, line.line) for line in finding.evidence}
+    return any((line.file, line.line) in proof for line in lines)
 
 
 def client_service_name(data: ClusterData, resource: str) -> str:

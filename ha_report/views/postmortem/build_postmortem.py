@@ -10,7 +10,7 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import TimeWord
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import LinkRole
-from ha_report.results.finding import Aspect, Basis, Finding
+from ha_report.results.finding import Aspect, Basis, Finding, Topic
 from ha_report.views.postmortem.form import form_of, labelled, paragraph
 from ha_report.views.postmortem.internal_details import without_user_names
 from ha_report.views.postmortem.proposals import proposals_for
@@ -85,7 +85,10 @@ def _title(review: Review) -> str:
     if main is None or not main.is_certain:
         return labelled(Phrase("Incident report"), review.cause)
     length = for_how_long(main.length) if main.end else ""
-    return labelled(Phrase("{service} down {length|}", service=main.service, length=length), review.cause)
+    outage = Phrase("{service} down {length|}", service=main.service, length=length)
+    if review.fault and review.fault.claim.topic is Topic.HELD_BACK:  # its headline begins with what is down
+        return Phrase("{title} ({outcome})", title=review.cause, outcome=outage) if length else review.cause
+    return labelled(outage, review.cause)
 
 
 def _opening(review: Review) -> Iterator[str]:

@@ -12,8 +12,8 @@ from ha_report.incidents.account.commands import is_clean_up_command
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.results.finding import Aspect, Basis, Finding, Topic
-from ha_report.results.step import Purpose, StepKind
-from ha_report.views.postmortem.proposals import without_commands
+from ha_report.results.step import StepKind
+from ha_report.views.postmortem.proposals import recommendations_in
 from ha_report.views.postmortem.review import Review
 from ha_report.wording.times import when_phrase
 from reports.content.report_data import FormRow
@@ -22,6 +22,8 @@ from reports.incident_list.model import IncidentEntry
 
 _MAX_SENTENCES = 12  # of a row
 _MAX_DETAILS = 2  # sentences of a finding's explanation
+# What nodes did or are, and the cluster did not decide.
+_OF_NODES = (FactKind.BOOTED, FactKind.ABSENT, FactKind.STANDBY, FactKind.NO_QUORUM)
 
 
 def form_of(review: Review) -> tuple[FormRow, ...]:
@@ -63,7 +65,8 @@ def _downtime_texts(review: Review) -> Iterator[str]:
         text = downtime.clause
         if downtime.interruptions > 1:
             text = Phrase("{what}, in {count} interruptions", what=text, count=f"{downtime.interruptions:,}")
-        if downtime is review.main and downtime.begin.earliest_us:
+        is_dated = downtime.begin.earliest_us or (review.entry is None and downtime.begin.latest_us)
+        if downtime is review.main and is_dated:
             text = Phrase("{what}, beginning {when}", what=text, when=when_phrase(downtime.begin, review.clock))
         yield text
     yield from (labelled(Phrase("Unnoticed by the cluster"), row.cause) for row in review.unnoticed if review.entry)
@@ -110,10 +113,11 @@ def _dated(review: Review, link: AccountLink) -> str:
 def _cause(review: Review) -> FormRow:
     fault = review.fault
     texts = [review.cause, *_explanation(fault, Aspect.CAUSE)]
-    if fault and fault.gist.failure and fault.is_explained:
-        texts.append(labelled(Phrase("Effect"), fault.gist.failure))
+    effect = fault.gist.failure if fault and fault.is_explained else None
+    if effect:
+        texts.append(labelled(Phrase("Effect"), effect))
     for later in review.setbacks:
-        if later.headline != review.cause:
+        if later.headline not in (review.cause, effect):
             label = Phrase("Also blocking") if later.claim.outages else Phrase("Then")
             text = full_headline(later)
             texts.append(labelled(label, _with_confidence(text, later) if later.basis.names_cause else text))
@@ -144,8 +148,8 @@ def _explanation(finding: Finding | None, aspect: Aspect) -> list[str]:
 def _response(review: Review) -> FormRow:
     texts = list(_response_texts(review, review.entry)) if review.entry else []
     if review.unnoticed and not review.entry:
-        texts.append(Phrase("It did not notice the outage, and counted the service as running"))
-    elif review.main and review.main.is_certain and review.main.end is None:
+        texts.append(Phrase("It did not notice the fault, and counted the service as running"))
+    elif not texts and review.main and review.main.is_certain and review.main.end is None:
         texts.append(Phrase("The cluster has not brought {service} back", service=review.main.service))
     if not (texts or review.entry) and has_logs(review.data):
         texts.append(Phrase("The records show no restart, move or fencing in response"))
@@ -159,11 +163,11 @@ def _response_texts(review: Review, entry: IncidentEntry) -> Iterator[str]:
     actions = entry.response.parts if isinstance(entry.response, Phrase) else ()
     yield from (Phrase("The cluster {action}", action=each) for each in actions if each not in arrivals)
     if not actions:
-        yield from (link.statement.text for link in review.links(LinkRole.RESPONSE))
+        yield from (link.statement.text for link in review.links(LinkRole.RESPONSE) if link.kind not in _OF_NODES)
     if entry.lasts:
         yield from _explanation(review.fault, Aspect.MEANING)
     obstacles = (link for link in review.links(LinkRole.OBSTACLE) if link.claim is None and not link.is_restated)
-    waits = entry.course.delays or [link.statement for link in obstacles if link.kind is not FactKind.FAILED]
+    waits = entry.course.delays or [each.statement for each in obstacles if not _is_in_another_row(each)]
     yield from (each.text for each in (*entry.course.race, *waits))
     is_by_hand = entry.recovery is not None and entry.recovery.is_by_hand
     for action in (each for each in actions if each in arrivals):
@@ -172,6 +176,10 @@ def _response_texts(review: Review, entry: IncidentEntry) -> Iterator[str]:
         else:
             yield Phrase("The cluster {action}", action=action)
     yield from (each.text for each in entry.course.replication)
+
+
+def _is_in_another_row(obstacle: AccountLink) -> bool:
+    return obstacle.kind is FactKind.FAILED or (obstacle.holds and obstacle.kind in _OF_NODES)
 
 
 def _repair(review: Review) -> FormRow:
@@ -211,13 +219,11 @@ def _is_clean_up(review: Review, link: AccountLink) -> bool:
 
 
 def _recommendation(review: Review) -> str:
-    """Return the steps of the answer's first block, without their commands."""
-    steps = (step for block in review.report.answer.blocks[:1] for step in block.steps if not step.only_tidies)
-    sentences = [
-        Phrase("Investigate further") if step.kind is StepKind.SEARCH else without_commands(step)
-        for step in steps
-        if step.purpose not in (Purpose.PREVENT, Purpose.VERIFY)
-    ]
+    """Return the steps of the answer's first block.  Once the outage is over, a gap asks for its cause."""
+    steps = [step for block in review.report.answer.blocks[:1] for step in block.steps]
+    if _ending(review):
+        steps = [step for step in steps if step.kind is not StepKind.SEARCH]
+    sentences = list(recommendations_in(steps))
     return labelled(Phrase("Recommended"), paragraph(sentences)) if sentences else ""
 
 

@@ -1,11 +1,11 @@
-"""Proposes what prevents a repeat: the plan's own steps, or else the usual safeguard against a declared defect."""
+"""Retells steps without their commands: those that repair, and those that prevent a repeat, or else a safeguard."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.common.translation import Phrase, without_colon, without_lead_in
 from ha_report.knowledge.error_classes import Error
 from ha_report.results.finding import Finding
-from ha_report.results.step import Purpose, Step, StepKind
+from ha_report.results.step import Purpose, Rejoin, Step, StepKind
 
 _SAME_SOFTWARE = Phrase("Install the same software, files and accounts on every node, and compare the nodes regularly")
 _TEST_SETTINGS = Phrase("Test the service's configuration after every change or release, before it is restarted")
@@ -28,11 +28,31 @@ def proposals_for(finding: Finding) -> Iterator[str]:
     if not finding.is_explained:
         return
     steps = [step for step in finding.steps if step.purpose is Purpose.PREVENT and step.kind is StepKind.TASK]
-    yield from map(without_commands, steps)
+    yield from map(_without_commands, steps)
     if not steps and (defect := finding.claim.reasoning.defect) in SAFEGUARDS:
         yield SAFEGUARDS[defect]
 
 
-def without_commands(step: Step) -> str:
+def recommendations_in(steps: Sequence[Step]) -> Iterator[str]:
+    """Yield what is still to be done.  A search counts only if no other step deals with the cause."""
+    due = [step for step in steps if step.purpose not in (Purpose.PREVENT, Purpose.VERIFY) and not step.only_tidies]
+    tasks = [step for step in due if step.kind is not StepKind.SEARCH]
+    if len(tasks) < len(due) and all(step.is_clean_up or step.kind is not StepKind.TASK for step in tasks):
+        yield Phrase("Investigate and correct the cause")
+    if any(step.purpose is Purpose.RESTORE for step in tasks):  # a spare node can wait
+        tasks = [step for step in tasks if step.purpose is not Purpose.REJOIN or step.rejoin]
+    for step in tasks:
+        yield _summary_of(step.rejoin) if step.rejoin and step.kind is StepKind.TASK else _without_commands(step)
+
+
+def _summary_of(rejoin: Rejoin) -> str:
+    """Return one sentence for all steps of a recipe, whose own sentences are about their scripts."""
+    words = {"resource": rejoin.resource, "node": rejoin.node}
+    if not rejoin.means.replaces_data:
+        return Phrase("Let {resource} rejoin on {node} as a replica", **words)
+    return Phrase("Save the data of {resource} on {node}, and then rebuild that replica from the current data", **words)
+
+
+def _without_commands(step: Step) -> str:
     """Return what a step asks for.  A last sentence that only introduces a look at something goes with its command."""
     return without_colon(step.sentence if step.is_done_by_commands else without_lead_in(step.sentence))

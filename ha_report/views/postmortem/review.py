@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.times import TimeWord, instant, microseconds
 from ha_report.incidents.account.model import AccountLink, LinkRole
-from ha_report.incidents.account.of_lapses import services_named_by
+from ha_report.incidents.account.of_lapses import rests_on, services_named_by
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding
@@ -38,9 +38,11 @@ class Review:
             begin_us, end_us = self.incident.span
             begun = (row for row in rows if (row.begin.time_us or 0) <= end_us)
             return [row for row in begun if row.end is None or begin_us <= (row.end.time_us or 0)]
-        services = services_named_by(self.data, self.fault) if self.fault else ()
-        over_us = self.fault.claim.over_us if self.fault else None
-        return [row for row in rows if row.service in services and (row.end is None) == (over_us is None)][-1:]
+        if self.fault is None:
+            return []
+        services, lasts = services_named_by(self.data, self.fault), self.fault.claim.over_us is None
+        own = [row for row in rows if rests_on(self.fault, row.proof)]
+        return (own or [row for row in rows if row.service in services and (row.end is None) == lasts])[-1:]
 
     @property
     def account(self) -> tuple[AccountLink, ...]:

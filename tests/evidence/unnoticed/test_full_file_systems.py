@@ -3,7 +3,10 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
+from ha_report.views.build_report import build_report
 from tests.diagnosis.checks.healthy import add, data_with
+from tests.reports.postmortem.form_law import differences_from_list
+from tests.reports.sample_data import VERSION
 
 STATUS = """Cluster Summary:
   * Stack: corosync
@@ -51,15 +54,26 @@ CASES = {
 }  # fmt: skip
 
 
+COLLECTED = (
+    add("node01/crm_mon.txt", STATUS),
+    add("node01/syslog", START),
+    add("node01/sysinfo.txt", "Platform: Linux\n"),
+)
+
+
+@pytest.mark.parametrize(("changes", "is_outage"), [([disks(), complaint()], True), ([disks()], False)])
+def test_the_postmortem_has_the_outage_from_the_time_of_the_complaint(changes, is_outage, tmp_path):
+    with data_with(tmp_path, *COLLECTED, *changes) as (data, _):
+        report = build_report(data, findings_of(data), version=VERSION)
+    assert ("may have been down" in report.postmortem.form[0].contents) is is_outage
+    assert ("09:58:00" in report.postmortem.opening) is is_outage
+    assert list(differences_from_list(report)) == []
+
+
 @pytest.mark.parametrize("name", CASES)
 def test_what_is_said_of_a_file_system(name, tmp_path):
     changes, expected = CASES[name]
-    collected = (
-        add("node01/crm_mon.txt", STATUS),
-        add("node01/syslog", START),
-        add("node01/sysinfo.txt", "Platform: Linux\n"),
-    )
-    with data_with(tmp_path, *collected, *changes) as (data, _):
+    with data_with(tmp_path, *COLLECTED, *changes) as (data, _):
         own = (
             each for each in findings_of(data) if each.rule in ("disk-full", "file-system-full", "service-not-serving")
         )

@@ -21,6 +21,20 @@ def differences_from_list(report):
                 yield f"no row {label}: {row}"
         if entry:
             yield from differences_from_row(draft, entry)
+    if not report.main_incident:
+        yield from differences_from_unnoticed(report)
+
+
+def differences_from_unnoticed(report):
+    """The outage of a finding on a running service is among the rows that the cluster did not notice."""
+    finding = report.headline.finding
+    if finding is None or finding.rule not in ("clients-refused", "service-not-serving"):
+        return
+    impact = report.postmortem.form[0].contents
+    rows = [row for row in report.overview.unnoticed if row.account[-1].node == finding.node]
+    figures = [rf"{re.escape(row.service)} [a-z ]+ down ?{re.escape(for_how_long(row.elapsed))}" for row in rows]
+    if rows and not any(re.match(figure, impact) for figure in figures):
+        yield f"the list has {[row.sentence for row in rows]}, the postmortem {impact!r}"
 
 
 def differences_from_row(draft, entry):

@@ -376,7 +376,7 @@ def test_root_is_an_account_and_no_person_also_inside_a_sentence():
 
 def test_an_unknown_cause_is_to_be_looked_for_before_its_failures_are_cleared(sections):
     repair = sections([result("10:02", "start", "node01", "error"), result("10:03", "stop", "node01")])["Repair"]
-    assert repair.index("Investigate further") < repair.index("Clear the failures")
+    assert repair.index("Investigate and correct the cause") < repair.index("Clear the failures")
 
 
 def test_a_trouble_outside_any_incident_had_no_response(tmp_path):

@@ -6,6 +6,7 @@ from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
 from tests.support.all_cases import each_case
 from tests.support.outputs import form_row, printed, section
+from tests.support.paths import SHARED
 
 pytestmark = pytest.mark.bulk
 
@@ -104,6 +105,30 @@ def test_the_known_cause_of_a_later_failure_is_told_and_gets_its_safeguard(case)
 @each_case(["field/small/authkey-gone-on-all-nodes"])
 def test_logs_that_show_no_resource_do_not_vouch_for_the_services(case):
     assert "do not show whether a service was interrupted" in form_row(render(case.report), "Impact")
+
+
+@each_case(["field/week/10-hba-reload"])
+def test_refused_clients_have_the_downtime_of_the_list_and_no_unrelated_work(case):
+    text = render(case.report)
+    assert "pgsql-clone may have been down for at most 60 s so far" in form_row(text, "Impact")
+    assert "g_wiki" not in form_row(text, "Just before")
+
+
+@pytest.mark.long
+@pytest.mark.field
+@pytest.mark.parametrize(
+    ("name", "said", "unsaid"),
+    [
+        ("sles-day/full-binlog-volume-called-healthy", "Incident of 2027-01-02 12:18:53", "recorded no outage"),
+        ("sles-day/postmortem-misses-a2enmod", "# g_wiki is not started: banned", "g_wiki down: g_wiki"),
+        ("sles-day/double-fence-not-told", "asked for node02 to be fenced", "node02 booted."),
+        ("heartbeat/cured-cause-stays-the-headline", "Also blocking: db could not stop", "blocking: db could not be"),
+    ],
+)
+def test_a_draft_says_each_thing_once_and_in_its_own_row(name, said, unsaid):
+    text = render(report_of(SHARED / "field" / name / "in"))
+    assert said in text
+    assert unsaid not in text
 
 
 SITE_ROW = """[[symptom]]
