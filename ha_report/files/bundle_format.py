@@ -136,8 +136,14 @@ class NodeRecord:
 
     def gaps(self, *, essential: bool) -> list[ItemRecord]:
         """Return the essential or the other items that have a gap, unless the reason is that only root may read them."""
-        denied = self.denied_items()
-        return [item for item in self.items if item.gap and item.is_essential == essential and item not in denied]
+        excused = [*self.denied_items(), *self._empty_on_heartbeat()]
+        return [item for item in self.items if item.gap and item.is_essential == essential and item not in excused]
+
+    def _empty_on_heartbeat(self) -> list[ItemRecord]:
+        """Return the items that rightly printed nothing: on Heartbeat, `crm_node -l` lists no nodes."""
+        if not any(item.name == "ha.cf" and item.bytes for item in self.items):
+            return []
+        return [item for item in self.items if item.name == "crm_node.txt" and item.exit_status == 0 and not item.bytes]
 
     def denied_items(self) -> list[ItemRecord]:
         """Return the items that only root may read."""

@@ -80,3 +80,12 @@ def test_fields_of_a_later_version_are_ignored(tmp_path):
     content["nodes"][0]["colour"] = content["nodes"][0]["items"][0]["colour"] = "blue"
     (tmp_path / "manifest.json").write_text(json.dumps(content))
     assert bundle_format.load(tmp_path) == written
+
+
+@pytest.mark.parametrize(("configuration", "gaps"), [("ha.cf", []), ("corosync.conf", ["crm_node.txt"])])
+def test_an_empty_list_of_nodes_is_no_gap_on_heartbeat(configuration, gaps):
+    empty = ItemRecord(
+        "crm_node.txt", "failed", exit_status=0, command="crm_node -l", gap="its command printed nothing"
+    )
+    node = NodeRecord("red", items=[empty, ItemRecord(configuration, "ok", bytes=200)])
+    assert [item.name for item in node.gaps(essential=False)] == gaps
