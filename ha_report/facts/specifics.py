@@ -167,6 +167,7 @@ class PingLoss(NamedTuple):
 
     attribute: str | None
     is_logged: bool  # a log shows it fall to 0; otherwise a status has it at 0
+    host: str | None = None  # Heartbeat's ping node, if a line names it; Heartbeat has no attribute
 
 
 class BrokenLink(NamedTuple):
@@ -261,7 +262,7 @@ _COLUMNS_BY_TYPE: dict[type, Callable[[Any], _Columns]] = {
     BootedKernel: lambda kernel: (None, kernel.release),
     Stall: lambda stall: (stall.sign.value, f"{stall.seconds:g}"),
     DaemonDeath: lambda death: (death.ending and death.ending.value, death.daemon),
-    PingLoss: lambda loss: ("fell" if loss.is_logged else "found", loss.attribute),
+    PingLoss: lambda loss: ("fell" if loss.is_logged else "found", loss.attribute or loss.host),
     BrokenLink: lambda link: (None, link.number),
     FoundApart: lambda _: (None, None),
     FencingRequester: lambda requester: ("client" if requester.client else "cluster", requester.client),

@@ -25,6 +25,7 @@ from ha_report.history.model import (
 )
 from ha_report.history.nodes.departures import Departure
 from ha_report.history.operations.folded_failures import failures_at
+from ha_report.history.operations.haresources_results import takeover_starts
 from ha_report.history.transitions import origin_of
 
 SCHEDULERS = ("pacemaker-schedulerd", "pengine")  # crm_simulate prints plans, too
@@ -37,16 +38,19 @@ class LostResource(NamedTuple):
 
 
 def lost_resources(data: ClusterData, departure: Departure, silent_us: int) -> Iterator[LostResource]:
-    """Yield the resources that the scheduler planned to take off a node that was lost or fenced."""
+    """Yield the resources that the scheduler planned to take off a lost or fenced node, or that Heartbeat took over."""
     decided_us = min(event.time_us for event in (*departure.reports, *departure.proof))
     until_us = min(departure.time_us + longest_detection_us(data), departure.back_us or END_OF_TIME)
     state = State.POSSIBLY_RUNNING if departure.kind == "lost" else State.STOPPED
-    for plan in between(events_of(data, "action-planned"), decided_us - CLOCK_SKEW, until_us):
-        if origin_of(plan) == departure.node:
-            source = Source(plan.file, plan.line)
-            yield LostResource(
-                Observation(silent_us, plan.base_resource, departure.node, state, source, cause=PeriodCause.LOST_NODE)
-            )
+    plans = between(events_of(data, "action-planned"), decided_us - CLOCK_SKEW, until_us)
+    lost: list[tuple[str, Source | None]] = [
+        (plan.base_resource, Source(plan.file, plan.line)) for plan in plans if origin_of(plan) == departure.node
+    ]
+    lost += (
+        (start.resource, start.source) for start in takeover_starts(data, departure.reports[0], departure.since_us)
+    )
+    for name, source in lost:
+        yield LostResource(Observation(silent_us, name, departure.node, state, source, cause=PeriodCause.LOST_NODE))
 
 
 def undisturbed_runs(data: ClusterData, results: Sequence[Observation]) -> Iterator[Observation]:

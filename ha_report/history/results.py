@@ -16,6 +16,7 @@ from ha_report.history.coverage.sources import CONTROLLER_EVENTS, Coverage
 from ha_report.history.log_times import corrected_time
 from ha_report.history.model import Observation, PeriodCause, State
 from ha_report.history.nodes.ended_units import unit_exits_found_by_monitors
+from ha_report.history.operations.haresources_results import script_observations
 from ha_report.history.operations.old_records import may_be_recovered
 from ha_report.history.time_bounds import is_later
 from ha_report.history.unanswered_stops import stops_seen_by_systemd
@@ -74,6 +75,7 @@ def result_observations(data: ClusterData, coverage: Coverage) -> list[Observati
         *map(observation_of, (*node_results, *confirmed)),
         *(_observation_of_unit_end(data, *ended) for ended in unit_exits_found_by_monitors(data, node_results)),
         *stops_seen_by_systemd(data),
+        *script_observations(data),
         *(failure for failure in recorded if not led_to_stop(failure)),
     ]
 

@@ -29,6 +29,7 @@ from ha_report.history.pending_operations import with_ends_of_timeouts
 from ha_report.history.trace_writers import writer_of
 from ha_report.reading.clock_correction import on_one_clock
 from ha_report.reading.line_order import refine_times
+from ha_report.reading.ping_nodes import mark_ping_nodes
 from ha_report.reading.remote_node_actions import correct_remote_node_names
 from ha_report.reading.stray_nodes import set_aside_stray_nodes
 
@@ -40,6 +41,7 @@ _DC_ONLY_EVENT_KINDS = {"dc-takeover", "transition-ended", "transition-calculate
 
 def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> ClusterData:
     """Build the cluster data from `readings`."""
+    mark_ping_nodes(readings)
     normalise_node_names(readings)
     _leave_out_private_arguments(readings)
     refine_times(readings)

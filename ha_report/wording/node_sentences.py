@@ -17,6 +17,7 @@ from ha_report.facts.specifics import (
     ModeCause,
     NamedJob,
     NodeExit,
+    PingLoss,
     Ticket,
 )
 from ha_report.history.nodes.absences import Onset
@@ -174,6 +175,13 @@ def _describe_daemon_death(slots: Slots) -> Phrase:
     return with_count_and_time(Phrase("{daemon|A daemon} on {node|a node} died", **words), slots)
 
 
+def _describe_ping_loss(slots: Slots) -> Phrase:
+    ping = slots.fact.specifics
+    if isinstance(ping, PingLoss) and ping.host:
+        return Phrase("{node} lost its ping node {host} {when|}", host=ping.host, **slots.words)
+    return Phrase("{node} lost its connection to the ping target {when|}", **slots.words)
+
+
 def _describe_ongoing_ping_loss(slots: Slots) -> Phrase:
     return Phrase.counted(
         "{node} cannot reach its ping target",
@@ -227,7 +235,7 @@ START_WORDINGS: dict[FactKind, Wording] = {
     FactKind.STALLED: _describe_stall,
     FactKind.HUNG: lambda slots: Phrase("{node} hung {when|}", **slots.words),
     FactKind.DAEMON_DIED: _describe_daemon_death,
-    FactKind.PING_LOST: lambda slots: Phrase("{node} lost its connection to the ping target {when|}", **slots.words),
+    FactKind.PING_LOST: _describe_ping_loss,
     FactKind.FENCING_NOTIFIED: _describe_fencing_notification,
     FactKind.SPLIT: _describe_split,
     FactKind.NO_QUORUM: _describe_quorum_loss,

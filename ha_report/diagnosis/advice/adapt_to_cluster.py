@@ -13,9 +13,10 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice.bundles import redirect_to_bundle
 from ha_report.diagnosis.advice.command_template import CommandTemplate, plain
 from ha_report.diagnosis.advice.log_files import HA_LOG, MESSAGES, SYSLOG, cluster_logs, system_log
-from ha_report.diagnosis.advice.nodes import HEARTBEAT_FORMS, QUORUM
+from ha_report.diagnosis.advice.nodes import HEARTBEAT_FORMS, HEARTBEAT_STATUS, QUORUM
 from ha_report.diagnosis.advice.save_copies import with_copies_saved
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd, is_debian, is_heartbeat, runs_pacemaker
+from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import CLUSTER_TOOLS, Verb
 from ha_report.knowledge.command_forms import form_without_systemd, forms_of
 from ha_report.results.command import Command
@@ -29,10 +30,31 @@ def for_this_cluster(data: ClusterData, steps: Iterable[Step]) -> Steps:
 
     Unavailable commands are dropped, with a sentence that only introduces them.
     """
+    if is_heartbeat(data) and runs_pacemaker(data) is False:
+        steps = [own for step in steps for own in _for_haresources(data, step)]
     adapted = without_void(step.with_commands(partial(_adapt_command, data)) for step in steps)
     if replicated_resources(data):
         return with_copies_saved(data, adapted)
     return adapted
+
+
+def heartbeat_restart_steps(data: ClusterData, resource: str | None, node: str | None) -> Steps:
+    """Return the step that has Heartbeat retry a resource, unless that runs again: it hands a failed group to its peer."""
+    if resource and present_state(data).is_down(resource) is False:
+        return ()
+    sentence = Phrase(
+        "Then have heartbeat start the resources again: restart it on {node}. This interrupts what runs there.",
+        node=node or Phrase("this node"),
+    )
+    return (Step(sentence),)
+
+
+def _for_haresources(data: ClusterData, step: Step) -> Steps:
+    """Replace a clean-up: without Pacemaker, there are no failures to clear."""
+    for command in step.commands:
+        if command.action.verb is Verb.CLEAR_FAILURES:
+            return heartbeat_restart_steps(data, command.action.resource, command.action.node)
+    return (step,)
 
 
 def _adapt_command(data: ClusterData, command: Command) -> Command | None:
@@ -77,6 +99,8 @@ def _without_pacemaker(data: ClusterData, command: Command) -> Command | None:
             return command.with_warning(Phrase("Without Pacemaker, specify only corosync in the next command."))
         lists_members |= forms.lists_members
         needs_pacemaker |= forms.needs_pacemaker
+    if command.action.verb is Verb.SHOW_STATUS and is_absent and is_heartbeat(data):
+        return HEARTBEAT_STATUS.on(command.nodes or command.place)
     if lists_members:
         return _for_heartbeat(data, QUORUM).on(command.nodes or command.place)
     if not needs_pacemaker:

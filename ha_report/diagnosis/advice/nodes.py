@@ -47,6 +47,7 @@ LINKS = cluster.LINKS
 COROSYNC_FILES = cluster.COROSYNC_FILES
 SHOW_TICKETS = cluster.SHOW_TICKETS
 CHECK_CONFIGURATION = cluster.CHECK_CONFIGURATION
+HEARTBEAT_STATUS = cluster_daemons.HEARTBEAT_STATUS
 HEARTBEAT_FORMS = {
     LINKS.template: cluster_daemons.HEARTBEAT_LINKS.template,
     cluster_daemons.CLUSTER_NODES.template: "cl_status listnodes",

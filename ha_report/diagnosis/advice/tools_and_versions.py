@@ -43,6 +43,9 @@ _KINDS_OF_HARESOURCES = (
     "group-takeover",
     "resource-script",
     "resources-given-up",
+    "takeover-done",
+    "dead-node-was-idle",
+    "standby-asked",
 )
 _PACKAGES: tuple[tuple[str, Shell], ...] = (("crmsh", "crm"), ("pcs", "pcs"))
 

@@ -35,6 +35,8 @@ CONTROLLER_EVENTS = (
     "controller-state",
     "dc-set",
     "transition-ended",
+    "resource-script",  # Heartbeat without Pacemaker has no controller, and logs these instead
+    "resources-acquired",
 )
 
 

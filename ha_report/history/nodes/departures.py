@@ -172,7 +172,19 @@ def _shutdown_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]
         for event in logged_about(data, node, begin, end, "online-status", "attribute-changed")
         if event.value == "shutting down" or (event.reason == "shutdown" and event.value not in (None, "0"))
     )
-    return distinct_events(events)
+    return distinct_events(events) or _handover_before_silence(data, departure)
+
+
+def _handover_before_silence(data: ClusterData, departure: Departure) -> list[TimedEvent]:
+    """Return the lines in which Heartbeat took over from a node, and only afterwards found it dead and idle.
+
+    Before a node is dead, nothing but its shutdown notice makes the other one take over (heartbeat/hb_resource.c).
+    """
+    dead = departure.reports[0]
+    idle = logged_about(data, departure.node, dead.time_us, dead.time_us + ONE_MOMENT, "dead-node-was-idle")
+    since_us = max(departure.since_us, dead.time_us - longest_detection_us(data))
+    takeovers = logged_by(data, dead.writer, since_us, dead.time_us - ROUNDING, "takeover-done")
+    return [idle[0], takeovers[-1]] if idle and takeovers else []
 
 
 def _announced_stops(data: ClusterData, node: str, begin_us: int, end_us: int) -> list[TimedEvent]:

@@ -77,7 +77,7 @@ class Sighting(NamedTuple):
 
 
 def node_sightings(data: ClusterData, coverage: Coverage) -> list[Sighting]:
-    """Return all observations of the cluster's nodes, except unnamed nodes and Heartbeat's ping hosts."""
+    """Return all observations of the cluster's nodes, except unnamed ones."""
     sightings = [*_from_own_logs(data), *_from_peer_logs(data), *_from_statuses(data, coverage)]
     sightings = [sighting for sighting in sightings if not _is_unseen_by_others(data, coverage, sighting)]
     sightings += _from_corosync_deaths(data)
@@ -96,9 +96,9 @@ def node_sightings(data: ClusterData, coverage: Coverage) -> list[Sighting]:
         for boot in boots
         if node in known_names
     )
-    non_members = {*data.strangers, *(event.reason for event in events_of(data, "ping-node"))}
+    members = known_names.difference(data.strangers)
     # The others call a node a member as soon as its corosync has joined.
-    cutoff_us = {node: without_pacemaker_since(data, node) for node in known_names - non_members if " " not in node}
+    cutoff_us = {node: without_pacemaker_since(data, node) for node in members if " " not in node}
     return [
         observed
         for observed in sightings

@@ -7,13 +7,15 @@ The scripts in /etc/ha.d/resource.d name the resource after the script and its a
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.grouping import grouped, in_runs
-from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.core import COMPLETE, Event, FailedOperation, Source
 from ha_report.cluster.time_order import follows_within, untimed_first
 from ha_report.cluster.time_tolerances import USUAL_TIMEOUT
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import utc
+from ha_report.history.operations.haresources_results import resource_name
 
 _TARGET = lazy_compile(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
 _FAILED_SCRIPT = lazy_compile(r"due to failure of (?P<script>[^\s:]+)(?:::(?P<arguments>\S+))?")
@@ -28,7 +30,7 @@ class FailedScript(NamedTuple):
     node: str | None
     complaints: tuple[Event, ...]  # errors of its agent, in order
     results: tuple[Event, ...]  # lines of ResourceManager about it
-    operation: str | None = None  # "start" or "stop"
+    request: Event | None = None  # the line in which ResourceManager ran it
 
     @property
     def first(self) -> Event:
@@ -40,13 +42,19 @@ def is_from_haresources_script(event: Event) -> bool:
     """Say whether a line comes from an agent that was run by a resource script, not by Pacemaker."""
     if event.program is None or event.resource is None:
         return False
-    return event.resource.startswith(f"{event.program}_") and _TARGET.search(event.resource) is not None
+    return event.resource.startswith(f"{_agent_of(event)}_") and _TARGET.search(event.resource) is not None
+
+
+def _agent_of(event: Event) -> str:
+    """Return the agent of a line.  The script logs the agent's result under its whole path."""
+    return (event.program or "").rpartition("/")[2]
 
 
 def _log_order(event: Event) -> tuple[int, str, int]:
     return untimed_first(event), event.file, event.line
 
 
+@per_cluster
 def failed_scripts(data: ClusterData) -> list[FailedScript]:
     """Return the resource scripts that failed, in order of time."""
     lines = [event for event in events_of(data, "agent-error") if is_from_haresources_script(event)]
@@ -66,6 +74,27 @@ def failed_scripts(data: ClusterData) -> list[FailedScript]:
     ]
 
 
+def script_failures(data: ClusterData) -> Iterator[FailedOperation]:
+    """Yield the failed starts of scripts, as far as the log names their node and their resource."""
+    for script in failed_scripts(data):
+        result = next((event for event in script.results if event.rc is not None), None)
+        if result and script.node and script.request and script.request.operation == "start":
+            yield FailedOperation(
+                resource=resource_name(script.request),
+                agent=None,
+                operation="start",
+                interval_ms=0,
+                node=script.node,
+                call=None,
+                rc=None,  # it need not be an OCF code, and has none of the effects that Pacemaker gives those
+                rc_text=result.text,
+                status=COMPLETE,
+                exit_reason=None,
+                time=utc(result.time_us),
+                sources=tuple(Source(event.file, event.line) for event in (*script.results, *script.complaints)),
+            )
+
+
 def is_started_again(data: ClusterData, failed: FailedScript) -> bool:
     """Say whether a script was asked to start on its node after it had failed, and not to stop since."""
     requests = [
@@ -81,7 +110,7 @@ def is_started_again(data: ClusterData, failed: FailedScript) -> bool:
 
 def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | None:
     if event.kind == "agent-error":
-        return event.program
+        return _agent_of(event)
     if event.kind == "daemon-warning":
         below = (results.get((event.file, event.line + step + 1)) for step in range(_MAX_LINES_APART))
         following = next(filter(None, below), None)
@@ -95,8 +124,8 @@ def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | Non
     return event.value_text.rpartition("/")[2] or None
 
 
-def _requested_operation(data: ClusterData, name: str, results: tuple[Event, ...]) -> str | None:
-    """Return what the script was last asked to do before its first result."""
+def _last_request(data: ClusterData, name: str, results: tuple[Event, ...]) -> Event | None:
+    """Return the line in which the script was last run before its first result."""
     first = next((event for event in results if event.kind == "resource-script-failed"), None)
     requests = [
         event
@@ -104,7 +133,7 @@ def _requested_operation(data: ClusterData, name: str, results: tuple[Event, ...
         if first is not None and event.file == first.file and event.line < first.line
         and event.value_text.partition(" ")[0] == name
     ]  # fmt: skip
-    return requests[-1].operation if requests else None
+    return requests[-1] if requests else None
 
 
 def _build_failed_script(data: ClusterData, name: str, node: str | None, run: list[Event]) -> FailedScript:
@@ -116,7 +145,7 @@ def _build_failed_script(data: ClusterData, name: str, node: str | None, run: li
         node=node,
         complaints=complaints,
         results=results,
-        operation=_requested_operation(data, name, results),
+        request=_last_request(data, name, results),
     )
 
 

@@ -26,7 +26,7 @@ from ha_report.cluster.time_tolerances import LONGEST_BOOT, NEW_MEMBERSHIP, ONE_
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, utc
 from ha_report.history.nodes.fence_agent_messages import is_from_fence_agent
-from ha_report.history.operations.haresources import is_from_haresources_script
+from ha_report.history.operations.haresources import is_from_haresources_script, script_failures
 from ha_report.knowledge.base import cached_by_site, is_harmless, symptoms
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS, Symptom
@@ -64,6 +64,7 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
             or _is_recovered_monitor(data, run)
         ) and has_trouble(name):
             yield _operation_from_lines(data, run)
+    yield from script_failures(data)
 
 
 def _was_cut_short(data: ClusterData, run: list[Event]) -> bool:

@@ -83,7 +83,9 @@ def _repaired_links(data):
 
 def _answered_pings(data):
     for loss in facts_of(data, FactKind.PING_LOST):
-        if loss.lasts:
+        if loss.lasts and (host := loss.specifics_as(PingLoss).host):
+            yield loss.node, "heartbeat", f"info: Link {host}:{host} up."
+        elif loss.lasts:
             yield (
                 loss.node,
                 "pacemaker-attrd",

@@ -214,8 +214,8 @@ def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
     reports = [event for event in links_lost(data, time_us) if node in (event.writer, event.node)]
     names = [fact.resource for fact in outages] + [plan.resource for plan in planned_moves_off(data, node, time_us)]
     trouble = trouble_of_state(TroubleKind.LINK, node=node, time_us=loss.time_us, facts=ids_of(loss, *links, *outages))
-    attribute = loss.specifics_as(PingLoss).attribute
-    offer = state_cause(headline(loss, Phrase("{name} fell to 0", name=attribute)), CERTAIN if reports else LIKELY)
+    ping = loss.specifics_as(PingLoss)
+    offer = state_cause(headline(loss, _sign_of_ping_loss(loss)), CERTAIN if reports or not ping.attribute else LIKELY)
     draft = Finding(
         severity="error" if names else "warning",
         claim=Claim(
@@ -233,10 +233,22 @@ def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
                 (networking.INTERFACES,),
             ),
         ),
-        checks=(Step.run(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(data)),),
-        references=("ocf:pacemaker:ping; Pacemaker Explained: moving resources due to connectivity changes",),
     )
+    if ping.attribute:
+        draft = draft._replace(
+            checks=(Step.run(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(data)),),
+            references=("ocf:pacemaker:ping; Pacemaker Explained: moving resources due to connectivity changes",),
+        )
     return decided_finding(data, trouble, draft, offer)
+
+
+def _sign_of_ping_loss(loss: Fact) -> Phrase | None:
+    ping = loss.specifics_as(PingLoss)
+    if ping.attribute:
+        return Phrase("{name} fell to 0", name=ping.attribute)
+    if ping.host:
+        return None
+    return Phrase("ipfail had it hand over to {peer|the other node}", peer=next(iter(loss.others), None))
 
 
 def _pause_findings(data: ClusterData) -> Iterator[Finding]:

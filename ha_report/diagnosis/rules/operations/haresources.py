@@ -9,6 +9,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons
+from ha_report.diagnosis.advice.adapt_to_cluster import heartbeat_restart_steps
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decision_on, worded
 from ha_report.diagnosis.findings.remedy import FindingFrame
@@ -18,8 +19,9 @@ from ha_report.evidence.adjacent import script_output
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.operations.haresources import FailedScript, failed_scripts, is_started_again
+from ha_report.history.operations.haresources_results import resource_name
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Depth, Finding, Part
 from ha_report.results.step import Step
 
 _MAX_QUOTED = 4
@@ -59,16 +61,13 @@ def _finding(data: ClusterData, failed: FailedScript) -> Finding:
     node = failed.node or Phrase("this node")
     kinds = {event.kind for event in failed.results}
     gave_up = Phrase("heartbeat then gave up the resources of this group on {node}.", node=node)
-    restart = Phrase(
-        "Then have heartbeat start the resources again: restart it on {node}. This interrupts what runs there.",
-        node=node,
-    )
+    resource = failed.request and resource_name(failed.request)
     draft = Finding(
         parts=(Part(Aspect.MEANING, gave_up),) if "resources-given-up" in kinds else (),
         node=failed.node,
         time=utc(failed.first.time_us),
         evidence=quotes(data, [*failed.complaints[:_MAX_QUOTED], *failed.results[:_MAX_QUOTED]]),
-        steps=() if "resource-script-not-compliant" in kinds else (Step(restart),),
+        steps=() if "resource-script-not-compliant" in kinds else heartbeat_restart_steps(data, resource, failed.node),
         checks=(Step.run(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),),
     )
     trouble = from_failures.trouble_of_reports(
@@ -77,12 +76,14 @@ def _finding(data: ClusterData, failed: FailedScript) -> Finding:
         failed.complaints or failed.results,
         {"resource": failed.name},
         failed.name,
-        facts=facts_made_from(data, failed.complaints[:1]),
+        facts=facts_made_from(data, [*failed.complaints[:1], *failed.results]),
     )
     frame = FindingFrame(
         lambda why: Phrase("{what} failed on {node}: {reason}", what=_describe_resource(failed), node=node, reason=why)
     )
     decision = decision_on(data, trouble, draft, *_causes(data, failed, node))
+    if not decision.cause.basis.names_cause:  # a rule that knows the agent may do better
+        draft = draft._replace(claim=Claim(depth=Depth.FAILURE))
     return worded(data, draft, decision, frame)._replace(steps=decision.offer.fix, checks=draft.checks)
 
 
@@ -185,8 +186,8 @@ def _generic_cause(data: ClusterData, failed: FailedScript, node: str) -> Cause:
     reason = words or Phrase("its script returned code {code}", code=code)
     if not words and code is None:
         reason = Phrase("the reason is not known")
-    elif failed.operation in ("start", "stop"):
-        reason = Phrase("{reason} during its {operation}", reason=reason, operation=failed.operation)
+    elif not words and failed.request:
+        reason = Phrase("{reason} during its {operation}", reason=reason, operation=failed.request.operation)
     named = {"what": _describe_resource(failed), "node": node, "reason": reason}
     read_log = Phrase("Read the errors in the log on {node}, and fix what they report:", node=node)
     return Cause(

@@ -49,7 +49,8 @@ def log_gap(data: ClusterData) -> Iterator[Finding]:
     logs = _logs_by_node(data)
     if not logs:
         return
-    hosts = {node.name: {node.name, *other_names(data, node.name)} for node in data.nodes if "guest" not in node.roles}
+    members = (node.name for node in data.nodes if {"guest", "ping"}.isdisjoint(node.roles))
+    hosts = {node: {node, *other_names(data, node)} for node in members}
     missing = [node for node, names in hosts.items() if names.isdisjoint(logs)]
     if missing:
         # A central log has lines from several nodes.
