@@ -7,13 +7,15 @@ Sources: drbd_seq_show() of DRBD 8; resource_status() of user/v9/drbdsetup.c in 
 drbd_pretty_status() of its scripts/drbd; drbd.conf(5) of DRBD 8 and 9.
 """
 
+from bisect import bisect_left
 from collections.abc import Iterator, Sequence
+from operator import itemgetter
 
 from ha_report.cluster.model.configuration import DrbdConnection, DrbdResource, MachineFacts
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Setting
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.logs.lines.shell_prompt import parse_any_prompt
+from ha_report.logs.lines.shell_prompt import name_in_caption, parse_any_prompt
 
 _PROC = lazy_compile(
     r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/(?P<peer_disk>\w+))?"
@@ -35,7 +37,19 @@ _OPTIONS = ("protocol", "fencing", "fence-peer", "outdate-peer", "quorum")
 
 def read_state(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the connections in the output."""
-    return MachineFacts(drbd_connections=(*_connections(lines, file), *_connections_in_events(lines, file)))
+    rows = *_connections(lines, file), *_connections_in_events(lines, file)
+    return MachineFacts(drbd_connections=tuple(_with_captions(rows, lines)))
+
+
+def _with_captions(rows: Sequence[DrbdConnection], lines: Sequence[str]) -> Iterator[DrbdConnection]:
+    """Give each device's first output below a caption its name.  A further one may be of another node."""
+    captions = [(number, name) for number, line in enumerate(lines, start=1) if (name := name_in_caption(line.strip()))]
+    first_outputs: dict[tuple[int, str], Source] = {}
+    for row in rows:
+        output = row.status_source or row.source
+        index = bisect_left(captions, output.line, key=itemgetter(0))
+        is_first = first_outputs.setdefault((index, row.device), output) == output
+        yield row._replace(caption=captions[index - 1][1]) if index and is_first else row
 
 
 def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:

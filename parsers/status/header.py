@@ -8,7 +8,7 @@ from ha_report.common.safe_regex import lazy_compile
 from parsers.status.printed_times import read_time
 
 _FIELD = lazy_compile(
-    r"(?P<name>Stack|Current DC|Version|Last updated|Cluster name|Using the original execution date of)\s?:(?P<value>(?:\s+.*)?)"
+    r"(?P<name>Stack|Current DC|Version|Last updated|Last change|Cluster name|Using the original execution date of)\s?:(?P<value>(?:\s+.*)?)"
 )
 # Pacemaker 3.0 adds pacemakerd's state to the stack.  In "classic openais (with plugin)" the brackets belong to the name.
 _DAEMON_STATE = lazy_compile(
@@ -38,12 +38,19 @@ class StatusHeader:
     quorum: bool | None = None
     version: str | None = None
     time_us: int | None = None
+    own_change_us: int | None = None  # the last change of the configuration, if the cluster itself made it
     instances: int | None = None  # the number of configured resource instances
 
     def facts(self) -> ClusterFacts:
         """Return the facts about the cluster as a whole."""
         versions = {"pacemaker": self.version} if self.version else {}
         return ClusterFacts(self.name, self.stack, self.dc, self.quorum, versions)
+
+    def complete_from(self, other: "StatusHeader") -> None:
+        """Take over the fields that only another header has."""
+        for name, value in vars(other).items():
+            if getattr(self, name) is None:
+                setattr(self, name, value)
 
     def take(self, bare: str, zone: tzinfo) -> bool:
         """Read a line; return whether it belongs to the header."""
@@ -57,6 +64,8 @@ class StatusHeader:
             self._read_dc(value)
         elif match["name"] in ("Last updated", "Using the original execution date of"):
             self.time_us = read_time(value, zone)
+        elif match["name"] == "Last change" and " by hacluster " in value:
+            self.own_change_us = read_time(value.partition(" by ")[0], zone)
         elif match["name"] == "Stack" and value:
             self.stack = _DAEMON_STATE.sub("", value)
         elif match["name"] == "Version" and value[:1].isdigit():

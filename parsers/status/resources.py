@@ -54,6 +54,7 @@ class Parent(NamedTuple):
     child: str | None  # the resource that a clone runs; not printed in 1.0
     promotable: bool  # whether it or a parent of it is promotable; True for bundles, whose content is unknown
     flags: frozenset[str]
+    is_cloned: bool  # whether its members may be listed once for each instance
 
 
 def read_parent(bare: str, indent: int, outer: Parent | None) -> Parent | None:
@@ -70,7 +71,8 @@ def read_parent(bare: str, indent: int, outer: Parent | None) -> Parent | None:
         or (outer is not None and outer.promotable)
     )
     child = None if bundle else match["child"]
-    return Parent(indent, match["id"], child, promotable, flags)
+    is_cloned = match["kind"] != "Resource Group" or outer is not None or _INSTANCE.fullmatch(match["id"]) is not None
+    return Parent(indent, match["id"], child, promotable, flags, is_cloned)
 
 
 def read_members(bare: str, parent: Parent) -> list[ResourceState] | None:

@@ -2,20 +2,21 @@
 
 Parts of such output inside other text are read as well: the meaning of a line follows from its own words and the
 heading above it, not from its position.  Unknown lines between known ones are counted as undecoded; text before
-and after them is ignored.
+and after them is ignored.  A prompt, a caption or an entry that is listed again begins a new excerpt.
 """
 
 from collections.abc import Sequence
 from datetime import tzinfo
 
-from ha_report.cluster.model.core import NodeState, OperationRecord, Snapshot, Source
-from ha_report.cluster.time_order import is_after
+from ha_report.cluster.model.core import NodeState, OperationRecord, ResourceState, Snapshot, Source
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.logs.lines.shell_prompt import name_in_caption, parse_host_prompt
 from parsers.status import fencing, nodes, resources
 from parsers.status import history as crm_mon_history
+from parsers.status.excerpts import Excerpt, joined_statuses, latest_status, other_views
 from parsers.status.failed_action_lines import read_entry
 from parsers.status.failed_actions import ENTRY_START
-from parsers.status.header import StatusHeader, begins_snapshot
+from parsers.status.header import begins_snapshot
 from parsers.status.history import failure_in_history, merge_with_history
 from parsers.status.pasted_lines import StatusLine, restore_lines
 from parsers.status.resources import Parent
@@ -40,20 +41,24 @@ def _is_other_text(line: StatusLine) -> bool:
 
 
 class SnapshotReader:
-    """Builds a snapshot from lines, and remembers the headings above them."""
+    """Builds the excerpts from lines, and remembers the headings above them."""
 
     def __init__(self, file: str, zone: tzinfo) -> None:
-        self.snapshot, self.zone, self.header = Snapshot(file, FORMAT), zone, StatusHeader()
-        self.earlier_snapshots: list[Snapshot] = []  # nodes in the outputs before the last one
-        self.newest: Snapshot | None = None  # the latest of the earlier outputs, by its timestamp
+        self.zone = zone
+        self.snapshot = Snapshot(file, FORMAT)  # of the last excerpt
+        self.excerpts = [Excerpt(self.snapshot)]
+        self.operations: list[OperationRecord] = []  # of all excerpts: a failure remains a fact
+        self.undecoded: list[Source] = []
         self.history: list[OperationRecord | None] = []  # None: an operation that did not fail
         self._section: StatusSection | None = None  # None: no line of crm_mon yet
         self._node: str | None = None  # in the heading above the current line
         self._resource: str | None = None  # to which the operations in a history belong
         self._parents: list[Parent] = []  # groups and clones around the next resource, outermost first
         self._last_parent: Parent | None = None  # for text that lost its indentation
-        self._listing: str | None = None  # the group of _LISTING that matched last
-        self._names: set[str] = set()  # of the resources above the failed actions
+        self._listed: set[tuple[StatusSection, str]] = set()  # the nodes and resources of the last excerpt
+        self._names: set[str] = set()  # of all resources so far
+        self._guests: set[str] = set()
+        self._has_nodes = False
         self._after_blank = False  # an empty line came after the last known line
 
     def take(self, lines: Sequence[StatusLine], position: int) -> int:
@@ -64,9 +69,10 @@ class SnapshotReader:
             return 1
         if begins_snapshot(line.bare) and self._section is not StatusSection.HEADER:
             self._begin_snapshot()
-        elif line.bare.startswith("Cluster Name:") and self.snapshot.nodes:
+        elif line.bare.startswith("Cluster Name:") and self._has_nodes:
             self._enter_section(StatusSection.FORECAST)  # `pcs config`, whose lists of nodes show no state
         if self._section is StatusSection.FORECAST:
+            self._note_origin(line)
             return 1
         self._note_listing(line.bare)
         if (section := section_of(line.bare)) is not None:
@@ -86,27 +92,22 @@ class SnapshotReader:
 
     def _note_listing(self, bare: str) -> None:
         if listing := _LISTING.search(bare):
-            self._listing = listing.lastgroup
+            self.excerpts[-1].listing = listing.lastgroup
 
-    def is_cut_off(self) -> bool:
-        """Return whether the output ends before it has listed the resources that its summary counts."""
-        snapshot = self.snapshot
+    def is_cut_off(self, status: Excerpt) -> bool:
+        """Return whether the last status ends before it has listed the resources that its summary counts."""
+        snapshot, instances = status.snapshot, status.header.instances
         if (
             self._section not in (StatusSection.HEADER, StatusSection.NODES, StatusSection.RESOURCES)
-            or self._listing == "part"
+            or status.listing == "part"
+            or instances is None
         ):
-            return False
-        if self.header.instances is None:
             return False
         listed_count = len(snapshot.resources) + sum(
             "guest" in node.roles for node in snapshot.nodes
         )  # each guest has a hidden connection resource
         listed_count += len(snapshot.unread_resources)
-        return (self._listing == "all" or not snapshot.resources) and listed_count < self.header.instances
-
-    def lacks_resources(self) -> bool:
-        """Return whether the output neither lists a resource nor says that there is none."""
-        return not (self.snapshot.resources or self._listing == "part" or self.header.instances == 0)
+        return (status.listing == "all" or not snapshot.resources) and listed_count < instances
 
     def _end_paragraph(self) -> None:
         self._after_blank = True
@@ -115,25 +116,32 @@ class SnapshotReader:
         if self._section is StatusSection.WARNINGS:
             self._section = StatusSection.HEADER
 
-    def has_output_after(self, time_us: int) -> bool:
-        """Return whether one of the earlier outputs has a later timestamp."""
-        return self.newest is not None and is_after(self.newest, time_us)
-
     def _begin_snapshot(self) -> None:
-        """Set the state read so far aside, as another output follows."""
         self._section = StatusSection.HEADER
-        snapshot = self.snapshot
-        if snapshot.nodes or snapshot.resources:
-            # Another node may print the nodes differently.
-            self.earlier_snapshots.append(
-                Snapshot(snapshot.file, FORMAT, self.header.time_us, self.header.facts(), nodes=snapshot.nodes)
-            )
-            if self.header.time_us and not self.has_output_after(self.header.time_us):
-                self.newest = _finish_snapshot(self)
-            self.snapshot = Snapshot(
-                snapshot.file, FORMAT, operations=snapshot.operations, undecoded=snapshot.undecoded
-            )
-            self.header, self._listing = StatusHeader(), None
+        self._begin_excerpt()
+        self.excerpts[-1].is_beginning = True
+
+    def _begin_excerpt(self) -> None:
+        """Set the states that were read so far aside, as another output may follow."""
+        if self.excerpts[-1].lists_states:
+            self.snapshot = Snapshot(self.snapshot.file, FORMAT)
+            self.excerpts.append(Excerpt(self.snapshot, host=self.excerpts[-1].host))
+            self._listed.clear()
+
+    def _note_origin(self, line: StatusLine) -> None:
+        """Begin an excerpt at a prompt or a caption, which may name its host."""
+        prompt, name = parse_host_prompt(line.bare), name_in_caption(line.bare)
+        if prompt or name or (line.bare.endswith(":") and not (line.bullet or line.indent)):
+            self._begin_excerpt()
+        if prompt or name:
+            self.excerpts[-1].host = prompt.host if prompt else name
+
+    def _note_entries(self, section: StatusSection, names: Sequence[str]) -> None:
+        """Begin an excerpt if one of these nodes or resources is listed again."""
+        entries = {(section, name) for name in names}
+        if not self._listed.isdisjoint(entries):
+            self._begin_excerpt()
+        self._listed |= entries
 
     def _enter_section(self, section: StatusSection | None) -> None:
         self._section, self._node, self._resource, self._last_parent = section, None, None, None
@@ -147,12 +155,15 @@ class SnapshotReader:
         """Count an unknown line as undecoded, unless the output has ended before it."""
         if is_recognised:
             self._after_blank = False
-        elif self._may_list_failure(line):
+            return
+        self._note_origin(line)
+        if self._may_list_failure(line):
             self._read_retyped(line)
         elif _PROMPT.match(line.bare) or (self._after_blank and _is_other_text(line)):
             self._enter_section(None)
+            self._begin_excerpt()
         elif self._section is not None:
-            self.snapshot.undecoded.append(self._source(line))
+            self.undecoded.append(self._source(line))
             if self._may_list_resource(line):
                 self.snapshot.unread_resources.append(self._source(line))
 
@@ -160,17 +171,16 @@ class SnapshotReader:
         """Return whether an unknown line begins an entry of the failed actions, and is no remark on the one before."""
         if self._section is not StatusSection.FAILED or _PROMPT.match(line.bare) or _NO_ENTRY.fullmatch(line.bare):
             return False
-        if not (self.snapshot.operations or self.snapshot.unread_failures):
+        if not (self.operations or self.snapshot.unread_failures):
             return True
         return not self._after_blank and (line.bullet or SUBJECT.match(line.bare) is not None)
 
     def _read_retyped(self, line: StatusLine) -> None:
         self._after_blank = False
-        self._names = self._names or {state.id for state in self.snapshot.resources}
         if failure := read_retyped(line.bare, self._names):
-            self.snapshot.operations.append(failure.record(self.zone, self._source(line)))
+            self.operations.append(failure.record(self.zone, self._source(line)))
         else:
-            self.snapshot.undecoded.append(self._source(line))
+            self.undecoded.append(self._source(line))
             self.snapshot.unread_failures.append(self._source(line))
 
     def _may_list_resource(self, line: StatusLine) -> bool:
@@ -188,7 +198,7 @@ class SnapshotReader:
             return 1
         self._after_blank = False
         self._section = self._section or StatusSection.FAILED
-        self.snapshot.operations.append(failure.record(self.zone, self._source(line)))
+        self.operations.append(failure.record(self.zone, self._source(line)))
         return line_count
 
     def _read_line(self, line: StatusLine) -> bool:
@@ -207,7 +217,7 @@ class SnapshotReader:
         )
 
     def _read_header(self, line: StatusLine) -> bool:
-        if not self.header.take(line.bare, self.zone):
+        if not self.excerpts[-1].header.take(line.bare, self.zone):
             return False
         self._section = self._section or StatusSection.HEADER
         return True
@@ -225,7 +235,10 @@ class SnapshotReader:
         return node is not None
 
     def _add_nodes(self, states: Sequence[NodeState], heading: str | None) -> None:
+        self._note_entries(StatusSection.NODES, [node.name for node in states])
         self.snapshot.nodes += states
+        self._has_nodes |= bool(states)
+        self._guests.update(node.name for node in states if "guest" in node.roles)
         self._section, self._node = StatusSection.NODES, heading
         self._parents.clear()
 
@@ -235,6 +248,8 @@ class SnapshotReader:
         enclosing = self._parents[-1] if self._parents else None
         parent = resources.read_parent(line.bare, line.indent, enclosing)
         if parent is not None:
+            if self._node is None and enclosing is None and ":" not in parent.id:
+                self._note_entries(StatusSection.RESOURCES, [parent.id])
             self._parents.append(parent)
             self._last_parent = parent
             if self._node is None:
@@ -245,17 +260,29 @@ class SnapshotReader:
     def _read_members(self, line: StatusLine) -> bool:
         parent = self._parents[-1] if self._parents else self._last_parent
         states = resources.read_members(line.bare, parent) if parent else None
-        self.snapshot.resources += states or []
+        self._add_resources(states or [])
         return states is not None
 
     def _read_resource(self, line: StatusLine) -> bool:
-        states = resources.read_resource(line.bare, self._parent_of(line), self._node)
+        parent = self._parent_of(line)
+        states = resources.read_resource(line.bare, parent, self._node)
         if states is None:
             return resources.is_ignored_line(line.bare) or line.bare == "Resources:"
-        self.snapshot.resources += states
+        if self._is_listed_once(states[0], parent or self._last_parent):
+            self._note_entries(StatusSection.RESOURCES, [states[0].id])
+        self._add_resources(states)
         if self._node is None:
             self._section = StatusSection.RESOURCES
         return True
+
+    def _is_listed_once(self, state: ResourceState, parent: Parent | None) -> bool:
+        """Say whether a status has only one line for a resource.  grep leaves a clone's lines without their heading."""
+        follows_itself = not self._after_blank and any(last.id == state.id for last in self.snapshot.resources[-1:])
+        return not (self._node or state.orphaned or follows_itself or (parent and parent.is_cloned))
+
+    def _add_resources(self, states: Sequence[ResourceState]) -> None:
+        self.snapshot.resources += states
+        self._names.update(state.id for state in states)
 
     def _parent_of(self, line: StatusLine) -> Parent | None:
         if self._parents:
@@ -276,8 +303,7 @@ class SnapshotReader:
 
     def _read_heading(self, line: StatusLine) -> bool:
         """Read the node in the heading above attributes or a history."""
-        guests = {node.name for node in self.snapshot.nodes if "guest" in node.roles}
-        node = nodes.read_heading(line.bare, guests)
+        node = nodes.read_heading(line.bare, self._guests)
         if node is None:
             return False
         self._node, self._resource = node, None
@@ -304,45 +330,20 @@ def read(lines: Sequence[str], file: str, zone: tzinfo) -> Snapshot:
 
 
 def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
-    """Return any earlier snapshots that contradict the newest one, followed by the newest."""
+    """Return the views of the nodes that are apart from that of the newest snapshot, followed by the newest."""
     reader = SnapshotReader(file, zone)
     status_lines = restore_lines(lines)
     position = 0
     while position < len(status_lines):
         position += reader.take(status_lines, position)
-    last = _finish_snapshot(reader)
-    last.is_cut_off = reader.is_cut_off()
-    last.lacks_resources = reader.lacks_resources()
-    if reader.newest and last.time_us and reader.has_output_after(last.time_us):
-        reader.earlier_snapshots.append(Snapshot(file, FORMAT, last.time_us, last.cluster, nodes=last.nodes))
-        last = reader.newest
-    last.resources = resources.without_duplicates(last.resources)
-    last.operations = merge_with_history(last.operations, reader.history)
-    return [*(snapshot for snapshot in reader.earlier_snapshots if _contradicts(snapshot, last)), last]
-
-
-def _contradicts(snapshot: Snapshot, other: Snapshot) -> bool:
-    """Return whether each of two outputs shows all nodes offline that the other one shows online."""
-    online, offline = _online_and_offline(snapshot)
-    other_online, other_offline = _online_and_offline(other)
-    return bool(online) and bool(other_online) and online <= other_offline and other_online <= offline
-
-
-def _online_and_offline(snapshot: Snapshot) -> tuple[set[str], set[str]]:
-    """Return the names of the nodes that are online, and of those that are offline."""
-    offline = {node.name for node in snapshot.nodes if node.is_offline}
-    return {node.name for node in snapshot.nodes} - offline, offline
-
-
-def _finish_snapshot(reader: SnapshotReader) -> Snapshot:
-    snapshot = reader.snapshot
-    snapshot.time_us = reader.header.time_us
-    snapshot.cluster = reader.header.facts()
-    snapshot.nodes = [
-        node._replace(roles=("DC", *node.roles)) if node.name == snapshot.cluster.dc else node
-        for node in snapshot.nodes
-    ]
-    if reader.header.instances == len(snapshot.resources):  # so the other lines are remarks
-        snapshot.unread_resources.clear()
-    snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
-    return snapshot
+    statuses = joined_statuses(reader.excerpts)
+    last = statuses[-1]
+    last.snapshot.is_cut_off = reader.is_cut_off(last)
+    for status in statuses:
+        status.snapshot.lacks_resources = not (
+            status.snapshot.resources or status.listing == "part" or status.header.instances == 0
+        )
+    snapshots = [status.finished() for status in statuses]
+    present = latest_status(snapshots)
+    present.operations, present.undecoded = merge_with_history(reader.operations, reader.history), reader.undecoded
+    return [*other_views(snapshots, present), present]

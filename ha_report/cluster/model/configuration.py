@@ -356,6 +356,7 @@ class DrbdConnection(NamedTuple):
     paused_by: str | None = None  # what holds up the synchronization: "user", "peer", "dependency"
     out_of_sync_kib: int = 0
     is_peer_client: bool = False  # peer-client:yes, so the peer is diskless by design
+    caption: str | None = None  # the name in a line above it, such as "On node01:"; it may be no node's
 
 
 class DrbdResource(NamedTuple):

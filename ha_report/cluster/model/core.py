@@ -313,6 +313,8 @@ class Snapshot:
     unread_failures: list[Source] = field(default_factory=list)  # those of them that may list a failed action
     is_cut_off: bool = False  # it ends early, so there may be more nodes and resources
     lacks_resources: bool = False  # an excerpt that lists no resource, and does not say that there is none
+    own_change_us: int | None = None  # "Last change", if the cluster itself made it, as it does at its first start
+    host: str | None = None  # the node that printed it, if a prompt or a caption in a paste names one
 
     @property
     def input_name(self) -> str | None:

@@ -7,11 +7,14 @@ Sources: user/v84/drbd_strings.c and user/v9/drbdsetup.c of drbd-utils; drbd/drb
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from ha_report.cluster.canonical_names import short_host_name
 from ha_report.cluster.cluster_data import ClusterData, FileFacts, per_cluster
+from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import DrbdConnection, MachineFacts
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
+from ha_report.common.safe_regex import lazy_compile
 
 STANDALONE = "StandAlone"  # dropped for a split brain or a failed authentication, or disconnected by hand
 UP_TO_DATE = "UpToDate"
@@ -21,6 +24,7 @@ _CATCHING_UP = (
     "StartingSyncS", "StartingSyncT", "WFBitMapS", "WFBitMapT", "WFSyncUUID", "SyncSource", "SyncTarget",
     "PausedSyncS", "PausedSyncT", "Ahead", "Behind",
 )  # fmt: skip
+_NUMBERED_HOST = lazy_compile(r"(?!(?:drbd|r|step|try|test|output)-?\d)[\w-]+\d(?:\..+)?")
 _MAX_STATUSES = 64  # the last ones of a resource that are compared; DRBD has at most 32 nodes
 
 
@@ -108,13 +112,23 @@ def devices_in_sync(data: ClusterData) -> list[str]:
 def _statuses_in(data: ClusterData, file: FileFacts) -> Iterator[DrbdStatus]:
     if not isinstance(file.facts, MachineFacts):
         return
+    names = {row.caption for row in file.facts.drbd_connections if row.caption}
+    captions = _nodes_in_captions(data, names, file.node) if names else {}
     for rows in grouped(file.facts.drbd_connections, lambda row: row.device).values():
         outputs = grouped(rows, lambda row: row.status_source or row.source).values()
         # Several outputs in one paste may be of several nodes.
         node = file.node if len(outputs) == 1 or file.file in data.collected else None
         for output in outputs:
-            status = DrbdStatus(output[0].host or node, tuple(output), file.time_us)
+            status = DrbdStatus(output[0].host or captions.get(output[0].caption) or node, tuple(output), file.time_us)
             yield status._replace(node=None) if status.node in status.peers else status
+
+
+def _nodes_in_captions(data: ClusterData, names: set[str], own_node: str | None) -> dict[str | None, str]:
+    """Return the node of each caption, if the writer's captions are names of nodes: one is known, or all are numbered."""
+    known = {short_host_name(node): node for node in filter(None, (own_node, *known_nodes(data)))}
+    nodes: dict[str | None, str] = {name: known.get(short_host_name(name), name) for name in names}
+    are_numbered = len(names) > 1 and all(_NUMBERED_HOST.fullmatch(name.lower()) for name in names)
+    return nodes if are_numbered or any(short_host_name(name) in known for name in names) else {}
 
 
 def _with_inferred_nodes(statuses: Sequence[DrbdStatus]) -> Iterator[DrbdStatus]:

@@ -1,6 +1,6 @@
-"""Parses a shell prompt in pasted text into its host and command.
+"""Parses the lines of pasted text that say where an output is from.
 
-Such lines are "[root@node01 ~]# lsof /srv", "node01:~ # crm_node -p" and "$ ps aux".
+Prompts are "[root@node01 ~]# lsof /srv", "node01:~ # crm_node -p" and "$ ps aux".  Captions are "On node01:" and "== node01 ==".
 """
 
 from typing import NamedTuple
@@ -12,6 +12,11 @@ _PROMPT = lazy_compile(
 )
 _PROMPT_WITHOUT_HOST = lazy_compile(r"[#$] (?P<command>\S.*)")
 _SSH = lazy_compile(r"\bssh\b")  # then the prompt names another node than the one that answers
+_CAPTION = lazy_compile(
+    r"(?i)[#=*\[ -]{0,40}(?:(?:output |status )?(?:on|from) )?(?:(?:node|host|server) )?"
+    r"(?!(?:primary|secondary|master|slave|standby|active|passive|peer|both|before|after)\b(?![.-]))"
+    r"(?P<name>[a-z](?:[\w.-]{0,80}\w)?) ?[:#=*\]-][:#=* -]{0,40}"
+)
 MAX_PROMPT_LENGTH = 4096  # characters of a line that can be a prompt
 
 
@@ -37,3 +42,9 @@ def parse_any_prompt(text: str) -> Prompt | None:
     """Return the prompt in a line, with or without a host; None for any other line."""
     match = _PROMPT_WITHOUT_HOST.fullmatch(text) if text[:1] in ("#", "$") and len(text) <= MAX_PROMPT_LENGTH else None
     return parse_host_prompt(text) if match is None else Prompt(None, match["command"])
+
+
+def name_in_caption(text: str) -> str | None:
+    """Return the only name in a stripped line such as "On node01:".  The caller has to check that it is a node's."""
+    match = _CAPTION.fullmatch(text)
+    return match["name"] if match else None

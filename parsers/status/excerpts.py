@@ -1,0 +1,122 @@
+"""Decides which of the statuses in one paste is the present, and which are the views of other nodes.
+
+Excerpts that add to each other, such as `pcs status nodes` and `pcs resource`, form one status.  One that has its own
+header, or lists something in another state, is a new status.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+
+from ha_report.cluster.canonical_names import short_host_name
+from ha_report.cluster.model.core import Snapshot
+from ha_report.cluster.time_order import is_after
+from parsers.status.header import StatusHeader
+from parsers.status.resources import without_duplicates
+
+_States = dict[tuple[str, str], set[object]]  # by kind and name
+
+
+@dataclass
+class Excerpt:
+    """The lines of a status between two prompts, captions or repeated entries; or several that were joined."""
+
+    snapshot: Snapshot
+    header: StatusHeader = field(default_factory=StatusHeader)
+    host: str | None = None  # as the prompt or caption above it has it
+    is_beginning: bool = False  # it has a line that only the top of a status has
+    listing: str | None = None  # whether it lists "all" instances or a "part"; None: it does not say
+
+    @property
+    def lists_states(self) -> bool:
+        """Whether it has a node or a resource."""
+        return bool(self.snapshot.nodes or self.snapshot.resources)
+
+    def add(self, later: "Excerpt") -> None:
+        """Join an excerpt that does not contradict this one."""
+        own, other = self.snapshot, later.snapshot
+        own.nodes += other.nodes
+        own.resources += other.resources
+        own.fail_counts += other.fail_counts
+        own.fencings += other.fencings
+        own.unread_resources += other.unread_resources
+        own.unread_failures += other.unread_failures
+        own.attributes |= other.attributes
+        self.header.complete_from(later.header)
+        self.listing = later.listing or self.listing
+
+    def finished(self) -> Snapshot:
+        """Return its snapshot, with what the header says."""
+        snapshot, header = self.snapshot, self.header
+        snapshot.time_us, snapshot.cluster = header.time_us, header.facts()
+        snapshot.own_change_us = header.own_change_us
+        snapshot.nodes = [
+            node._replace(roles=("DC", *node.roles)) if node.name == header.dc else node for node in snapshot.nodes
+        ]
+        if header.instances == len(snapshot.resources):  # so the other lines are remarks
+            snapshot.unread_resources.clear()
+        snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
+        snapshot.resources = without_duplicates(snapshot.resources)
+        host = self.host and short_host_name(self.host)
+        snapshot.host = next((node.name for node in snapshot.nodes if short_host_name(node.name) == host), None)
+        return snapshot
+
+
+def joined_statuses(excerpts: Iterable[Excerpt]) -> list[Excerpt]:
+    """Join each excerpt to the one before, unless it is a new status."""
+    statuses: list[Excerpt] = []
+    known: _States = {}
+    for excerpt in excerpts:
+        states = _states_in(excerpt)
+        has_own_header = excerpt.is_beginning and (excerpt.lists_states or excerpt.header.time_us is not None)
+        if not statuses or has_own_header or any(known.get(key, state) != state for key, state in states.items()):
+            statuses.append(excerpt)
+            known = states
+        else:
+            excerpt.snapshot.nodes = [node for node in excerpt.snapshot.nodes if ("node", node.name) not in known]
+            statuses[-1].add(excerpt)
+            known |= states
+    return statuses
+
+
+def _states_in(excerpt: Excerpt) -> _States:
+    states: _States = defaultdict(set)
+    for resource in excerpt.snapshot.resources:
+        states["resource", resource.id].add((resource.role, resource.node, resource.failed))
+    for node in excerpt.snapshot.nodes:
+        states["node", node.name].add((node.is_offline, node.is_in_standby))
+    if excerpt.header.dc:
+        states["cluster", "DC"].add(excerpt.header.dc)
+    return dict(states)
+
+
+def latest_status(statuses: Sequence[Snapshot]) -> Snapshot:
+    """Return the latest status by its own time, or the last one if that has no time."""
+    last = statuses[-1]
+    later = [status for status in statuses if last.time_us is not None and is_after(status, last.time_us)]
+    return max(reversed(later), key=lambda status: status.time_us or 0, default=last)
+
+
+def other_views(statuses: Iterable[Snapshot], present: Snapshot) -> list[Snapshot]:
+    """Return the latest status of each node that is apart from the one that printed the `present`."""
+    by_viewer: dict[object, list[Snapshot]] = defaultdict(list)
+    for status in statuses:
+        by_viewer[status.host or frozenset(_online(status))].append(status)
+    return [view for view in map(latest_status, by_viewer.values()) if _is_apart(view, present)]
+
+
+def _is_apart(view: Snapshot, present: Snapshot) -> bool:
+    """Say whether two statuses are of nodes that do not see each other.  Those that do share one status."""
+    online, online_now = _online(view), _online(present)
+    if view.host and present.host and view.host != present.host:
+        was_together = present.host in online and bool(online_now)  # a node that has not joined outdates nothing
+        return view.host not in online_now and not was_together
+    return bool(online and online_now) and online <= _offline(present) and online_now <= _offline(view)
+
+
+def _online(status: Snapshot) -> set[str]:
+    return {node.name for node in status.nodes} - _offline(status)
+
+
+def _offline(status: Snapshot) -> set[str]:
+    return {node.name for node in status.nodes if node.is_offline}
