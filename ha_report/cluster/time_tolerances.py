@@ -78,6 +78,7 @@ ONE_FENCING = 2 * MINUTE  # from a request, or a device's answer, to the result:
 # The scheduler
 
 ROUND_TRIP = 3 * SECOND  # no resource moves to another node and back faster than this
+FIRST_ELECTION = 30 * SECOND  # a controller that starts waits for a DC for dc-deadtime, by default 20 s, and then votes
 SCHEDULER_RUN = 5 * SECOND  # from the scheduler's input to the last line of its plan
 CLUSTER_REACTION = MINUTE  # until the cluster has acted on a failure, a probe or a change; see `attribute_reaction_us`
 ONE_TRANSITION = 2 * MINUTE  # the actions of an ordinary plan end within this time

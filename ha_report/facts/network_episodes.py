@@ -1,6 +1,7 @@
 """Finds the facts that belong to a split or a network failure, and lost links or tokens with no logged outcome."""
 
 from collections.abc import Iterator
+from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -9,8 +10,10 @@ from ha_report.cluster.event_lookups import START_OF_TIME, between, distinct_eve
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import name_if_known, node_names
-from ha_report.cluster.time_order import is_after
-from ha_report.cluster.time_tolerances import CAUSE_TO_SPLIT, CLOCK_SKEW, ROUNDING
+from ha_report.cluster.time_order import follows_within, is_after
+from ha_report.cluster.time_tolerances import CAUSE_TO_SPLIT, CLOCK_SKEW, LONGEST_BOOT, ONE_MOMENT, ROUNDING
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import episodes, episodes_during
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -18,7 +21,10 @@ from ha_report.facts.of_cluster import split_facts
 from ha_report.facts.specifics import BrokenLink
 from ha_report.history.nodes.absences import Onset, absence_at
 from ha_report.history.nodes.partitions import Partition
+from ha_report.logs.lines.timestamps import stamp_of
+from ha_report.logs.reader.pasted_text import pasted_text
 
+_BOOT_MARK = lazy_compile(r"\s*-- (?:Boot [0-9a-f]{32}|Reboot) --\s*")
 _CONNECTIVITY_KINDS = ("link-lost", "token-lost", "membership", "link-state", "stack-started")
 
 
@@ -61,6 +67,8 @@ def last_silences(data: ClusterData) -> Iterator[Silence]:
         return
     reports = distinct_events(events_of(data, *_CONNECTIVITY_KINDS, "setup-limit"))
     reports = [event for event in reports if event.kind != "setup-limit" or _is_start_up(event)]
+    at_boot = set(_reports_at_boot(data))
+    reports = [event for event in reports if event not in at_boot]
     for node_reports in grouped(reports, lambda event: event.writer).values():
         for report in _unresolved_loss_reports(node_reports):
             time_us = report.time_us
@@ -68,6 +76,20 @@ def last_silences(data: ClusterData) -> Iterator[Silence]:
                 yield Silence(
                     report, facts_during(data, (time_us, time_us + longest_detection_us(data)), FactKind.FENCED)
                 )
+
+
+def _reports_at_boot(data: ClusterData) -> Iterator[Event]:
+    """Yield the first "has no active links" below each of journalctl's marks of a boot: corosync logs them as it starts."""
+    for file, reports in grouped(events_of(data, "link-lost"), lambda event: event.file).items():
+        by_line, lines = {report.line: report for report in reports}, pasted_text(data).get(file, [])
+        booted = first = None
+        for above, line in pairwise(lines):
+            if _BOOT_MARK.fullmatch(above.text):
+                booted, first = stamp_of(line.text), None
+            if booted and (report := by_line.get(line.line)) and (stamp := stamp_of(line.text)):
+                first = first or report
+                if booted.is_near(stamp, LONGEST_BOOT // SECOND, 0) and follows_within(first, report, ONE_MOMENT):
+                    yield report
 
 
 def _belongs_to_departure(data: ClusterData, report: Event, time_us: int) -> bool:

@@ -27,6 +27,9 @@ _LEADING_LABEL = lazy_compile(
 _CATCH_ALL_FORMATS = ("dated", "headless", "hostless")
 _LEVELS = {"emerg": "crit", "alert": "crit", "err": "error", "warn": "warning", "trace": "debug"}
 _POSTGRESQL_LEVELS = {"LOG": "info", "WARNING": "warning", "ERROR": "error", "FATAL": "crit", "PANIC": "crit"}
+# In PostgreSQL's own log, a zone and one of these stand where syslog has host and program.
+_POSTGRESQL_LABELS = {*_POSTGRESQL_LEVELS, "NOTICE", "INFO", "DEBUG", "DETAIL", "HINT", "CONTEXT", "STATEMENT", "QUERY"}
+_ZONE_NAME = lazy_compile(r"[A-Z]{3,5}|[+-]\d\d(?:\d\d)?")
 _PID_DIGITS = 9
 _UNKNOWN_NAME = "-"  # of a host or program, also in the lines that are restored from an export
 # With chain_hostnames(yes), syslog-ng puts its source before the local host, and each relay adds the sender that it saw.
@@ -129,7 +132,7 @@ def fields_of(text: str) -> LineFields:
         level = _normalised_level(rest["level"]) or header.level
         header = LineHeader(header.format, header.host, rest["program"], rest["instance"], level)
         message = rest["message"]
-    if header.program in _POSTGRESQL_LEVELS:  # its zone and level appear where syslog has host and program
+    if header.program in _POSTGRESQL_LEVELS:
         return LineFields(message, level=_POSTGRESQL_LEVELS[header.program], has_time=second is not None)
     if header.program not in (None, "kernel") and not header.level:  # the kernel names its subsystem there
         message = _LEADING_LABEL.sub("", message)
@@ -146,6 +149,8 @@ def fields_of(text: str) -> LineFields:
 def header_of(line_format: LineFormat, groups: dict[str, str | None]) -> LineHeader:
     """Return the header of a line in which the expressions of `line_format` have found `groups`."""
     host, program = (None if name == _UNKNOWN_NAME else name for name in (groups.get("host"), groups.get("program")))
+    if program in _POSTGRESQL_LABELS and host and _ZONE_NAME.fullmatch(host):
+        host = None
     if host and (chain := _CHAINED_HOSTS.fullmatch(host)):
         host = chain["origin"]
     return LineHeader(

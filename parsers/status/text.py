@@ -235,7 +235,11 @@ class SnapshotReader:
         return node is not None
 
     def _add_nodes(self, states: Sequence[NodeState], heading: str | None) -> None:
-        self._note_entries(StatusSection.NODES, [node.name for node in states])
+        names = [node.name for node in states]
+        if self._section is StatusSection.NODES:  # one list may have a node twice, under an old and a new id
+            self._listed.update((StatusSection.NODES, name) for name in names)
+        else:
+            self._note_entries(StatusSection.NODES, names)
         self.snapshot.nodes += states
         self._has_nodes |= bool(states)
         self._guests.update(node.name for node in states if "guest" in node.roles)

@@ -15,12 +15,17 @@ _CLUSTER_UNITS = lazy_compile(
 )
 
 
+def units_named_in(text: str) -> set[str]:
+    """Return the units in a message, without their instance and suffix."""
+    return set(_UNIT.findall(text[:MAX_TEXT_LENGTH]))
+
+
 def is_about_other_unit(data: ClusterData, program: str | None, text: str) -> bool:
     """Say whether a line from systemd names only units that the cluster does not use.
 
     The cluster uses its own services, and those of its resources; a resource of an unknown kind may be named after its unit.
     """
-    units = set(_UNIT.findall(text[:MAX_TEXT_LENGTH])) if program in (None, "systemd", "systemctl") else set()
+    units = units_named_in(text) if program in (None, "systemd", "systemctl") else set()
     if not units or _CLUSTER_UNITS.search(text):
         return False
     return units.isdisjoint(_units_of_resources(data))

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import corosync_node_list
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
@@ -25,7 +26,11 @@ def steps_to_regain_quorum(data: ClusterData, missing: list[str], votes: StackFa
         yield Step(Phrase("Repair the network between the nodes. They regain quorum once they see each other."))
     else:
         yield Step(Phrase("Power the missing nodes on, or repair the network to them."))
-    if votes and votes.device_votes is None and (votes.expected_votes or 0) > len(cluster_nodes(data)):
+    if (
+        votes
+        and votes.device_votes is None
+        and (votes.expected_votes or 0) > len(cluster_nodes(data) or corosync_node_list(data))
+    ):
         yield Step(
             Phrase(
                 "If corosync also counts nodes that no longer exist, remove them from the cluster with its tools, and from"

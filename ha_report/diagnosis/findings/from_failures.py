@@ -9,7 +9,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
-from ha_report.common.phrases import format_date_time, listed
+from ha_report.common.phrases import format_date_time, format_time, listed
 from ha_report.common.times import microseconds, utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import clean_up_step, cleanup, status_check
@@ -35,6 +35,7 @@ from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.operations.failure_wording import NO_RESULT, failure_title, on_nodes_phrase
 from ha_report.history.operations.folded_failures import failures, lines_of_agent, result_lines
 from ha_report.history.operations.model import Failure
+from ha_report.history.operations.old_records import shutdown_beside_repeat
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
 from ha_report.history.run_gaps import is_superseded
@@ -311,9 +312,20 @@ def _with_consequences(data: ClusterData, failures: list[Failure], finding: Find
         outcome=_outcome(data, failures),
         evidence=merge_evidence(finding.evidence),
         steps=remedy,
-        parts=(*finding.parts, *unknown, *limits),
+        parts=(*finding.parts, *unknown, *_repeat_parts(data, first), *limits),
         claim=finding.claim._replace(over_us=end_of_failures(data, failures), repair=repair),
     )
+
+
+def _repeat_parts(data: ClusterData, failure: Failure) -> Iterator[Part]:
+    """Yield what did happen at the time of a line that only repeats a failure."""
+    if (shutdown := shutdown_beside_repeat(data, failure.first)) and shutdown.time_us:
+        sentence = Phrase(
+            "Its time is not known: the scheduler only repeated this failure at {time}, when {node} asked to shut down.",
+            time=format_time(shutdown.time_us),
+            node=shutdown.node,
+        )
+        yield Part(Aspect.CAUSE, sentence, quotes(data, [shutdown]))
 
 
 def _faulty_nodes(data: ClusterData, failures: list[Failure], also_on: Sequence[str]) -> tuple[str, ...]:

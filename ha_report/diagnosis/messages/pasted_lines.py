@@ -9,15 +9,16 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache, lru_cache
 from itertools import chain, islice
+from math import inf
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS
 from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
-from ha_report.cluster.nodes.used_units import is_about_other_unit
+from ha_report.cluster.nodes.used_units import is_about_other_unit, units_named_in
 from ha_report.cluster.service_names import matches_program_name
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, LOG_LAG
-from ha_report.common.message_clarity import clarity
+from ha_report.common.message_clarity import Clarity, clarity, clearest_words
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.evidence.troubles import from_failures
@@ -65,6 +66,7 @@ _FILE_AND_LINE = lazy_compile(r"/etc/[\w./-]+:\d+: ")  # as a check of a configu
 _SERVES_CLUSTER = lazy_compile(
     r"kernel|systemd|corosync|pacemaker|crm|pcs|fence|stonith|booth|dlm|drbd|c?lvm|multipath|iscsi|NetworkManager"
 )
+_STREAMS = ("stdout", "stderr")  # crm_resource puts them before the output of an agent that it runs
 _SHELL_TRACE = lazy_compile(r"\++ ")  # set -x, as for trace_ra
 _DMESG_PREFIX = lazy_compile(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
 
@@ -87,6 +89,11 @@ class PastedLine(NamedTuple):
     def source(self) -> Source:
         """Its file and line number."""
         return Source(self.line.file, self.line.line)
+
+    @property
+    def origin(self) -> str:
+        """Its node, or else its file."""
+        return self.node or self.line.file
 
     @property
     def is_made_by_daemon(self) -> bool:
@@ -134,6 +141,20 @@ def without_bystanders(data: ClusterData, lines: list[PastedLine]) -> list[Paste
     writers = {line.writer for line in lines if line.writer and line.node and not line.is_made_by_daemon}
     bystanders = {writer for writer in writers if not _SERVES_CLUSTER.match(writer) and writer.lower() not in known}
     return [line for line in lines if line.writer not in bystanders]
+
+
+def without_sequels(lines: list[PastedLine]) -> list[PastedLine]:
+    """Drop what systemd says about a unit whose own program has logged a reason above it: that is only the result."""
+    first_reasons: dict[tuple[str, str | None, str | None], int] = {}
+    for line in sorted(lines, key=lambda line: line.source):
+        if line.is_sure and clearest_words(line.message)[0] is Clarity.REASON:
+            first_reasons.setdefault((line.line.file, line.node, line.writer), line.line.line)
+
+    def is_sequel(line: PastedLine) -> bool:
+        units = units_named_in(line.message) if line.writer == "systemd" else ()
+        return any(first_reasons.get((line.line.file, line.node, unit), inf) < line.line.line for unit in units)
+
+    return [line for line in lines if not is_sequel(line)]
 
 
 def lines_before(data: ClusterData, stamps: Iterable[PartialTimestamp], length_s: int) -> list[PastedLine]:
@@ -239,9 +260,11 @@ def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
             continue
         shell = command if command in ("pcs", "crm") and not header.has_time else None  # they name a node first
         resource = base_name(event.resource) if event and event.resource else header.resource
-        writer = resource or shell or header.program or kernel or command
+        is_relayed = header.program in _STREAMS
+        writer = resource or shell or (None if is_relayed else header.program) or kernel or command
         names_writer = (
             header.level
+            or is_relayed
             or writer
             or ((is_log_line or _SHELL_TRACE.match(text)) and _LEVEL_INSIDE.search(text))
             or _SCRIPT_ERROR.match(header.message)

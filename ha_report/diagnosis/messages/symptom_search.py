@@ -289,6 +289,23 @@ def symptom_without_context(lines: Sequence[PastedLine]) -> tuple[FoundSymptom, 
     return None
 
 
+def symptoms_by_origin(lines: Sequence[PastedLine]) -> list[tuple[FoundSymptom, PastedLine]]:
+    """Return the `symptom_without_context`, and the first other cause that each further node or file states."""
+    first = symptom_without_context(lines)
+    if first is None:
+        return []
+    matches = {first[1].origin: first}
+    for line in lines:
+        match = None if line.origin in matches else _line_symptom(line, lines)
+        if (
+            match
+            and not match.symptom.restates
+            and all(match.symptom is not told.symptom for told, _ in matches.values())
+        ):
+            matches[line.origin] = match, line
+    return list(matches.values())
+
+
 def has_error(data: ClusterData) -> bool:
     """Say whether a text that is not a cluster log contains a definite error or a known symptom."""
     lines = unresolved_lines(data)

@@ -24,6 +24,7 @@ from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Ticket
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.absences import Onset
+from ha_report.history.nodes.node_views import configured_non_members
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
 from ha_report.logs.lines.message_form import bare_message
@@ -166,7 +167,7 @@ def _reason_from_problem(data: ClusterData, problem: DaemonProblem) -> Reason:
 
 def missing_vote_reasons(data: ClusterData) -> Iterator[Reason]:
     """Yield the nodes and the quorum device whose votes a partition lacks."""
-    for node in known_nodes(data):
+    for node in dict.fromkeys((*known_nodes(data), *configured_non_members(data))):
         if is_node_up(data, node) is not True and node not in remote_nodes(data):
             yield Reason("missing-vote", Phrase("There is no vote from {node}", node=node), node=node)
     for facts in [stack for stack in stack_facts(data) if stack.quorate is False and stack.device_votes == 0][-1:]:

@@ -8,7 +8,7 @@ from itertools import combinations
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.config.lookups import corosync_node_list, known_nodes, stack_facts
 from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about, logged_by
 from ha_report.cluster.model.configuration import MembersSeen, StackFacts
@@ -68,7 +68,7 @@ def last_views(data: ClusterData) -> tuple[View, ...]:
     files = Counter(snapshot.file for snapshot in last)
     views = {}
     for output in last:
-        owner = nodes.get(output.file) if files[output.file] == 1 else None
+        owner = nodes.get(output.file) if files[output.file] == 1 else output.host
         if node := owner or _reporting_node(output):
             views[node] = View(node, output)
     return tuple(views.values())
@@ -172,6 +172,16 @@ def _last_memberships(data: ClusterData, status_names: list[str]) -> tuple[Membe
                 name = _node_name_for_host(node, names)
                 views[name] = MembershipView(name, seen)
     return tuple(view for name, view in views.items() if name not in joining_nodes(data))
+
+
+def configured_non_members(data: ClusterData) -> list[str]:
+    """Return the nodes of corosync.conf that are in no list of members, if no status of Pacemaker lists the nodes."""
+    seen = {member for stack in stack_facts(data) for view in stack.members_seen for member in view.members}
+    names = {str(node.id): node.name for node in corosync_node_list(data)}
+    if any(snapshot.nodes for snapshot in data.snapshots) or not seen or not seen <= names.keys():
+        return []
+    known = known_nodes(data)
+    return [_node_name_for_host(name, known) for number, name in names.items() if name and number not in seen]
 
 
 def may_be_same_node(data: ClusterData, host: str | None, node: str | None) -> bool:

@@ -10,7 +10,7 @@ from dataclasses import replace
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Snapshot
 from ha_report.cluster.time_order import follows_within
-from ha_report.cluster.time_tolerances import ONE_COLLECTION
+from ha_report.cluster.time_tolerances import FIRST_ELECTION, ONE_COLLECTION
 
 
 def has_not_joined(snapshot: Snapshot) -> bool:
@@ -54,9 +54,21 @@ def without_lone_inputs(snapshots: Sequence[Snapshot]) -> list[Snapshot]:
 
 def has_unjoined_view(data: ClusterData) -> bool:
     """Say whether the last status is from a node that has not joined, and none shows a cluster elsewhere."""
+    return _unjoined_view(data) is not None
+
+
+def awaits_first_election(data: ClusterData) -> bool:
+    """Say whether that node had only just entered the nodes into its configuration, and could not have a DC yet."""
+    view = _unjoined_view(data)
+    if view is None or view.time_us is None or view.own_change_us is None:
+        return False
+    return 0 <= view.time_us - view.own_change_us <= FIRST_ELECTION
+
+
+def _unjoined_view(data: ClusterData) -> Snapshot | None:
     views = [snapshot for snapshot in views_of_cluster(data.snapshots) if snapshot.nodes]
     outputs = [snapshot for snapshot in views if snapshot.format != "cib"] or views
-    return bool(outputs) and bool(outputs[-1].unjoined_nodes)
+    return outputs[-1] if outputs and outputs[-1].unjoined_nodes else None
 
 
 def _last_quorate(snapshots: Sequence[Snapshot]) -> Snapshot | None:
@@ -68,7 +80,9 @@ def _last_quorate(snapshots: Sequence[Snapshot]) -> Snapshot | None:
 
 def _is_outside(snapshot: Snapshot, quorate: Snapshot) -> bool:
     """Say whether a status is from another node, which has not joined or is in a partition without quorum."""
-    if snapshot.file.rpartition("/")[0] == quorate.file.rpartition("/")[0] and snapshot.unjoined_nodes:
+    is_beside = snapshot.file.rpartition("/")[0] == quorate.file.rpartition("/")[0]
+    is_of_other_host = bool(snapshot.host and quorate.host) and snapshot.host != quorate.host
+    if is_beside and not is_of_other_host and snapshot.unjoined_nodes:
         return snapshot.time_us is None or snapshot.time_us <= (quorate.time_us or 0)  # else its node has restarted
     members = {node.name for node in snapshot.nodes if node.is_active}
     is_apart = bool(members) and members.isdisjoint(node.name for node in quorate.nodes if node.is_active)

@@ -17,9 +17,11 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.nodes.daemon_deaths import daemon_deaths
+from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.partitions import partitions
 
 _RUNNING_RCS = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
+_PROBE_KINDS = ("probe-found", "operation-result", "action-failed")
 _CREATED = lazy_compile(r"(?:primitive|group|clone|master)\.(\S+) 'create'")
 
 
@@ -41,7 +43,7 @@ def found_running(data: ClusterData) -> Iterator[FoundRunning]:
     """
     if partitions(data) or separated_nodes(data) is not None or daemon_deaths(data):
         return
-    names = dict.fromkeys(base_name(event.resource) for event in events_of(data, "probe-found", "operation-result")
+    names = dict.fromkeys(base_name(event.resource) for event in events_of(data, *_PROBE_KINDS)
                           if event.resource and _is_probe_finding_it_active(event))  # fmt: skip
     for name in names:
         candidate = _found_by_probes(data, name)
@@ -69,8 +71,23 @@ def _reports_on(data: ClusterData, name: str) -> list[Event]:
         if event.time_us
         and logged_by(data, event.node, event.time_us - CLUSTER_REACTION, event.time_us, "stack-started")
     )
-    reports = [*results_of(data, name), *recent]
-    return sorted(reports, key=lambda event: (untimed_first(event), event.kind == "probe-found", file_rank(event.file)))
+    of_peers = (event for event in events_about(data, [name], "action-failed") if _finds_second_copy(data, event))
+    reports = [*results_of(data, name), *recent, *of_peers]
+    return sorted(
+        reports, key=lambda event: (untimed_first(event), event.kind != "operation-result", file_rank(event.file))
+    )
+
+
+def _finds_second_copy(data: ClusterData, event: Event) -> bool:
+    """Say whether the DC's probe found a second copy on a node that is just back from a shutdown, which had stopped all."""
+    time_us = event.time_us
+    if time_us is None or not _is_probe_finding_it_active(event):
+        return False
+    return _active_twice_event(data, event.base_resource, time_us) is not None and any(
+        (left.node, left.kind) == (event.node, "shutdown") and 0 <= time_us - left.back_us <= CLUSTER_REACTION
+        for left in departures(data)
+        if left.back_us
+    )
 
 
 def was_active_twice(data: ClusterData, name: str, time_us: int | None) -> bool:
@@ -92,7 +109,7 @@ def _found_by_probes(data: ClusterData, name: str) -> FoundRunning | None:
         return None
     first, last = next(iter(probes.values())), [*probes.values()][-1]
     was_started_before = any(untimed_first(start) < untimed_first(first) for start in starts.values())
-    has_other_nodes = len(probes) > 1 or bool(starts.keys() - probes.keys()) or first.kind == "probe-found"
+    has_other_nodes = len(probes) > 1 or bool(starts.keys() - probes.keys()) or first.kind != "operation-result"
     is_uncloned = clone_of(data, name) == name
     creation_event = active_twice_event = None
     if not was_started_before and first.time_us is not None:

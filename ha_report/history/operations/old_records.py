@@ -6,7 +6,7 @@ monitor fails is restarted.
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import between, events_about, events_of, failed_by_resource
-from ha_report.cluster.model.core import FailedOperation, OcfRc, Source, base_name
+from ha_report.cluster.model.core import Event, FailedOperation, OcfRc, Source, base_name
 from ha_report.cluster.time_tolerances import CLUSTER_REACTION, SCHEDULER_RUN
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, microseconds
@@ -33,6 +33,16 @@ def may_all_be_recovered(data: ClusterData, resource: str) -> bool:
     """Say whether a resource has failures, and `may_be_recovered` is true of all of them."""
     failures = failed_by_resource(data).get(base_name(resource), ())
     return bool(failures) and all(may_be_recovered(data, failed) for failed in failures)
+
+
+def shutdown_beside_repeat(data: ClusterData, failed: FailedOperation) -> Event | None:
+    """Return the shutdown that the scheduler planned in the run in which it first repeated a failure of unknown time."""
+    if failed.time is not None:
+        return None
+    first_us = min(filter(None, map(_times_of_records(data).get, failed.sources)), default=None)
+    if first_us is None:
+        return None
+    return next(iter(between(events_of(data, "node-shutdown-planned"), first_us, first_us + SCHEDULER_RUN)), None)
 
 
 def _has_only_later_records(data: ClusterData, failed: FailedOperation) -> bool:

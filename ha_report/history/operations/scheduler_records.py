@@ -3,23 +3,50 @@
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from ha_report.cluster.model.core import Event, OperationRecord, Source
+from ha_report.cluster.event_lookups import any_between
+from ha_report.cluster.model.core import Event, OperationRecord, Source, base_name
 from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES
+from ha_report.cluster.time_order import known_times
+from ha_report.cluster.time_tolerances import SCHEDULER_RUN
 
 _REPEAT_KINDS = ("operation-failed", "restart-prevented")
+_ACTIVITY_KINDS = ("action-planned", "action-requested", "operation-result", "fail-count", "agent-error")
 
 
 def corrected_records(records: Sequence[OperationRecord], events: Sequence[Event]) -> Iterator[OperationRecord]:
     """Yield the records, each with the resource that failed, and without a time at which it cannot have failed."""
     lines = [event for event in events if event.kind in _REPEAT_KINDS or event.kind == "quorum"]
     instances, without_quorum = dict(_instances_of_banned_clones(lines)), set(_repeats_without_quorum(lines))
+    old = _older_than_log(records, events)
     for record in records:
         corrected = record
         if record.source in instances:
             corrected = corrected._replace(resource=instances[record.source])
-        if record.moment == "reported" and record.source in without_quorum:
+        if record.moment == "reported" and (record.source in without_quorum or base_name(record.resource) in old):
             corrected = corrected._replace(time_us=None)
         yield corrected
+
+
+def _older_than_log(records: Sequence[OperationRecord], events: Sequence[Event]) -> set[str]:
+    """Return the resources of which a log has only repeats, the first of them in a run that is about a node's shutdown.
+
+    For a new failure, the scheduler would have planned a recovery.
+    """
+    shutdowns_us = sorted(known_times(event for event in events if event.kind == "node-shutdown-planned"))
+    if not shutdowns_us:
+        return set()
+    first_repeats: dict[str, int] = {}
+    for record in records:
+        if record.moment == "reported" and record.time_us is not None:
+            name = base_name(record.resource)
+            first_repeats[name] = min(record.time_us, first_repeats.get(name, record.time_us))
+    active = {event.base_resource for event in events if event.kind in _ACTIVITY_KINDS}
+    active |= {base_name(record.resource) for record in records if record.moment != "reported"}
+    return {
+        name
+        for name, time_us in first_repeats.items()
+        if name not in active and any_between(shutdowns_us, time_us, time_us + SCHEDULER_RUN)
+    }
 
 
 def _instances_of_banned_clones(lines: Sequence[Event]) -> Iterator[tuple[Source, str]]:

@@ -68,6 +68,11 @@ def test_outputs_that_agree_add_to_each_other():
     assert present.time_us is not None
 
 
+def test_nodes_that_are_listed_again_below_the_resources_begin_a_new_status():
+    [present] = statuses("Online: [ red blue ]", runs("web", "red"), "Online: [ blue ]", "OFFLINE: [ red ]")
+    assert ([node.name for node in present.nodes if node.is_offline], places(present)) == (["red"], [])
+
+
 def test_a_rule_below_a_status_does_not_replace_it():
     [present] = statuses(*view("red"), runs("web", "red"), "==========")
     assert places(present) == [("web", "red")]

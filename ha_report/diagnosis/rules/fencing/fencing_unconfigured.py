@@ -9,14 +9,11 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
-    configurations,
     property_source,
 )
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, base_name
 from ha_report.cluster.nodes.fence_devices import (
-    fence_devices,
-    fences_by_watchdog,
     fencing_is_off,
     resources_awaiting_fencing,
 )
@@ -38,6 +35,7 @@ from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, f
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.no_fence_device import no_device_evidence
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.rule_definition import rule
@@ -79,7 +77,7 @@ def fencing_unconfigured(data: ClusterData) -> Iterator[Finding]:
 
     The rule also reports nodes that were lost while fencing was off, and clusters that start nothing without a fence device.
     """
-    proof = _no_device_evidence(data)
+    proof = no_device_evidence(data)
     yield from lock_manager_findings(data, proof)
     lost = [departure for departure in departures(data) if departure.kind == "lost"]
     if unfenced := [departure for departure in lost if was_fencing_off(data, departure.time_us)]:
@@ -112,17 +110,6 @@ def fencing_unconfigured(data: ClusterData) -> Iterator[Finding]:
 def _has_yet_to_form(data: ClusterData, unclean: list[str]) -> bool:
     """Say whether the nodes that a cluster waits for are up, and nothing has run yet that fencing could recover."""
     return bool(unclean) and all(is_idle_outsider(data, node) for node in unclean) and not _has_started_any(data)
-
-
-def _no_device_evidence(data: ClusterData) -> tuple[Evidence, ...] | None:
-    """Return the lines that prove that no fence device is configured; None if there is one, or if it is not known."""
-    if fence_devices(data) or fences_by_watchdog(data):
-        return None
-    proof = (*pcs_no_device_warning(data), *quotes(data, events_of(data, "setup-no-fencing")[-1:]))
-    has_full_configuration = any(
-        configuration.is_whole and configuration.resources for configuration in configurations(data)
-    )
-    return proof if proof or has_full_configuration else None
 
 
 def _has_started_any(data: ClusterData) -> bool:

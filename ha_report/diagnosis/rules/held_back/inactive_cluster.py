@@ -207,7 +207,21 @@ def _missing_votes_clause(data: ClusterData) -> Phrase:
     voters = [reason.node or Phrase("the quorum device") for reason in missing_vote_reasons(data)]
     if not 0 < len(voters) <= _MAX_VOTERS:
         return Phrase("this partition has no quorum")
+    if _needs_both_nodes(data):
+        return Phrase(
+            "this partition has no quorum without {voters}, as neither two_node nor a quorum device is set up",
+            voters=listed(voters),
+        )
     return Phrase("this partition has no quorum without {voters}", voters=listed(voters))
+
+
+def _needs_both_nodes(data: ClusterData) -> bool:
+    """Say whether corosync has one of two votes, and its configuration has nothing that lets one node go on."""
+    votes = _inquorate_status(data)
+    has_half = votes is not None and (votes.expected_votes, votes.total_votes) == (2, 1)
+    has_help = any(stack.two_node or stack.device_votes is not None for stack in stack_facts(data))
+    has_device = any(row.name.startswith("quorum.device.") for stack in stack_facts(data) for row in stack.settings)
+    return has_half and len(corosync_node_list(data)) == 2 and not (has_help or has_device)  # noqa: PLR2004 - as its name says
 
 
 def _quorum_device_reasons(data: ClusterData) -> list[Reason]:

@@ -21,8 +21,8 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.findings.trouble_context import facts_made_from
 from ha_report.diagnosis.messages.daemon_problems import explains, symptom_of
-from ha_report.diagnosis.messages.pasted_lines import PastedLine, unresolved_lines, without_bystanders
-from ha_report.diagnosis.messages.symptom_search import symptom_without_context
+from ha_report.diagnosis.messages.pasted_lines import PastedLine, unresolved_lines, without_bystanders, without_sequels
+from ha_report.diagnosis.messages.symptom_search import symptoms_by_origin
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
 from ha_report.diagnosis.symptom_match import FoundSymptom
@@ -68,6 +68,7 @@ _MAX_EVIDENCE, _MAX_QUOTED = 6, 3  # errors in the evidence, and in the text
 _MAX_MESSAGE_LENGTH = 200  # characters of a message in a title
 _VARIABLE = lazy_compile(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
 _GIVE_FULL_LOG = Phrase("Give ha-report the full cluster log for that time.")
+_MISSING_NAMES = ({"resource": Blank("RESOURCE")}, {"resource": Blank("RESOURCE"), "node": Blank("NODE")})
 _ERROR_PREFIXES = ("error: ", "crit: ", "emerg: ", "alert: ")
 _FUNCTION = lazy_compile(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
 
@@ -88,10 +89,10 @@ def unexplained_errors(data: ClusterData, findings: Sequence[Finding]) -> Iterat
     """
     error_groups = _cluster_errors(data, _explained_messages(data, findings)) if _errors(data) else []
     if has_only_notices(data, findings):
-        if symptom_match := symptom_without_context(_unresolved_lines(data, error_groups)):
-            yield _symptom_finding(data, *symptom_match)
+        if matches := symptoms_by_origin(_unresolved_lines(data, error_groups)):
+            yield from (_symptom_finding(data, *match) for match in matches)
             return
-        error_groups = _with_pasted_errors(data, error_groups)
+        error_groups = _with_pasted_errors(data, error_groups, _quoted_lines(findings))
     if error_groups:
         event = error_groups[0].first.event
         if event and len(error_groups) == 1 and (known := finding_for_message(data, event)):
@@ -148,10 +149,14 @@ def _unresolved_lines(data: ClusterData, error_groups: Sequence[_ErrorGroup]) ->
     ]
 
 
-def _with_pasted_errors(data: ClusterData, error_groups: list[_ErrorGroup]) -> list[_ErrorGroup]:
+def _with_pasted_errors(
+    data: ClusterData, error_groups: list[_ErrorGroup], explained: set[Source]
+) -> list[_ErrorGroup]:
     """Prefer the pasted errors if one is clearer than the cluster's. If there are no errors, fall back to warnings."""
     unexpected = [line for line in unresolved_lines(data) if not (line.event and follows_clean_leave(data, line.event))]
-    unexpected = without_bystanders(data, unexpected)
+    unexpected = [
+        line for line in without_sequels(without_bystanders(data, unexpected)) if line.source not in explained
+    ]
     lines = [line for line in unexpected if line.is_sure]
     others = [line for line in lines if not (line.event and _is_error(line.event))]
     if error_groups and not (others and others[0].clarity > max(group.first.clarity for group in error_groups)):
@@ -202,13 +207,17 @@ def _harmless_finding(data: ClusterData, events: list[Event]) -> Finding:
     return decided_finding(data, trouble, draft, offer)
 
 
+def _quoted_lines(findings: Sequence[Finding]) -> set[Source]:
+    return {Source(line.file, line.line) for finding in findings for line in finding.evidence}
+
+
 def _explained_messages(data: ClusterData, findings: Sequence[Finding]) -> set[str]:
     """Return the normalized messages that findings quote or that belong to failed operations.
 
     The cluster's errors about a failed resource count as explained. So do the agent's other errors, once the cause is
     proved.
     """
-    quoted = {Source(line.file, line.line) for finding in findings for line in finding.evidence}
+    quoted = _quoted_lines(findings)
     quoted |= {source for failure in failures(data) for source in failure.sources}
     symptoms: dict[str | None, set[str | None]] = defaultdict(set)
     for finding in findings:
@@ -384,9 +393,10 @@ def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: Paste
     time_us, match = line.event.time_us if line.event else None, symptom_match._replace(agent_known=False)
     trouble = Trouble(TroubleKind.MESSAGE, NO_RESOURCE, line.node, time_us=time_us, facts=facts)
     finding = decided_finding(data, trouble, draft, offer, frame=frame, match=match)
-    if not finding.steps:  # each needs the name of the resource, which the reader knows
-        unnamed = replace(trouble, named={"resource": Blank("RESOURCE")})
-        finding = finding._replace(steps=decided_finding(data, unnamed, draft, offer, frame=frame, match=match).steps)
+    for blanks in _MISSING_NAMES[: 1 if line.node else 2]:  # a step may need a name that only the reader knows
+        steps = decided_finding(data, replace(trouble, named=blanks), draft, offer, frame=frame, match=match).steps
+        if len(steps) > len(finding.steps):
+            finding = finding._replace(steps=steps)
     # This trouble has no lines of its own for a quotation to cite.
     parts = (part._replace(proof=draft.evidence) if part.words and not part.proof else part for part in finding.parts)
     return finding._replace(parts=tuple(parts), steps=finding.steps or (Step(_GIVE_FULL_LOG, kind=StepKind.SEARCH),))

@@ -1,26 +1,29 @@
 """Findings about nodes that are offline at the end without a known departure, with the reason if the files show it."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import Evidence, NodeState, Snapshot
-from ha_report.cluster.nodes.fence_devices import failed_devices
+from ha_report.cluster.nodes.fence_devices import failed_devices, fencing_is_off
 from ha_report.cluster.nodes.membership_changes import other_names
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     LINKS,
     QUORUM,
+    add_fence_devices,
     cluster_daemons,
     confirm_off,
     fence_devices_now,
     fencing_history,
     start_cluster,
 )
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
+from ha_report.diagnosis.findings.no_fence_device import no_device_evidence
 from ha_report.diagnosis.findings.state_clauses import offline_clause
 from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.evidence.troubles.from_states import trouble_of_state
@@ -35,7 +38,7 @@ from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.nodes.node_views import unjoined_nodes
-from ha_report.history.nodes.own_views import has_unjoined_view
+from ha_report.history.nodes.own_views import awaits_first_election, has_unjoined_view
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.history.time_bounds import Bounds
 from ha_report.knowledge.actions import Place
@@ -46,6 +49,7 @@ from ha_report.logs.reader.status_lines import (
     status_lines_with_marks,
     unclean_nodes,
 )
+from ha_report.results.command import Command
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
 from ha_report.results.step import Step, StepKind, Steps
 from ha_report.wording.recorded_absences import MissedLeave, no_shutdown_sentence
@@ -110,6 +114,18 @@ def _pending_finding(data: ClusterData, node: NodeState) -> Finding:
     return decided_finding(data, trouble, draft, offer)
 
 
+def _first_election(data: ClusterData, draft: Finding, checks: Sequence[Command]) -> tuple[Cause, Finding]:
+    """Return the cause and the draft for a new cluster, with what it will lack once it has formed."""
+    title = Phrase("The cluster has only just been started, and has not elected a DC yet")
+    wait = Phrase("Wait a minute. If there is still no DC, check that corosync runs on each node and has quorum:")
+    draft = draft._replace(steps=(Step.run(wait, *checks),))
+    if not fencing_is_off(data) and (proof := no_device_evidence(data)):
+        title = Phrase("{state}; it will start nothing until it has a fence device", state=title)
+        proof += quotes(data, events_of(data, "setup-no-fencing")[-3:-1])  # the scheduler says it in three lines
+        draft = draft._replace(evidence=(*draft.evidence, *proof), steps=(*draft.steps, *add_fence_devices(data)))
+    return state_cause(title, LIKELY, Phrase("Until the election, it lists all nodes as offline.")), draft
+
+
 def _no_cluster_finding(data: ClusterData) -> Finding:
     nodes = [node.name for node in data.nodes]
     trouble = trouble_of_state(TroubleKind.LOST_NODE, context=ids_of(*(lasting_absence(data, node) for node in nodes)))
@@ -121,17 +137,14 @@ def _no_cluster_finding(data: ClusterData) -> Finding:
             nodes=listed(nodes),
         ),
     )
+    commands = QUORUM.on(Place.EACH_NODE), LINKS.on(Place.EACH_NODE)
     draft = Finding(
         evidence=_offline_status_lines(data, nodes[0]),
         claim=Claim(nodes=tuple(nodes), stated=trouble.context),
-        steps=(
-            Step.search(
-                Phrase("Check whether corosync is running on each node and has quorum:"),
-                QUORUM.on(Place.EACH_NODE),
-                LINKS.on(Place.EACH_NODE),
-            ),
-        ),
+        steps=(Step.search(Phrase("Check whether corosync is running on each node and has quorum:"), *commands),),
     )
+    if awaits_first_election(data):
+        offer, draft = _first_election(data, draft, commands)
     return decided_finding(data, trouble, draft, offer)
 
 

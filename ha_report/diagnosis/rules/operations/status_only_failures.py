@@ -198,11 +198,15 @@ def shown_failed(data: ClusterData) -> Iterator[Finding]:
             Step.search(Phrase("Get the full status, and read the failed actions at its end:"), watch(data)),
             *diagnostic_steps(data, name, first_node, None),
         ]
+        details = ""
         if blocked:
             title = Phrase(
-                "{resource} failed{where} and is blocked; ha-report found no reason in these files",
+                "{resource} failed{where} and is blocked: it may still be running, and the cluster leaves it alone",
                 resource=name,
                 where=where,
+            )
+            details = Phrase(
+                "That follows a failed stop if the node cannot be fenced, or a failure with on-fail=block."
             )
             remedy.append(clean_up_step(*(cleanup(data, name, node) for node in blocked)))
         else:
@@ -215,7 +219,7 @@ def shown_failed(data: ClusterData) -> Iterator[Finding]:
             facts=tuple(fact.id for fact in holds),
             context=lasting_outages(data, [name]) or outage_of_service(data, name, None),
         )
-        offer = inferred_cause(title, CAUSE_UNKNOWN)
+        offer = inferred_cause(title, CAUSE_UNKNOWN, details)
         draft = Finding(
             parts=(Part(Aspect.OPEN, unknown),),
             evidence=status_lines_with_marks(data, name, "FAILED", 'failed="true"'),
