@@ -11,6 +11,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.causes.probed_causes import start_obstacles
+from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters
 from ha_report.diagnosis.reason_chain.making_room import step_to_make_room
 from ha_report.diagnosis.reason_chain.obstacles import is_by_design
 from ha_report.diagnosis.reason_chain.origins import with_origins
@@ -102,7 +103,7 @@ class Removals:
             yield Removal(Procedure(resuming=relabelling), Doubt.AGAINST_DESIGN)
         elif removal := constraint_removal(self._data, reason):
             is_new = any(step.actions == removal.actions for step in self._undoing)
-            if is_new or not (is_by_design(reason) or self.needs_hands(reason)):
+            if is_new or not (is_by_design(reason) or self._heeds_agent(reason) or self.needs_hands(reason)):
                 yield Removal(Procedure(resuming=(removal,)), Doubt.COMMANDS if is_new else Doubt.AGAINST_DESIGN)
         elif setting := self._of_setting(reason):
             yield setting
@@ -134,6 +135,11 @@ class Removals:
         enables_node = enables and reason.kind in ("guest-offline", "remote-offline")
         doubt = Doubt.DISABLED_NODE if enables_node else _DOUBT_BY_KIND.get(reason.kind, Doubt.NONE)
         return Removal(Procedure(resuming=steps), doubt) if steps else None
+
+    def _heeds_agent(self, reason: Reason) -> bool:
+        """Say whether a constraint only acts on what an agent reports, such as ping.  It is then doing its job."""
+        setters = attribute_setters(self._data)
+        return any(cause.kind == "node-attribute" and cause.name in setters for cause in reason.because)
 
     def _relabelling(self, reason: Reason) -> Steps:
         """Return the step that gives a node the attribute that a rule expects, unless that rule is to be undone."""

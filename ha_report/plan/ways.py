@@ -99,8 +99,17 @@ class WayFinder:
 
     def _best(self, ways: Iterable[Way | None]) -> Way | None:
         """Return the way that is safe for the data, then surest, then gentlest, then shortest."""
-        way = min(filter(self._uses_current_data, filter(None, ways)), key=self._rank, default=None)
+        safe = [*filter(self._uses_current_data, filter(None, ways))]
+        if any(map(self._only_lifts_ban, safe)):  # somebody may still be at work on a node in standby
+            safe = [way for way in safe if all(action.name != "standby" for action in _actions_of(way.removals))]
+        way = min(safe, key=self._rank, default=None)
         return way and self._with_data_warnings(way)
+
+    def _only_lifts_ban(self, way: Way) -> bool:
+        """Say whether it is enough to lift the ban of a move, and that leaves no other resource down."""
+        verbs = {action.verb for action in _actions_of(way.removals)}
+        is_enough = way.doubt is Doubt.NONE and not way.left
+        return verbs == {Verb.CLEAR_BANS} and is_enough and not self._side_effects(way)[0]
 
     def _rank(self, way: Way) -> tuple[int, ...]:
         destroys = any(command.effect == "destroys" for command in commands_in(way.steps))

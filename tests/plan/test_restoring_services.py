@@ -64,6 +64,20 @@ def test_of_two_ways_the_one_that_moves_nothing_else_is_chosen(plan):
     assert step["outcome"]["text"] == "The cluster then starts web on fir. No running service is interrupted."
 
 
+@pytest.mark.parametrize(("banned", "resting"), [("elm", "fir"), ("fir", "elm")])
+def test_a_forgotten_ban_is_lifted_before_a_standby_is_ended(plan, banned, resting):
+    steps = plan(["web"], location(f"cli-ban-web-on-{banned}", "web", banned), **{resting: node(STANDBY)})
+    assert changes(steps) == [f"clear bans web {banned}"]
+
+
+def test_a_constraint_that_waits_for_ping_is_not_removed(plan):
+    rule = '<rule id="r" score="-INFINITY"><expression id="e" attribute="pingd" operation="not_defined"/></rule>'
+    constraint = f'<rsc_location id="connected" rsc="web">{rule}</rsc_location>'
+    ping = f'<clone id="pings">{primitive("ping", "ping")}</clone>'
+    running = node(ran=history("ping").replace("Dummy", "ping"))
+    assert "remove constraint connected" not in changes(plan(["web", ping], constraint, elm=running, fir=running))
+
+
 def test_a_step_that_moves_or_restarts_healthy_services_says_so_and_a_configured_constraint_stays(plan):
     constraints = (
         location("not-here", "web", "fir"),
