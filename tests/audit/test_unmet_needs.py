@@ -189,7 +189,7 @@ UNMET = {
     "a misspelt setting": ([added(HOME, "digest rds /etc/a k 1 1 - 1 1"), added(SPARE, "digest rds /etc/a k 2 2 - 2 1")], "at risk.*may be misspelt"),
     "an optional file with a secret": (optional_file(secrets="1"), "at risk.*has /etc/default/rds"),
     "an optional file with a path": (optional_file("names rds /etc/rds/licence.key /etc/default/rds"), "at risk.*has /etc/default/rds"),
-    "a directory of all services": (pid_file_of("tinyproxy"), "will fail.*cannot write to /run .*of its own.$"),
+    "a directory of all services": (pid_file_of("tinyproxy"), "will fail.*cannot write to /run .*of their own.* namei -l /run$"),
     "a library without a package": (only_at_home("/opt/a.so", "code rds /opt/a.so process", "library - a.so /opt/a.so"), "will fail.*Copy /opt/a.so.*on node02: . ldconfig"),
     "a UID that is taken": ([(name, r"\brds(\s)(uid=.*)", rf"rds\1missing\n{start}other\1\2") for name, start in ((SPARE, "id\t-\t"), ("node02/accounts.txt", ""))], "will fail(?!.*useradd).*belongs to other"),
     "a limit": ([added(SPARE, "files rds 2000 -"), ("node02/units.txt", r"LimitNOFILE=\d+", "LimitNOFILE=1024")], "will fail.* rds runs.*needs 2000"),

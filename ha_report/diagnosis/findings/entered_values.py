@@ -13,6 +13,7 @@ from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import delete_parameter, set_parameter
 from ha_report.diagnosis.cause import Decision
+from ha_report.diagnosis.probes.access import ACCOUNT_PARAMETER
 from ha_report.diagnosis.probes.can_start import start_faults
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
@@ -109,6 +110,8 @@ def _is_named(data: ClusterData, decision: Decision, name: str, value: str | Non
     messages = filter(None, (decision.cause.message, decision.reason))
     if any(has_name(message.words, value or name) for message in messages):
         return True
+    if ACCOUNT_PARAMETER.search(name) and (decision.cause.culprit or "").startswith("/"):
+        return True  # the files are as the earlier account needs them
     return value is not None and _is_faulty_everywhere(data, decision, name, value)
 
 

@@ -22,8 +22,14 @@ from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import repairs
-from ha_report.diagnosis.probes.file_systems import noexec_mount_fault, read_only_mount_fault
+from ha_report.diagnosis.advice import repairs, system
+from ha_report.diagnosis.advice.doubted_values import correct_parameter
+from ha_report.diagnosis.probes.file_systems import (
+    noexec_mount_fault,
+    probe_mount,
+    read_only_mount_fault,
+    step_to_mount_as_on,
+)
 from ha_report.diagnosis.probes.inquiry import (
     NOT_KNOWN,
     Fault,
@@ -33,14 +39,21 @@ from ha_report.diagnosis.probes.inquiry import (
     per_inquiry,
     sound,
 )
+from ha_report.diagnosis.probes.own_paths import (
+    belongs_to_other_account,
+    has_only_files_of_owner,
+    is_services_alone,
+    may_restore_from,
+    mount_only_on,
+)
 from ha_report.diagnosis.probes.owned_trees import tree_to_give_back
 from ha_report.diagnosis.probes.parameters import defaults_of
 from ha_report.diagnosis.probes.service_config import service_lines
 from ha_report.history.last_state import cluster_nodes
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error
-from ha_report.results.finding import Part
-from ha_report.results.step import Step, Steps
+from ha_report.results.command import Command, Guess
+from ha_report.results.step import Step
 
 # Excludes test_user and similar parameters, which are database logins.
 ACCOUNT_PARAMETER = lazy_compile(
@@ -72,7 +85,7 @@ def probe_access(inquiry: Inquiry, path: str, wanted: str, accounts: tuple[str, 
         peer = inquiry.working_peer
         if peer and _is_allowed(inquiry, peer, peer_account, status.path, letter) is False:
             continue
-        if fault := _mount_option_fault(inquiry, status, letter):
+        if fault := _mount_option_fault(inquiry, status, letter) or _unmounted_fault(inquiry, status, path):
             return broken(fault)
         is_usual = letter == "w" and is_system_directory(status.path) and not _other_rights(inquiry, status)
         if not (is_usual or status.path in made) and owner_and_mode_of(
@@ -94,7 +107,7 @@ def _steps_behind(inquiry: Inquiry, name: str, directory: PathStatus, path: str,
     """
     account, done = _account(inquiry, inquiry.node, name, directory), set(path_ancestors(directory.path))
     is_given_whole = (
-        directory.owner != name and not inquiry.on_peer(directory.path) and _has_only_files_of_owner(inquiry, directory)
+        directory.owner != name and not inquiry.on_peer(directory.path) and has_only_files_of_owner(inquiry, directory)
     )
     if is_given_whole or is_system_directory(directory.path) or _uid_mismatch_fault(inquiry, account, path):
         return
@@ -154,6 +167,12 @@ def _mount_option_fault(inquiry: Inquiry, status: PathStatus, letter: str) -> Fa
     return None
 
 
+def _unmounted_fault(inquiry: Inquiry, status: PathStatus, path: str) -> Fault | None:
+    """Return a fault if a path only seems closed, as the file system that belongs there is not mounted."""
+    fault = probe_mount(inquiry, status.path).fault and probe_mount(inquiry, path).fault
+    return fault and fault._replace(kind="other-mount")
+
+
 def _denial_fault(inquiry: Inquiry, name: str, status: PathStatus, letter: str) -> Fault:
     """Return the fault for a denied permission: the account's IDs or groups, or else the owner and mode."""
     path, account = status.path, _account(inquiry, inquiry.node, name, status)
@@ -174,40 +193,61 @@ def _denial_fault(inquiry: Inquiry, name: str, status: PathStatus, letter: str) 
     ):
         fault = _group_membership_fault(inquiry, name, status.group, path)
     is_new = fault is not None or inquiry.has_changed(status)
-    fault = fault or _rights_fault(inquiry, path, title, (), tuple(_grant_steps(inquiry, account, status, letter)))
+    fault = fault or Fault(POSSIBLE, path, title, (), inquiry.on_node(_step_to_grant(inquiry, account, status, letter)))
     fact = inquiry.fact(sentence, need_tests_on(inquiry.data, inquiry.node).source(path, name), status.source)
     return fault._replace(confidence=POSSIBLE, parts=(fact, *fault.parts), kind="no-access", is_new=is_new)
 
 
-def _grant_steps(inquiry: Inquiry, account: Account, status: PathStatus, letter: str) -> Iterator[Step]:
-    """Yield the steps for a path whose right owner and mode no peer shows.  Another owner may be intentional."""
+def _step_to_grant(inquiry: Inquiry, account: Account, status: PathStatus, letter: str) -> Step:
+    """Return the step for a path whose right owner and mode no peer shows."""
     words = {"path": status.path, "node": inquiry.node, "account": account.name}
     if has_permission(account, status, _BITS[letter]) or (inquiry.working_peer and inquiry.on_peer(status.path)):
-        yield Step(Phrase("On {node}, check the ACL (getfacl) and the attributes (lsattr) of {path}.", **words))
-    elif letter == "x" and status.kind == "file":
-        mode = "a+x" if has_permission(account, status, READ) else "a+rx"  # an interpreter has to read a script
-        yield Step.run(
-            Phrase("Make {path} executable on {node}:", **words), repairs.SET_MODE.fill(mode=mode, path=status.path)
-        )
-    else:
-        sentence, commands = Phrase("Give {account} access to {path} on {node}:", **words), []
-        if status.owner != account.name:
-            sentence = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
-            change = repairs.GIVE_TO.fill(owner=account.name, path=status.path)
-            if _has_only_files_of_owner(inquiry, status):
-                change = repairs.GIVE_ALL_TO.fill(owner=status.owner, **words)
-            commands.append(change)
-        owned, wanted = status._replace(owner=account.name), letter + wanted_access(inquiry, status.path)
-        lacking = [name for name, bit in _BITS.items() if name in wanted and not has_permission(account, owned, bit)]
-        if lacking:
-            commands.append(repairs.SET_MODE.fill(mode=f"u+{''.join(lacking)}", path=status.path))
-        yield Step.run(sentence, *commands)
+        return Step(Phrase("On {node}, check the ACL (getfacl) and the attributes (lsattr) of {path}.", **words))
+    grant = _step_without_change(inquiry, status.path, account.name)
+    is_alone = is_services_alone(inquiry, status, account.name)
+    if letter == "x" and status.kind == "file":
+        is_readable = has_permission(account, status, READ)  # an interpreter has to read a script
+        if is_alone or (is_readable and not belongs_to_other_account(status, account.name)):
+            command = repairs.SET_MODE.fill(mode="a+x" if is_readable else "a+rx", path=status.path)
+            grant = Step.run(Phrase("Make {path} executable on {node}:", **words), command)
+    elif is_alone or (status.owner == account.name and not is_system_directory(status.path)):
+        sentence = Phrase("Give {account} access to {path} on {node}:", **words)
+        grant = Step.run(sentence, *_commands_to_grant(inquiry, account, status, letter))
+    correction = _step_to_correct_account(inquiry, account.name, status)
+    return correction.or_else(grant) if correction else grant
 
 
-def _has_only_files_of_owner(inquiry: Inquiry, status: PathStatus) -> bool:
-    """Say whether all in a service's data directory belongs to the directory's owner, as after a copy made by root."""
-    entries = system_of(inquiry.data, inquiry.node).folder_entries
-    return {entry.owner for entry in entries if entry.folder == status.path} == {status.owner}
+def _commands_to_grant(inquiry: Inquiry, account: Account, status: PathStatus, letter: str) -> Iterator[Command]:
+    if status.owner != account.name and has_only_files_of_owner(inquiry, status):
+        yield repairs.GIVE_ALL_TO.fill(owner=status.owner, account=account.name, path=status.path)
+    elif status.owner != account.name:
+        yield repairs.GIVE_TO.fill(owner=account.name, path=status.path)
+    owned, wanted = status._replace(owner=account.name), letter + wanted_access(inquiry, status.path)
+    if lacking := [name for name, bit in _BITS.items() if name in wanted and not has_permission(account, owned, bit)]:
+        yield repairs.SET_MODE.fill(mode=f"u+{''.join(lacking)}", path=status.path)
+
+
+def _step_to_correct_account(inquiry: Inquiry, account: str, status: PathStatus) -> Step | None:
+    """Return the step that runs the service as the account that owns a path in its parameters."""
+    resource, own, meant = inquiry.resource, inquiry.parameters, status.owner
+    name = next((name for name, value in own.items() if value == account and ACCOUNT_PARAMETER.search(name)), None)
+    if not (name and meant and belongs_to_other_account(status, account) and status.path in own.values()):
+        return None
+    commands = correct_parameter(inquiry.data, resource, name, Guess(meant))
+    sentence = Phrase("If {meant} is meant, set {name} of {resource} to it:", meant=meant, name=name, resource=resource)
+    return Step.run(sentence, *commands) if commands else None
+
+
+def _step_without_change(inquiry: Inquiry, path: str, account: str | None) -> Step:
+    """Return the step for a path that others may rely on as it is."""
+    sentence = Phrase(
+        "On {node}, {account|the service} needs access to {path}, which others may use too. If its owner or mode was"
+        " changed, undo that; otherwise move the service's files to a directory of their own. This shows both:",
+        node=inquiry.node,
+        account=account,
+        path=path,
+    )
+    return Step.run(sentence, system.PATH_PARTS.fill(path=path))
 
 
 def other_rights_fault(inquiry: Inquiry, path: str) -> Fault | None:
@@ -215,14 +255,15 @@ def other_rights_fault(inquiry: Inquiry, path: str) -> Fault | None:
     if not inquiry.reports(Error.DENIED):
         return None
     statuses = filter(None, map(inquiry.status, reversed(path_ancestors(path))))
-    faults = (_other_rights(inquiry, status) for status in statuses if not inquiry.is_unchanged(status))
+    changed = (each for each in statuses if not (inquiry.is_unchanged(each) or probe_mount(inquiry, each.path).fault))
+    faults = (_other_rights(inquiry, status) for status in changed)
     return next(filter(None, faults), None)
 
 
 def _other_rights(inquiry: Inquiry, status: PathStatus) -> Fault | None:
     peer, good = inquiry.on_peer(status.path) or (None, status)
     rights = owner_and_mode_of(status), owner_and_mode_of(good)
-    if None in rights or rights[0] == rights[1]:
+    if peer is None or None in rights or rights[0] == rights[1]:
         return None
     words = {"path": status.path, "node": inquiry.node, "peer": peer}
     owners = [f"{side.owner}:{side.group}" for side in (status, good)]
@@ -232,7 +273,7 @@ def _other_rights(inquiry: Inquiry, status: PathStatus) -> Fault | None:
     title = Phrase("{path} has mode {own} instead of {good}", own=modes[0], good=modes[1], **words)
     if owners[0] != owners[1]:
         title = Phrase("{path} belongs to {own} instead of {good}", own=owners[0], good=owners[1], **words)
-        if peer and (tree := tree_to_give_back(inquiry, status, peer, good)):
+        if tree := tree_to_give_back(inquiry, status, peer, good):
             place = {"path": tree, "node": inquiry.node, "account": good.owner}
             instruction = Phrase("Make {account} the owner of the files in {path} on {node}:", **place)
             commands.append(repairs.GIVE_ALL_TO.fill(owner=status.owner, account=owners[1], path=tree))
@@ -242,21 +283,14 @@ def _other_rights(inquiry: Inquiry, status: PathStatus) -> Fault | None:
         commands.append(repairs.SET_MODE.fill(mode=modes[1], path=status.path))
     differs = Phrase("{path} is {own} on {node}, and {good} on {peer}.", own=rights[0], good=rights[1], **words)
     part = inquiry.difference(differs, status.source, good.source)
-    fix = (Step.run(instruction, *commands),)
-    return _rights_fault(inquiry, status.path, title, (part,), fix)._replace(is_new=True)
-
-
-def _rights_fault(inquiry: Inquiry, path: str, title: str, parts: tuple[Part, ...], fix: Steps) -> Fault:
-    if is_system_directory(path):
-        step = Step(
-            Phrase(
-                "The whole system shares {path}. If its owner or mode on {node} was changed, undo that; otherwise give the service a directory of its own.",
-                path=path,
-                node=inquiry.node,
-            )
-        )
-        fix = (step,)
-    return Fault(POSSIBLE, path, title, parts, fix=inquiry.on_node(*fix), kind="no-access")
+    account = service_account(inquiry)
+    name = account.name if account else None
+    step = Step.run(instruction, *commands)
+    if mount := mount_only_on(inquiry, peer, status.path):
+        step = step_to_mount_as_on(inquiry, peer, mount)
+    elif not may_restore_from(inquiry, status, peer, name):
+        step = _step_without_change(inquiry, status.path, name)
+    return Fault(POSSIBLE, status.path, title, (part,), inquiry.on_node(step), kind="no-access", is_new=True)
 
 
 def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:

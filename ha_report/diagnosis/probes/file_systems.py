@@ -184,3 +184,15 @@ def probe_mount(inquiry: Inquiry, path: str) -> ProbeResult:
     title = Phrase("{path} is missing, because {mount} is not mounted", **words)
     step = Step(Phrase("Mount {mount} on {node}.", **words))
     return broken(Fault(POSSIBLE, missing.directory, title, (fact,), (step,), kind="no-path"))
+
+
+def step_to_mount_as_on(inquiry: Inquiry, peer: str, mount: Mount) -> Step:
+    """Return the step for a file system that only a peer has mounted."""
+    words = {"mount": mount.directory, "device": mount.device, "peer": peer, "node": inquiry.node}
+    return Step(
+        Phrase(
+            "{peer} has {device} mounted on {mount}; {node} has nothing mounted there. Give {node} that storage, but"
+            " never mount an ordinary file system on two nodes at once.",
+            **words,
+        )
+    )

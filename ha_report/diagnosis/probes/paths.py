@@ -27,9 +27,10 @@ from ha_report.copies.states import erased_primary
 from ha_report.diagnosis.advice import install_package, move_aside, repairs, system
 from ha_report.diagnosis.advice.repair_by_hand import steps_after_erasure
 from ha_report.diagnosis.probes.file_repairs import step_to_replace_file
-from ha_report.diagnosis.probes.file_systems import probe_mount
+from ha_report.diagnosis.probes.file_systems import probe_mount, step_to_mount_as_on
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.diagnosis.probes.missing_paths import is_output, step_to_create_at_boot, steps_for_missing_path
+from ha_report.diagnosis.probes.own_paths import may_copy_from, mount_only_on
 from ha_report.files.needed_paths import PATH_KINDS
 from ha_report.knowledge.confidence import POSSIBLE
 from ha_report.logs.lines.collected_sections import collected_sections
@@ -109,9 +110,11 @@ def _steps_to_provide(inquiry: Inquiry, path: str, peer: str, status: PathStatus
         )
     elif is_below(path, "/dev"):
         yield Step(Phrase("Attach the disk to {node}, under the name {path}.", **words))
-    elif has_fixed_content(path) and not is_replicated_data:
+    elif mount := mount_only_on(inquiry, peer, status.path):
+        yield step_to_mount_as_on(inquiry, peer, mount)
+    elif may_copy_from(inquiry, status, peer):
         yield Step.run(
-            Phrase("Copy {path} from {peer} to {node}:", **words),
+            Phrase("Copy {path} from {peer} to {node}. This needs root's ssh between the nodes:", **words),
             repairs.COPY_FROM.fill(peer=peer, remote=shlex.quote(f".{status.path}")),
         )
         if tests.row("library", posixpath.basename(path)):

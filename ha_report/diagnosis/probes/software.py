@@ -215,10 +215,11 @@ def _steps_for_unknown_account(inquiry: Inquiry, name: str) -> Steps:
         creation = Step.run(sentence, repairs.ADD_ACCOUNT.fill(uid=owner, name=name))
     else:
         sentence = Phrase(
-            "Create the account {account} on {node}. If it will own shared data, add the same --uid on all nodes:",
+            "Create the account {account} on {node}, with its former UID if it had one. If it comes from a directory"
+            " service such as LDAP, repair that instead.",
             **words,
         )
-        creation = Step.run(sentence, repairs.ADD_NEW_ACCOUNT.fill(name=name))
+        creation = Step(sentence)
     correction = Step.run(
         Phrase("Correct the parameter {name} of {resource}:", **words),
         *(correct_parameter(data, resource, parameter, Blank("NAME")) if parameter else ()),

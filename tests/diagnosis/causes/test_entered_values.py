@@ -6,6 +6,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import end_of_failures
 from ha_report.knowledge.actions import Action, Verb
+from tests.diagnosis.causes.two_nodes import paths
 from tests.history.changes.logged_changes import inputs, saved
 from tests.support.cluster_data import data_of
 from tests.support.excerpts import agent, at, line, result, start, stop
@@ -145,3 +146,13 @@ def test_a_new_address_that_a_file_lacks_is_undone_or_followed_by_the_clients(tm
     assert repair.sentence.startswith("If the clients are to use 192.0.2.170 from now on")
     assert len(repair.commands) == lines
     assert repair.alternatives[0].actions == (Action(Verb.SET_PARAMETER, "web", name="ip", value="192.0.2.70"),)
+
+
+def test_a_changed_account_is_set_back_before_any_file_is_given_to_it(failed_after, tmp_path):
+    for node in ("red", "blue"):
+        (tmp_path / node).mkdir()
+        (tmp_path / node / "paths.txt").write_text(paths("/srv/tally drwx------ root"))
+        (tmp_path / node / "accounts.txt").write_text("# ha-report: accounts\nclerk\tuid=7(clerk) gid=7(clerk)\n")
+    step = failed_after({"user": "root"}, {"user": "clerk"}, "cannot write /srv/tally/a: Permission denied").steps[0]
+    assert step.actions == (Action(Verb.SET_PARAMETER, "web", name="user", value="root"),)
+    assert step.alternatives[0].sentence.startswith("Only if the new values stay: Give clerk access to /srv/tally")

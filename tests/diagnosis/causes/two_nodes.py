@@ -51,7 +51,7 @@ def examiner(tmp_path):
         }
         files["messages"] = [log + more for log, more in zip(logs, more_log, strict=True)]
         for number, node in enumerate(("node01", "node02")):
-            (tmp_path / node).mkdir()
+            (tmp_path / node).mkdir(exist_ok=True)
             (tmp_path / node / "crm_configure.txt").write_text(CONFIGURATION.format(parameters) + others)
             for name, texts in files.items():
                 (tmp_path / node / name).write_text(texts[number])

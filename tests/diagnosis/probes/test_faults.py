@@ -52,7 +52,7 @@ FAULTS = {
         "Name or service not known: vault.shop.example",
         {"hosts": (HOSTS + "192.0.2.9 vault.shop.example vault\n", HOSTS)},
         "the name vault.shop.example does not resolve",
-        "echo '192.0.2.9 vault.shop.example vault' >>/etc/hosts",
+        "printf '\\n%s\\n' '192.0.2.9 vault.shop.example vault' >>/etc/hosts",
     ),
     "route": (
         "connect to 198.51.100.7: Network is unreachable",

@@ -70,9 +70,8 @@ REPAIRS = {
     "chmod 700 /srv/pg": ("pgsql pgdata=/srv/pg", 'FATAL:  data directory "/srv/pg" has invalid permissions', {}),
     "mv -T --backup=numbered /etc/nginx/sites-enabled/a": ("nginx a=b", NO_FILE.format("/etc/nginx/sites-enabled/a"), {"paths": paths("/etc/nginx/sites-enabled/a"), "culprits": "# ha-report: culprits\n==> links\n/etc/nginx/sites-enabled/a\t/srv/a\n"}),
     "pgdba clerk": ("pgsql pgdba=clerc", "User clerc doesn't exist", {"accounts": NO_CLERC}),
-    "useradd --system teller": ("anything user=teller", "user teller does not exist", {"accounts": NO_TELLER}),
     "useradd --system --uid 9 teller": ("pgsql pgdba=teller pgdata=/srv/pg", "User teller doesn't exist", {"accounts": NO_TELLER, "paths": paths("/srv/pg drwx------ UNKNOWN")}),
-    "ss -ltnp sport = :7420": ("nginx a=b", "bind() to 0.0.0.0:7420 failed (98: Address already in use)", {"sockets": SOCKETS, "versions": "pacemaker 1.0.13\nheartbeat 3.0.5\n"}),
+    "ss -ltnp sport = :7420": ("nginx a=b", "bind() to 0.0.0.0:7420 failed (98: Address already in use)", {"sockets": SOCKETS.replace("relay", "nginx"), "versions": "pacemaker 1.0.13\nheartbeat 3.0.5\n"}),
     "fstype ext4": ("Filesystem fstype=etx4", "Couldn't find filesystem etx4 in /proc/filesystems", {}),
     "options rw,noatime": ("Filesystem fstype=ext4 options=rw,noatme", BAD_OPTION, {}),
     "device DEVICE": ("Filesystem device=/dev/sdb2", "Couldn't find device [/dev/sdb2]. Expected /dev/??? to exist", {}),
@@ -150,3 +149,29 @@ def test_a_listener_without_a_name_is_only_looked_for(tmp_path):
     finding = failure(tmp_path, kind, said, {**files, "sockets": SOCKETS.partition(" users")[0] + "\n"})
     assert "To identify it" in finding.remedy[0]
     assert changes(finding) == []
+
+
+@pytest.mark.parametrize(
+    "sockets",
+    [SOCKETS, SOCKETS.replace("relay", "nginx") + 'tcp LISTEN 0 5 [::1]:7420 [::]:* users:(("nginx",pid=78,fd=3))\n'],
+    ids=["a stranger", "one of two instances"],
+)
+def test_only_a_stray_copy_is_killed_for_its_port(tmp_path, sockets):
+    kind, said, files = REPAIRS["ss -ltnp sport = :7420"]
+    finding = failure(tmp_path, kind, said, {**files, "sockets": sockets})
+    assert "(pid 77)" in finding.remedy[0]
+    assert changes(finding) == []
+
+
+def test_an_account_whose_uid_is_unknown_is_not_created(tmp_path):
+    finding = failure(tmp_path, "anything user=teller", "user teller does not exist", {"accounts": NO_TELLER})
+    assert "directory service" in finding.remedy[0]
+    assert not any("useradd" in text for text in changes(finding))
+
+
+def test_the_data_of_another_account_is_not_taken_from_it(tmp_path):
+    kind, said, files = REPAIRS["chown -R -h --from=root clerk /srv/pg"]
+    files = {name: text.replace("root", "postgres") for name, text in files.items() if name != "accounts"}
+    found = changes(failure(tmp_path, kind, said, {**files, "accounts": CLERK}))
+    assert "pgdba postgres" in found[0]
+    assert not any("chown" in text for text in found)

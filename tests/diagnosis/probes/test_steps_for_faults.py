@@ -34,7 +34,7 @@ CASES = {
     "Create the directory /var/log/tally on node02": (NO_FILE.format("/var/log/tally/a.log"), {"paths": (paths(), paths("/var/log/tally"))}),
     "or in /etc/tmpfiles.d": (NO_FILE.format("/run/tally/a.pid"), {"paths": (paths("/run/tally drwxr-xr-x clerk"), paths("/run/tally"))}),
     "Restore or create /var/lib/tally on node02": (NO_FILE.format("/var/lib/tally/a"), {"paths": (paths("/var/lib/tally drwxr-xr-x clerk"), paths("/var/lib/tally"))}),
-    "The whole system shares /var/lib": ("/var/lib/a: Permission denied", {"paths": (paths("/var/lib drwxr-xr-x root"), paths("/var/lib drwx------ root")), "accounts": (ACCOUNT, ACCOUNT)}),
+    "needs access to /var/lib, which others may use too": ("/var/lib/a: Permission denied", {"paths": (paths("/var/lib drwxr-xr-x root"), paths("/var/lib drwx------ root")), "accounts": (ACCOUNT, ACCOUNT)}),
     "Create the account clerk on node02 and node01": ("cannot become clerk", {"accounts": (NO_ACCOUNT, NO_ACCOUNT)}),
     "Make the server listen on 192.0.2.2": ("192.0.2.2:7420: Connection refused", {"sockets": ("", ON_LOOPBACK)}),
     "Remove line 2 of": ("pool_size is invalid", {"service_config": settings("a 1", "a 1\npool_size 9")}),

@@ -98,7 +98,7 @@ FAULTS = {
     ),
     "an old address": (
         {"oak": {"hosts": HOSTS.replace("192.0.2.2", "192.0.2.99")}},
-        ["/etc/hosts on oak maps elm to 192.0.2.99", "echo '192.0.2.2 elm' >>/etc/hosts", "Stop the cluster on oak", "Start it again"],
+        ["/etc/hosts on oak maps elm to 192.0.2.99", "printf '\\n%s\\n' '192.0.2.2 elm' >>/etc/hosts", "Stop the cluster on oak", "Start it again"],
     ),
     "the sample configuration": (
         {"elm": own_cluster()},
@@ -257,4 +257,4 @@ def test_the_commands_leave_the_name_with_its_real_address_and_keep_localhost(tm
     findings = diagnosed(write(tmp_path, elm=on_loopback("elm", f"::1 ip6-localhost\n{before}")))
     edits = [each.text for finding in findings for each in commands_in(finding.steps) if "/etc/hosts" in each.text]
     subprocess.run(["sh", "-ec", "\n".join(edits).replace("/etc/hosts", "hosts")], cwd=tmp_path / "elm", check=True)
-    assert (tmp_path / "elm/hosts").read_text() == f"::1 ip6-localhost\n{after}"
+    assert (tmp_path / "elm/hosts").read_text().replace("\n\n", "\n") == f"::1 ip6-localhost\n{after}"

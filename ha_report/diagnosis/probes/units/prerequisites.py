@@ -17,7 +17,7 @@ from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs, system, units
 from ha_report.diagnosis.probes.access import probe_access
-from ha_report.diagnosis.probes.file_systems import noexec_mount_fault
+from ha_report.diagnosis.probes.file_systems import noexec_mount_fault, probe_mount
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, Fault
 from ha_report.diagnosis.probes.paths import probe_content, probe_path
 from ha_report.diagnosis.probes.software import (
@@ -298,7 +298,7 @@ def _absent_path_fault(service: UnitInquiry, setting: UnitSetting, path: str) ->
     is_on_peer = inquiry.on_peer(fault.culprit) is not None
     words = {"path": path, "name": setting.name, "node": service.node}
     fault = fault._replace(title=Phrase("{path} is missing, which its unit names in {name}=", **words))
-    if setting.name in _OUTPUT_SETTINGS and not is_on_peer:
+    if setting.name in _OUTPUT_SETTINGS and not (is_on_peer or probe_mount(inquiry, path).fault):
         fault = fault._replace(fix=inquiry.on_node(*_create_steps(service, path)))
     elif not is_on_peer and service.untried_setting(setting.name):
         step = Step(Phrase("If {thing} is meant to exist, create it on {node}.", thing=path, node=service.node))
