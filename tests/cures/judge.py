@@ -11,7 +11,9 @@ _RANKS = {"none": 0, "needless": 1, "prose": 1, "untried": 1, "some": 2, "first"
 
 class Attempt(NamedTuple):
     way: Way
-    result: str  # cures, starts wrongly, does not help, command fails; untried; prose: there is no command
+    result: (
+        str  # cures, falls short, starts wrongly, does not help, does harm, command fails; untried; prose: no command
+    )
     why: str = ""
 
 
@@ -82,7 +84,9 @@ def _is_bad(attempt, attempts, view):
     other_cures = any(other.result == "cures" for other in attempts)
     if attempt.result == "does not help":
         return not (other_cures and attempt.way.is_conditional and view != "bundle")
-    return attempt.result == "command fails" or (attempt.result == "starts wrongly" and not other_cures)
+    if attempt.result == "starts wrongly":
+        return not other_cures
+    return attempt.result in ("command fails", "does harm", "falls short")
 
 
 def faults_in(trial, verdicts):

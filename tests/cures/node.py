@@ -1,7 +1,9 @@
 """What happens in the sandbox: the fault, and then either the collection of the files or one cure."""
 
+import re
 import shutil
 
+from tests.cures.differences import damage_left, harm_between, take_inventory
 from tests.cures.records import DETAIL_LOG, SYSTEM_LOG, Logs, Resource
 from tests.cures.sandbox import CIB, OUTPUT, BrokenTrialError, run, shell
 
@@ -13,6 +15,7 @@ FILES = {
     "bundle": ("bundle",),
 }
 INCLUDES = {"status": (), "syslog": ("status",), "logs": ("status",), "bundle": ("status", "syslog", "logs")}
+_MAX_SHOWN = 6
 
 
 def observe(trial, collect):
@@ -60,7 +63,9 @@ def try_cure(trial, cure):
     """Cause the fault, and apply a cure.  Return the result, and the reason for a bad one."""
     resource = Resource(trial)
     shell(trial.setup).or_fail("setup")
+    healthy = take_inventory(trial.ports)
     is_active = _break(trial, resource)
+    broken = take_inventory(trial.ports)
     for kind, *words in cure:
         if kind == "shell":
             if (result := shell(*words)).status:
@@ -68,9 +73,19 @@ def try_cure(trial, cure):
         else:
             name, value = words
             getattr(resource, kind)[name] = value
+    inventories = healthy, broken, take_inventory(trial.ports)  # before the start, which adds the service's own things
+    if harm := _undeclared(trial, harm_between(*inventories)):
+        return "does harm", harm
     for action in ("stop", "start", "monitor") if is_active else ("start", "monitor"):
         if (result := resource.do(action)).status:
             return "does not help", f"{action}: status {result.status}: {result.errors[-200:]}"
     if shell(trial.check).status:
         return "starts wrongly", trial.check
+    if damage := _undeclared(trial, damage_left(*inventories)):
+        return "falls short", damage
     return "cures", ""
+
+
+def _undeclared(trial, differences):
+    found = [each for each in differences if not any(re.search(pattern, each) for pattern in trial.differs)]
+    return "; ".join(found[:_MAX_SHOWN]) + (f"; and {len(found) - _MAX_SHOWN} more" if found[_MAX_SHOWN:] else "")

@@ -21,10 +21,10 @@ for folder in dev run var/log; do mount -t tmpfs -o mode=755,size=256M none "roo
 cp -a /dev/null /dev/zero /dev/random /dev/urandom root/dev
 ln -s /proc/self/fd root/dev/fd
 ln -s fd/2 root/dev/stderr
-mkdir -p root/run/{out,changes,original/usr,resource-agents,removed} root/var/log/pacemaker root/.old
+mkdir -p root/run/{out,changes,original,resource-agents,removed} root/var/log/pacemaker root/.old
 mkdir -m 1777 root/dev/shm root/run/lock
 mount --bind "$output" root/run/out
-mount --bind -o ro /usr root/run/original/usr
+mount --bind -o ro / root/run/original
 mount --bind -o ro upper root/run/changes
 for folder; do mount --bind -o ro,X-mount.mkdir "$folder" "root$folder"; done
 [ -z "$layer" ] || tar -C root --keep-directory-symlink -xf "$layer"
@@ -72,4 +72,6 @@ link set eth0 up
 link set eth1 up
 addr add 192.0.2.1/24 dev eth0
 addr add 198.51.100.1/24 dev eth1
+addr add 198.18.0.9/32 dev lo
+link set lo up
 END

@@ -34,6 +34,8 @@ class Trial:
     change: dict = field(default_factory=dict)
     change_meta: dict = field(default_factory=dict)
     check: str = ""
+    differs: tuple = ()
+    ports: tuple = ()
     answers: dict = field(default_factory=dict)
     vague: str = NO_MATCH
     never: str = NO_MATCH
@@ -68,6 +70,9 @@ def _trial(name, row, set_ups, packages_by_agent):
     keys = healthy | row
     for key in ("params", "answers"):
         keys[key] = healthy.get(key, {}) | row.get(key, {})
+    if isinstance(keys.get("differs"), str):
+        raise TableError(f"{name}: differs is a list of patterns")
+    keys["differs"] = (*healthy.get("differs", ()), *row.get("differs", ()))
     keys["setup"] = "\n".join(filter(None, (healthy.get("setup"), row.get("setup"))))
     for key in keys.keys() & {"params", "answers", "change", "meta", "change_meta"}:
         if not all(isinstance(value, str) for value in keys[key].values()):
@@ -84,7 +89,7 @@ def _trial(name, row, set_ups, packages_by_agent):
 
 def _check(trial):
     name = trial.name
-    for pattern in (trial.cause, trial.vague, trial.never):
+    for pattern in (trial.cause, trial.vague, trial.never, *trial.differs):
         try:
             re.compile(pattern)
         except re.error as error:
