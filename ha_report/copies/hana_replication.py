@@ -39,9 +39,6 @@ class HanaSite(NamedTuple):
     sync: AttributeValue | None  # PRIM, SOK, SFAIL, SWAIT or SREG
     polled: AttributeValue | None  # by the agent, which prefers what the hook has set
     clone_state: str | None
-    host: str | None  # HANA's own name for the node
-    replication_mode: str | None
-    operation_mode: str | None
     sources: tuple[Source, ...]
 
     @property
@@ -128,9 +125,6 @@ def _site_of(data: ClusterData, prefix: str, node: str, time_us: int) -> HanaSit
         sync=sync,
         polled=polled,
         clone_state=_text(of_node("clone_state")),
-        host=host,
-        replication_mode=_text(of_site("srMode") or of_node("srmode") or of_database("srmode")),
-        operation_mode=_text(of_site("opMode") or of_node("op_mode") or of_database("op_mode")),
         sources=tuple(value.source for value in (sync, roles) if value and value.source),
     )
 

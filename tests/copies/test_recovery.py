@@ -11,7 +11,7 @@ from tests.reading.sources import write
 @pytest.mark.parametrize(
     ("own", "peer", "commands"),
     [
-        ("Outdated", "Inconsistent", ["primary --force r0"]),
+        ("Outdated", "Inconsistent", ["primary --force"]),
         ("Outdated", "Diskless", ["show-gi r0"]),
         ("Outdated", "Diskless client:no", ["show-gi r0"]),
         ("Outdated", "Failed", ["show-gi r0"]),
@@ -23,7 +23,7 @@ from tests.reading.sources import write
 def test_a_detached_disk_is_looked_up_before_a_promotion_is_forced(tmp_path, own, peer, commands):
     drbd = status("elm", "Secondary", own, oak=WAITING) + status("oak", "Secondary", peer, elm=WAITING)
     text = printed(write(tmp_path, OUTDATED("Slave elm", "Slave oak", drbd=drbd)))
-    assert [command for command in ("primary --force r0", "show-gi r0") if command in text] == commands
+    assert [command for command in ("primary --force", "show-gi r0") if command in text] == commands
 
 
 def test_a_detached_disk_is_not_discarded(tmp_path):

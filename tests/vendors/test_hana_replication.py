@@ -7,7 +7,6 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.replicas import replica_statements
-from ha_report.results.step import commands_in
 from ha_report.views.build_report import build_report
 from reports.exports.report_json import document_without_events
 from reports.postmortem.as_markdown import render
@@ -20,7 +19,7 @@ pytestmark = pytest.mark.bulk
 SITES = {"node01": "EAST", "node02": "WEST"}
 PRIMARY, SECONDARY = ("Promoted", "4:P", "PRIM"), ("Unpromoted", "4:S", "SOK")
 FORMER, BEHIND = ("Stopped", "1:P", "SFAIL"), ("Unpromoted", "4:S", "SFAIL")
-REGISTER = "-sr_register --"
+REGISTER = "procedure for hdbnsutil -sr_register"
 STARTS = [result(10, "start", "hana"), result(10, "start", "hana", "node02"), result(20, "promote", "hana")]
 CRASH = [result(600, "monitor", "hana", outcome="error"), result(602, "demote", "hana"), result(604, "stop", "hana")]
 TAKEOVER = [*CRASH, result(620, "promote", "hana", "node02")]
@@ -32,17 +31,17 @@ def changed(second, old, new, name="sync_state"):
     return line(second, f"pacemaker-attrd[8]:  notice: Setting hana_ha1_{name}[node02]: {old} -> {new}")
 
 
-def cluster(first, second, log=(), *, parameters="", angi=False, mode="sync", flag=""):
+def cluster(first, second, log=(), *, parameters="", angi=False, flag=""):
     """Return the files of a cluster, given the last state of each site."""
     rows, attributes, properties = [], [], []
     for (node, site), (role, roles, sync) in zip(SITES.items(), (first, second), strict=True):
         rows.append(f"    * {role}: [ {node} ]")
         own = {"site": site, "vhost": f"v{node}", "roles": "master1:master:worker:master"}
         if angi:
-            values = {"lss": roles[0], "srr": roles[2], "srHook": sync, "srMode": mode, "opMode": "logreplay"}
+            values = {"lss": roles[0], "srr": roles[2], "srHook": sync, "srMode": "sync", "opMode": "logreplay"}
             properties += [f"hana_ha1_site_{name}_{site}={value}" for name, value in values.items()]
         else:
-            own |= {"roles": f"{roles}:{own['roles']}", "sync_state": sync, "srmode": mode, "op_mode": "logreplay"}
+            own |= {"roles": f"{roles}:{own['roles']}", "sync_state": sync, "srmode": "sync", "op_mode": "logreplay"}
         attributes += [f"  * Node: {node}:", *(f"    * hana_ha1_{name}  : {value}" for name, value in own.items())]
     agent = "SAPHanaController" if angi else "SAPHana"
     return {
@@ -72,12 +71,7 @@ def test_only_the_stopped_former_primary_is_registered(tmp_path, angi, sites, fo
     text = report(tmp_path, cluster(*sites, angi=angi))
     assert f"discards any changes that only {former} has" in text
     assert f"HANA HA1 cannot fail over: {former} is not registered" in text
-    (command,) = (
-        each for finding in diagnosed(tmp_path) for each in commands_in(finding.steps) if REGISTER in each.line
-    )
-    assert (command.nodes, command.effect) == ((former,), "destroys")
-    assert f"--remoteHost=v{primary} --remoteInstance=03 --replicationMode=sync" in command.text
-    assert f"--name={SITES[former]}" in command.text
+    assert f"register {former} as the secondary of {primary}, with {SITES[former]} as --name" in text
 
 
 @pytest.mark.parametrize(("last_state", "is_saved"), [("SOK", False), ("SFAIL", True)])
@@ -111,7 +105,6 @@ def test_a_completed_registration_is_reported_but_not_advised(tmp_path):
         (cluster(FORMER, FORMER), "hana"),
         (cluster(FORMER, ("Unpromoted", "4:P", "PRIM")), "Not promoted anywhere"),
         (cluster(PRIMARY, ("Unpromoted", "4:P", "SFAIL")), "runs as a primary on both node01 and node02"),
-        (cluster(PRIMARY, FORMER, mode="a;b"), "The files lack some values"),
         (cluster(PRIMARY, FORMER, parameters="AUTOMATED_REGISTER=true"), "DUPLICATE_PRIMARY_TIMEOUT"),
         (cluster(PRIMARY, BEHIND), "cannot fail over: node02 is out of sync"),
         (cluster(PRIMARY, ("Stopped", "1:S", "SOK")), "no secondary is running on node02"),
@@ -268,7 +261,7 @@ def test_the_export_has_the_periods_of_each_site(tmp_path):
 def scale_out(second, states):
     """Return two sites with a worker each, and the properties of SAPHanaSR-ScaleOut."""
     files = cluster(PRIMARY, second, angi=True)
-    states += " site_mns_EAST=node01 site_mns_WEST=node02 glob_srmode=syncmem glob_op_mode=logreplay"
+    states += " site_mns_EAST=node01 site_mns_WEST=node02"
     kept = re.sub(r" hana_ha1_site_(srHook|srMode|opMode)\S+", "", files["cib.txt"].pop())
     files["cib.txt"] += [" hana_ha1_".join([kept, *states.split()]), "node 3: node03", "node 4: node04"]
     status = "\n".join(files["crm_mon.txt"]).replace("node01 node02 ]", "node01 node02 node03 node04 ]")
@@ -284,7 +277,7 @@ def scale_out(second, states):
         (SECONDARY, "glob_sync_state=SOK", "running on node02, in sync (SOK)"),
         (BEHIND, "glob_sync_state=SOK glob_srHook=SFAIL", "spare: hana on node02 may be out of sync (srHook: SFAIL"),
         (BEHIND, "glob_sync_state=SFAIL site_srHook_WEST=SWAIT", "cannot fail over: node02 is out of sync"),
-        (FORMER, "glob_sync_state=SFAIL", "--replicationMode=syncmem"),
+        (FORMER, "glob_sync_state=SFAIL", "with WEST as --name"),
     ],
 )
 def test_a_scale_out_site_is_judged_once_by_its_name_server(tmp_path, second, states, words):

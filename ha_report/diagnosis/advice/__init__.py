@@ -53,6 +53,7 @@ from ha_report.diagnosis.advice.logs_and_checks import (
     nfs_exports,
     validate,
 )
+from ha_report.diagnosis.advice.new_disks import initialise_drbd_disk, initialise_sbd_disk
 from ha_report.diagnosis.advice.nodes import (
     CHECK_CONFIGURATION,
     COROSYNC_FILES,

@@ -1,10 +1,8 @@
 """The steps for HANA's system replication.  Source: register_hana_secondary() of SUSE/SAPHanaSR."""
 
-import re
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import parameters_of
 from ha_report.common.translation import Phrase
 from ha_report.copies.hana_replication import HanaDatabase, HanaSite
 from ha_report.copies.model import Copy
@@ -12,15 +10,14 @@ from ha_report.diagnosis.advice import clean_up_step, cleanup, sap, start_cluste
 from ha_report.history.last_state import is_node_up
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import end_of_failures
-from ha_report.knowledge.actions import Action, Verb
-from ha_report.results.command import Blank, Command
+from ha_report.results.command import Blank
 from ha_report.results.step import Step
 
 
 def registration_steps(
     data: ClusterData, database: HanaDatabase, former: HanaSite, primary: HanaSite
 ) -> Iterator[Step]:
-    """Yield the steps that make a stopped former primary the secondary.  Its command needs every value from the files."""
+    """Yield the steps that make a stopped former primary the secondary."""
     words = {"former": former.node, "primary": primary.node}
     yield Step.run(
         Phrase(
@@ -30,7 +27,7 @@ def registration_steps(
         ),
         sap.HANA_STATE.fill(sid=database.sid).on([former.node, primary.node]),
     )
-    yield _registration_step(data, database, former, primary)
+    yield _registration_step(former, primary)
     failures = failures_at(data, database.name, former.node)
     if failures and end_of_failures(data, failures):  # the cluster has no record of them left to clear
         return
@@ -42,36 +39,17 @@ def registration_steps(
     )
 
 
-def _registration_step(data: ClusterData, database: HanaDatabase, former: HanaSite, primary: HanaSite) -> Step:
-    words = {"former": former.node, "primary": primary.node}
-    options = {
-        "remoteHost": primary.host,
-        "remoteInstance": (parameters_of(data, str(database.resource)) or {}).get("InstanceNumber"),
-        "replicationMode": former.replication_mode,
-        "operationMode": former.operation_mode,
-        "name": former.name,
-    }
-    # The values pass through two shells.  A primary may report "primary" in place of its modes.
-    are_usable = all(
-        value and re.fullmatch(r"(?!primary$)\w[\w.-]*", value) for value in (database.sid, *options.values())
+def _registration_step(former: HanaSite, primary: HanaSite) -> Step:
+    """No test can run HANA, so this step has no command."""
+    sentence = Phrase(
+        "If so, register {former} as the secondary of {primary}, with {site|the name that its site has in the cluster} as"
+        " --name. This discards any changes that only {former} has. Follow SAP's procedure for hdbnsutil -sr_register;"
+        " SAPHanaSR_maintenance_examples(7) has an example.",
+        former=former.node,
+        primary=primary.node,
+        site=former.name,
     )
-    if not are_usable:
-        return Step(
-            Phrase(
-                "If so, register {former} as the secondary of {primary} with hdbnsutil -sr_register. This discards any"
-                " changes that only {former} has. The files lack some values for that command.",
-                **words,
-            )
-        )
-    arguments = " ".join(f"--{name}={value}" for name, value in options.items())
-    text = f"runuser -l {database.sid}adm -c 'hdbnsutil -sr_register {arguments}'"
-    return Step.run(
-        Phrase(
-            "If so, register {former} as the secondary of {primary}. This discards any changes that only {former} has:",
-            **words,
-        ),
-        Command(text, "system", Action(Verb.CHANGE_MACHINE, database.resource), "destroys").on(former.node),
-    )
+    return Step(sentence, is_outline=True)
 
 
 def steps_without_primary(data: ClusterData, resource: str, secondary: Copy, former: str | None) -> Iterator[Step]:

@@ -8,7 +8,6 @@ Sources: PostgreSQL's documentation on failover (26.3) and pg_rewind; `pgsql_not
 
 from collections.abc import Iterator
 from shlex import quote
-from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, states_of
@@ -31,7 +30,7 @@ from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
 from ha_report.history.failure_onset import failure_times_us
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import Action, Effect, Means, Place, Verb
+from ha_report.knowledge.actions import Action, Means, Place, Verb
 from ha_report.knowledge.row_steps import Shell
 from ha_report.results.command import Command
 from ha_report.results.step import Rejoin, Step
@@ -43,38 +42,6 @@ _RECOVER_POSTGRESQL = Shell(
     "destroys",
     Action(Verb.CHANGE_MACHINE, name="{pgdata}"),
 )
-
-
-class ManualRepair(NamedTuple):
-    """A sentence, and commands that need the resource stopped everywhere; only `_steps_while_stopped` prints them."""
-
-    sentence: str
-    texts: tuple[str, ...]
-    effect: Effect = "destroys"
-
-
-def _steps_while_stopped(
-    data: ClusterData, resource: str, node: str | None, condition: str, *steps: ManualRepair
-) -> Iterator[Step]:
-    """Wrap `steps` in stopping the resource, verifying the stop, and starting it again.
-
-    The steps must leave it stopped.
-    """
-    top_resource = clone_of(data, resource)
-    yield from _steps_to_stop_everywhere(data, resource, condition)
-    yield Step.run(
-        Phrase(
-            "Continue only when this shows that {resource} is NOT running, and every other node is online or known to be off:",
-            resource=resource,
-        ),
-        locate(data, top_resource),
-        watch(data),
-    )
-    action = Action(Verb.CHANGE_MACHINE, resource)
-    for step in steps:
-        sentence = Phrase.joined([condition, step.sentence]) if step.effect == "destroys" else step.sentence
-        yield Step.run(sentence, *(Command(text, "system", action, step.effect).on(node) for text in step.texts))
-    yield Step.run(Phrase("Let the cluster run {resource} again:", resource=resource), *start(data, top_resource))
 
 
 def _steps_to_stop_everywhere(data: ClusterData, resource: str, condition: str) -> Iterator[Step]:
@@ -90,19 +57,26 @@ def repair_file_system(data: ClusterData, resource: str, node: str, device: str)
     if present_state(data).location(resource).runs:
         yield Step.caution(Phrase("{resource} is mounted now. Do not repair it while it is in use.", resource=resource))
         return
-    yield from _steps_while_stopped(
-        data,
-        resource,
-        node,
-        Phrase("Do this only if no node has it mounted, and you have backed up the device."),
-        ManualRepair(
-            Phrase("Repair the file system on {node}, and on no other node:", node=node), (f"fsck {quote(device)}",)
+    condition = Phrase("Do this only if no node has it mounted, and you have backed up the device.")
+    top_resource = clone_of(data, resource)
+    yield from _steps_to_stop_everywhere(data, resource, condition)
+    yield Step.run(
+        Phrase(
+            "Continue only when this shows that {resource} is NOT running, and every other node is online or known to be off:",
+            resource=resource,
         ),
+        locate(data, top_resource),
+        watch(data),
     )
+    yield Step.run(
+        Phrase.joined([condition, Phrase("Repair the file system on {node}, and on no other node:", node=node)]),
+        Command(f"fsck {quote(device)}", "system", Action(Verb.CHANGE_MACHINE, resource), "destroys").on(node),
+    )
+    yield Step.run(Phrase("Let the cluster run {resource} again:", resource=resource), *start(data, top_resource))
 
 
 def force_drbd_primary(data: ClusterData, resource: str, node: str, drbd_resource: str) -> Iterator[Step]:
-    """Yield the steps to make a node primary, if the files show that no better copy is within reach."""
+    """Yield the advice on making a node primary, if the files show that no better copy is within reach."""
     if has_unseen_disk(data, resource):
         yield Step.run(
             Phrase(
@@ -115,19 +89,15 @@ def force_drbd_primary(data: ClusterData, resource: str, node: str, drbd_resourc
     if not may_be_forced(data, resource, node):
         yield Step.caution(Phrase("Do not force a promotion while another node may have newer data."))
         return
-    name = quote(drbd_resource)
-    yield from _steps_while_stopped(
-        data,
-        resource,
-        node,
-        Phrase("Do this only if the newer data of the other node is lost for good."),
-        ManualRepair(
-            Phrase("Declare the data of {node} good. Changes that only the other node had are lost:", node=node),
-            (f"drbdadm up {name}", f"drbdadm primary --force {name}"),
+    yield Step(
+        Phrase(
+            "Only if the newer data of the other node is lost for good, declare that of {node} good, while the cluster has"
+            " {resource} stopped on all nodes. Changes that only the other node had are lost. ha-report has no tested"
+            " commands for this: see “primary --force” in drbdsetup(8).",
+            node=node,
+            resource=resource,
         ),
-        ManualRepair(
-            Phrase("If you did that, leave it stopped on {node}:", node=node), (f"drbdadm down {name}",), "interrupts"
-        ),
+        is_outline=True,
     )
 
 

@@ -78,6 +78,8 @@ CALLS = {
     "fence_devices_now": [()],
     "fencing_history": [()],
     "reset_hung_node": [("node02",)],
+    "initialise_drbd_disk": [("r_st", "node01", "r0")],
+    "initialise_sbd_disk": [("r_st", "/dev/sdb")],
     "force_drbd_primary": [("r_st", "node01", "r0")],
     "set_failure_timeout": [("r_app",), ()],
     "grant_ticket": [("siteA",)],

@@ -7,9 +7,12 @@ BOTH = "Online: [ oak elm ]"
 
 
 def printed(folder):
+    """Return the commands, and the steps that point to a maker's procedure."""
     findings = diagnosed(folder)
     assert [harm for finding in findings for harm in harms_of(finding)] == []
-    return "\n".join(line for finding in findings for line in finding.remedy if line.startswith("$ "))
+    commands = (line for finding in findings for line in finding.remedy if line.startswith("$ "))
+    pointers = (step.sentence for finding in findings for step in finding.steps if step.is_outline)
+    return "\n".join([*commands, *pointers])
 
 
 def failed(agent, operation, reason, parameters=""):

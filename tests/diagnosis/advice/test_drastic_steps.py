@@ -41,11 +41,6 @@ FSCK_GAVE_UP = (
     " [ /dev/sdb1: UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY. ]\n"
     "Sep 14 03:00:00 elm pacemaker-controld[10]: notice: Result of start operation for app on elm: error\n"
 )
-CONTAINER = failed(
-    "ocf:heartbeat:podman",
-    "start",
-    'error creating container storage: the container name "app" is already in use by "5f2c"',
-)
 UNTAGGED = failed("ocf:heartbeat:LVM", "start", 'vg is active without the cluster tag, "pacemaker"')
 ONE_DISK = failed("stonith:fence_sbd", "start", "/dev/sdb is not initialized", "devices=/dev/sdb")
 TWO_DISKS = failed("stonith:fence_sbd", "start", "/dev/sdb is not initialized", "devices=/dev/sdb,/dev/sdc")
@@ -84,13 +79,12 @@ STATES = {
         OUTDATED("Slave elm", "Slave oak"),
         OUTDATED(),
     ],
-    "create-md": [
+    "Write new metadata": [
         BLANK("Master oak", "Stopped"),
         BLANK("Master elm"),
         BLANK("Stopped", drbd=GOOD_COPY.format("elm")),
         BLANK("Stopped", drbd=NUMBERED_COPY),
     ],
-    "podman rm": [CONTAINER("Started oak"), CONTAINER("Started elm")],
     "vgchange": [UNTAGGED("Started oak"), UNTAGGED("Started elm")],
 }
 
@@ -108,8 +102,8 @@ def test_a_new_sbd_header_needs_its_state_and_a_cause(tmp_path):
         folder = write(tmp_path / str(number), files)
         with data_of(folder) as data:
             names = {"resource": "app", "node": "elm", **resource_of(data, "app").parameters}
-            assert any(" create" in step for step in lines_of(expand_steps(data, remedy, names))) == (number == 0)
-        assert not re.search(r" create|resource stop", printed(folder))
+            assert any("Initialise" in step for step in lines_of(expand_steps(data, remedy, names))) == (number == 0)
+        assert not re.search(r"Initialise|resource stop", printed(folder))
 
 
 def test_every_drastic_command_of_a_symptom_has_a_precondition():
@@ -134,7 +128,6 @@ CASES = {
     "rules/start-failed-unnoticed/positive": ("--restart",),
     "symptoms/filesystem-other-device/positive-composed": ("umount",),
     "symptoms/ipaddr2-label-missing/positive-composed": ("ip addr del",),
-    "symptoms/virtual-domain-no-name/positive": ("dumpxml",),
     "fence_devices: one device is disabled and the other is for another node": ("--confirm", "target-role"),
     "lasting_splits: a split brain of Heartbeat is ended without advice on corosync": ("heartbeat stop",),
     "stories_of_nodes: a fence device that stops answering after corosync was stopped has that as its cause": (

@@ -6,11 +6,15 @@ from functools import cache
 
 import pytest
 
-from ha_report.diagnosis.advice import databases, recreate_postgresql_slot
+from ha_report.diagnosis.advice import databases, recover_crashed_primary, recreate_postgresql_slot
 from ha_report.knowledge.toml_files import built_in_rows
+from ha_report.results.step import commands_in
 from tests.copies.replicated_clusters import cluster
+from tests.diagnosis.advice.failed_clusters import failed
 from tests.plan.layouts.matrix import RECIPES, SERVERS
 from tests.plan.layouts.node import Node
+from tests.reading.sources import write
+from tests.support.cluster_data import data_of
 from tests.support.timed_logs import logs
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.long]
@@ -216,6 +220,24 @@ def test_saving_the_data_of_redis_fails_without_its_password(staged, server):
     refused = node.attempt(saving)
     assert (refused.returncode, "NOAUTH" in refused.stdout) == (1, True)
     node.do(f"rm -f /mnt/primary/dump.rdb; REDISCLI_AUTH='two words' {saving}; test -s /mnt/primary/dump.rdb")
+
+
+@pytest.mark.parametrize("layout", [pytest.param("plain", marks=pytest.mark.sweeps), "debian"])
+def test_a_crashed_primary_is_recovered_without_a_server(staged, tmp_path, layout):
+    node = staged(REBUILD, name=layout)
+    options = "start_opts=--config_file=/mnt/node/etc/postgresql.conf" if layout == "debian" else ""
+    crashed = failed("ocf:heartbeat:pgsqlms", "stop", "", f"bindir={node.prefix}/bin pgdata=/mnt/node/data {options}")
+    with data_of(write(tmp_path / "in", crashed("FAILED elm", "Slave oak"))) as data:
+        [recovery] = (
+            each for each in commands_in(recover_crashed_primary(data, "app", "elm")) if each.effect == "destroys"
+        )
+    node.do(
+        "cd /; rm $DATA/standby.signal; start_own; sql 127.0.0.1 'CREATE DATABASE postgres TEMPLATE template1'; stop_own"
+    )
+    state = "$PREFIX/bin/pg_controldata $DATA | grep 'cluster state'"
+    assert "in production" in node.do(state)
+    assert node.do(f"cd /; {recovery.text}; {state}").endswith(" shut down\n")
+    assert node.do("cd /; start_own; sql 127.0.0.1 'TABLE orders'; stop_own") == "-1\n"
 
 
 @pytest.mark.sweeps
