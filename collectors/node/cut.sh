@@ -161,19 +161,35 @@ scan_period() {
     add_span "${scan_start:-$((scan_first * block))}" "${scanned##*:}"
 }
 
-# Sets zone_error: by how many seconds the times in the file are behind, in whole quarters of an hour, if its last line
-# has the time $1 and names no zone.  A daemon keeps the zone in which it started, and a login may have its own.
-note_zone_error() {
-    zone_error=$(((changed - $1 + 60 + 93600) / 900 * 900 - 93600))
-    [ "${zone_error#-}" -lt 93600 ] || zone_error=0  # no two zones are 26 hours apart
-}
+# Prints the last $2 blocks of the text, or a little more, of the file with $1 bytes.
+last_blocks() (
+    if [ -n "$unpacker" ]; then unpacked | tail -c $(($2 * block))
+    else end_with_blocks $(($1 / block > $2 ? $1 / block - $2 : 0)) $(($2 + 1))
+    fi
+)
 
-# Sets zone_error for the plain file, which has $1 bytes.
+# Sets zone_error: by how many seconds the last time in the file with $1 bytes is behind its mtime, in whole quarters of an
+# hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time.
 check_zone() {
     zone_error=0
-    set -- $(($1 > block ? $1 / block - 1 : 0))
-    ! first_time_in "$(end_with_blocks "$1" 2 | tac)" 0 || [ -n "$has_zone" ] || note_zone_error "$at"
+    first_time_in "$(last_blocks "$1" 1 | tac)" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
+    zone_error=$((changed - at + 60))
+    zone_error=$((zone_error - (zone_error % 900 + 900) % 900))
+    # No two zones are 26 hours apart.  Beyond that, the clock was wrong, or the date belongs to a message.
+    [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
 } 2>/dev/null
+
+# Succeeds if first_at is within minutes after the mtime of an older file of the log $1, which confirms its zone.
+# shellcheck disable=SC2034  # for log_facts
+follows_predecessor() (
+    from=$((first_at - 600))
+    log_facts "$1" | {
+        while read -r _ _ ended _; do
+            [ $((from <= ended && ended <= first_at + 60 && ended < changed)) = 0 ] || exit 0
+        done
+        exit 1
+    }
+)
 
 # Prints the zone_error of the plain file $1, which stands in for that of its compressed predecessors.
 zone_error_of() (
@@ -211,8 +227,8 @@ find_ranges() {
 # Cuts the file, which has $1 bytes and the mtime $2; $3 is the current file of its log.  What cannot be cut is kept whole.
 # Sets ranges, and first_at: the time of its first line, or 0.
 cut_file() {
-    local text_size probes cut_span cut_errors zone_error last_at
-    text_size=$1 probes='' ranges=0:$1 first_at=0 cut_errors='' last_at=''
+    local text_size probes cut_span cut_errors zone_error
+    text_size=$1 probes='' ranges=0:$1 first_at=0 cut_errors=''
     last_changed "$2"
     ! note_unpacker "$reached" || ranges=all
     [ "$1" != 0 ] || { ranges=''; return; }
@@ -222,17 +238,14 @@ cut_file() {
         [ "$first_at" -lt "${cut_span%:*}" ] || [ "$2" -lt "${cut_span%:*}" ] || [ "$2" -gt "${cut_span#*:}" ] || return 0
     done
     [ -n "$has_zone" ] || cut_errors=$zone_change
-    if [ -z "$unpacker" ]; then
-        check_zone "$1"
+    [ -z "$unpacker" ] || [ -n "$has_zone" ] || cut_errors="$cut_errors $(zone_error_of "${3-}")"
+    # To reach the end of a large compressed file takes seconds.
+    if [ -z "$unpacker" ] || [ "$1" -le $((scanned_blocks * block)) ] || ! follows_predecessor "${3-}"; then
+        check_zone "$1" || return 0
         cut_errors="$cut_errors $zone_error"
-    elif [ -z "$has_zone" ]; then
-        cut_errors="$cut_errors $(zone_error_of "${3-}")"
     fi
     # shellcheck disable=SC2086  # numbers
-    find_ranges $cut_errors && [ -n "$unpacker" ] && [ -n "$last_at" ] || return 0
-    note_zone_error "$last_at"
-    # shellcheck disable=SC2086  # numbers
-    case " 0 $cut_errors " in *" $zone_error "*) ;; *) find_ranges $cut_errors "$zone_error" || ranges=all ;; esac
+    find_ranges $cut_errors || return 0
 } 2>/dev/null
 
 # Like `cut_file`, but only once for the file with the identity $4, unless it shrinks.  Sets ranges and first_at.

@@ -144,6 +144,7 @@ begin_log() {
     began=$stamp
     : >"$box/remains.$name"
     limited "$name" 30 newest_piece
+    [ "$rc" != timed-out ] || ! note_unpacker "$log_path" || limited "$name" 30 uncut_piece
     read -r log_status log_length log_sent log_source log_ranges <"$box/remains.$name"
     echo "$log_source ${log_ranges%% *}" >"$box/part/$name"
     set --
@@ -198,7 +199,7 @@ newest_piece() {
     local ranges newest_room newest_current newest_status newest_range newest_bytes
     read -r newest_room newest_current <"$box/room-of.$log_number" || return
     ranges=all newest_status=0 newest_bytes=0
-    [ "$newest_room" = 0 ] || cut_once "$log_size" "$log_changed" "$newest_current" "$log_id"
+    [ "$newest_room" = 0 ] || [ -n "${is_uncut-}" ] || cut_once "$log_size" "$log_changed" "$newest_current" "$log_id"
     limit_ranges "$newest_room" "$log_size" || newest_status=truncated newest_room=$kept_bytes
     printf '%s %s\n' $((newest_room - kept_bytes)) "$newest_current" >"$box/room-of.$log_number"
     newest_range=${ranges##* }
@@ -208,6 +209,9 @@ newest_piece() {
     echo "$newest_status $kept_bytes $newest_bytes $log_id:$first_at $spans" >"$box/remains.$name" || return
     [ "$newest_bytes" = 0 ] || bytes_of $((${newest_range#*:} - newest_bytes)) "$newest_bytes" 2>/dev/null
 }
+
+# Like `newest_piece`, for a compressed file that takes too long to cut.
+uncut_piece() { is_uncut=yes first_at=0 newest_piece; }
 
 # Sets name: the log's file name in the bundle.  If that is taken, the name is derived from the full path.
 # Also sets names.

@@ -7,17 +7,18 @@
 
 mount_answer_s=2
 
-# Sets remote_folders (network mounts, whose server may be down), automatic_folders (autofs, mounted on access) and
-# other_mounts (all but / and /usr).
+# Sets remote_folders (network mounts, whose server may be down), automatic_folders (autofs, mounted on access),
+# shared_folders (cluster file systems, which wait while a lost node is not fenced) and other_mounts (all but / and /usr).
 note_mounts() {
     local mount_folder mount_type
     [ -z "$mounts_are_noted" ] || return 0
-    remote_folders='' automatic_folders='' other_mounts=' '
+    remote_folders='' automatic_folders='' shared_folders='' other_mounts=' '
     while read -r _ mount_folder mount_type _; do
         case $mount_folder in / | /usr) ;; *) other_mounts="$other_mounts$mount_folder " ;; esac
         case $mount_type:$mount_folder in
         *:/ | *:/proc/* | *[*?[]*) ;;
         autofs:*) automatic_folders="$automatic_folders $mount_folder" ;;
+        gfs2:* | ocfs2:*) shared_folders="$shared_folders $mount_folder" ;;
         nfs:* | nfs4:* | cifs:* | smb3:* | ceph:* | fuse.*) remote_folders="$remote_folders $mount_folder" ;;
         esac
     done </proc/mounts
@@ -35,16 +36,16 @@ free_space() {
     run_installed 'df -h'
     [ $? = 124 ] || { run_installed 'df -i'; return; }
     name_hung_mounts
-    run_installed 'df -h -l' 'df -i -l'
+    run_installed 'df -h -l -x gfs2 -x ocfs2' 'df -i -l -x gfs2 -x ocfs2'
 }
 
-# Asks all network mounts at once, and notes those that do not answer; bundle_format.py knows the words.
+# Asks all network and cluster mounts at once, and notes those that do not answer; bundle_format.py knows the words.
 # /proc/mounts has a blank as \040.
 name_hung_mounts() (
     note_mounts
-    [ -n "$remote_folders" ] || exit 0
+    [ -n "$remote_folders$shared_folders" ] || exit 0
     set --
-    for folder in $remote_folders; do
+    for folder in $remote_folders $shared_folders; do
         { exec >/dev/null 2>&1; stat -f -- "$(printf %b "$folder")"; : >"$work/answered.$#"; } &
         set -- "$@" "$#:$!:$folder"
     done

@@ -6,7 +6,7 @@
 
 # A range begins with a line of a period, and ends before one that is later than that period.  So it includes lines without
 # a time, and those of a clock that was behind.  A clock may be ahead for `slack` bytes.
-# The input ends with a line break and a line that has the exit status of its reader.  The output is "LAST_AT,RANGES".
+# The input ends with a line break and a line that has the exit status of its reader.  The output is the ranges.
 # shellcheck disable=SC2016  # for awk
 scan_program='
 function midnight(y, m, d) {
@@ -19,13 +19,12 @@ function clock(text) {
 }
 function offset(text) {
     sub(/^[.,][0-9]+/, "", text)
-    has_zone = text ~ /^(Z|[-+][0-9][0-9]:?[0-9][0-9])/
-    if (!has_zone) return zone
+    if (text !~ /^(Z|[-+][0-9][0-9]:?[0-9][0-9])/) return zone
     if (text ~ /^Z/) return 0
     sub(/:/, "", text)
     return (text ~ /^-/ ? -1 : 1) * (substr(text, 2, 2) * 3600 + substr(text, 4, 2) * 60)
 }
-# Sets at, second and has_zone, and minute_width: how much of the line is the same throughout its minute.
+# Sets at, second, and minute_width: how much of the line is the same throughout its minute.
 function is_dated(  month, time, day, end) {
     if (/^[A-Z][a-z][a-z] [ 0-3][0-9] [0-2][0-9]:[0-5][0-9]:[0-6][0-9]/) {
         month = (index("JanFebMarAprMayJunJulAugSepOctNovDec", substr($0, 1, 3)) + 2) / 3
@@ -33,12 +32,10 @@ function is_dated(  month, time, day, end) {
         time = clock(substr($0, 8, 8)) - zone
         at = midnight(year, month, substr($0, 5, 2)) + time
         if (at > changed + 86400) at = midnight(year - 1, month, substr($0, 5, 2)) + time
-        has_zone = 0
         minute_width = 13
     } else if (match($0, /^(node=[^ ]* )?type=[^ ]* msg=audit\([0-9]+\./)) {
         at = substr($0, RLENGTH - 10, 10) + 0
         second = at % 10
-        has_zone = 1
         minute_width = RLENGTH - 2
     } else if (match($0, "[12][0-9][0-9][0-9][-/][01][0-9][-/][0-3][0-9][T_ ] ?[ 0-2][0-9]:[0-5][0-9]:[0-6][0-9]")) {
         day = midnight(substr($0, RSTART, 4) + 0, substr($0, RSTART + 5, 2) + 0, substr($0, RSTART + 8, 2))
@@ -91,14 +88,11 @@ END {
     if (!has_stopped && last_line != "read 0") exit 1
     if (!has_dates) begin_range(head, 0)
     if (is_open) ends[count] = here - 1
-    if (has_dates && !has_zone && !has_stopped) printf "%.0f", at
-    printf ","
     if (is_compressed && count == 1 && !starts[1] && is_open) { printf "all"; exit }
     for (n = 1; n <= count; n++) if (starts[n] < ends[n]) printf "%s%.0f:%.0f", (n > 1 ? " " : ""), starts[n], ends[n]
 }'
 
-# Sets scanned: the ranges of the periods $1 in the blocks from $2 up to $3, or in all of a compressed file.  Also sets
-# last_at: the time of the last line, if that was reached and names no zone.
+# Sets scanned: the ranges of the periods $1 in the blocks from $2 up to $3, or in all of a compressed file.
 # Some awks end a line at a NUL, and all would hold a line of any length in memory.
 # shellcheck disable=SC3045,SC2034  # dash, bash and busybox have -v; for cut.sh
 scan() {
@@ -109,6 +103,5 @@ scan() {
         ulimit -v 262144
         exec awk -v periods="$1" -v position=$(($2 * block)) -v slack=$((scanned_blocks * block)) -v is_compressed="$unpacker" \
             -v zone="$zone" -v year="$year" -v changed="$changed" "$scan_program"
-    }) || return
-    last_at=${scanned%,*} scanned=${scanned#*,}
+    })
 }

@@ -11,10 +11,12 @@ from tests.collectors.node.fake_node import Node
 
 @pytest.mark.long
 @pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS)
-def test_only_the_mount_that_does_not_answer_is_named(tmp_path, shell):
+@pytest.mark.parametrize("kind", ["remote", "shared"])
+def test_only_the_mount_that_does_not_answer_is_named(tmp_path, shell, kind):
     errors = Node(tmp_path).run(
-        """stat() { case $3 in /nas/hung) sleep 600 ;; /nas/denied) return 1 ;; esac; }
-        mounts_are_noted=yes remote_folders='/nas/fine /nas/hung /nas/denied' limited_name=disks.txt
+        f"""stat() {{ case $3 in /nas/hung) sleep 600 ;; /nas/denied) return 1 ;; esac; }}
+        remote_folders='' shared_folders=''
+        mounts_are_noted=yes {kind}_folders='/nas/fine /nas/hung /nas/denied' limited_name=disks.txt
         make_box node; begin_lane 0; name_hung_mounts; cat "$box/err/disks.txt"
         """,
         shell,

@@ -69,7 +69,12 @@ def rotated(tmp_path):
     return Sessions(tmp_path)
 
 
-@pytest.mark.parametrize("code", ["", 'have() { [ $1 != awk ] && command -v "$1" >/dev/null; }'], ids=["awk", "no awk"])
+with_and_without_awk = pytest.mark.parametrize(
+    "code", ["", 'have() { [ $1 != awk ] && command -v "$1" >/dev/null; }'], ids=["awk", "no awk"]
+)
+
+
+@with_and_without_awk
 def test_only_the_periods_are_sent(rotated, code):
     assert rotated.take(code, periods=at((10, 20), (1900, 2100), (8100, 8110), (8500, 9500))) == {
         "a.4": lines(10, 20) + lines(1900, 1999),
@@ -126,11 +131,44 @@ def test_a_limit_drops_the_oldest_lines_of_all_files_and_says_so(rotated):
 
 
 @pytest.mark.parametrize("name", ["a", "a.1.gz"])
-@pytest.mark.parametrize("hours", [-9, 5.5])
+@pytest.mark.parametrize("hours", [-9, 5.5, -48])
 def test_a_log_in_another_zone_is_recognised_by_its_mtime(tmp_path, name, hours):
     write(tmp_path / "a", lines(3001, 3002, SYSLOG, hours * 3600), 3002)
     write(tmp_path / name, lines(0, 3000, SYSLOG, hours * 3600), 3000)
     assert [*Sessions(tmp_path).take(periods=at((100, 200))).values()] == [lines(100, 200, SYSLOG, hours * 3600)]
+
+
+@with_and_without_awk
+@pytest.mark.parametrize("hours", [-9, 9])
+@pytest.mark.parametrize("current", ["", lines(9001, 9002, SYSLOG)], ids=["empty", "in the right zone"])
+def test_a_compressed_file_s_zone_does_not_depend_on_the_current_file(tmp_path, code, hours, current):
+    write(tmp_path / "a.2.gz", lines(-9, -1, SYSLOG, hours * 3600), -1)
+    write(tmp_path / "a.1.gz", lines(0, 9000, SYSLOG, hours * 3600), 9000)
+    write(tmp_path / "a", current, 9002)
+    assert Sessions(tmp_path).take(code, periods=at((100, 200))) == {"a.1": lines(100, 200, SYSLOG, hours * 3600)}
+
+
+def test_a_large_compressed_file_that_begins_where_its_predecessor_ends_is_not_read_through(tmp_path):
+    write(tmp_path / "a.2.gz", lines(-9, -1, SYSLOG), -1)
+    write(tmp_path / "a.1.gz", lines(0, 9000, SYSLOG), 9000)
+    write(tmp_path / "a", "", 9002)
+    sent = Sessions(tmp_path).take("last_blocks() { :; }", periods=at((100, 200)))
+    assert sent == {"a.1": lines(100, 200, SYSLOG)}
+
+
+@pytest.mark.parametrize("name", ["a", "a.1.gz"])
+@pytest.mark.parametrize("count", [1000, 9000])
+def test_a_date_inside_a_message_does_not_empty_a_log_of_an_unknown_form(tmp_path, name, count):
+    apache = "[%a %b %d %H:%M:%S %Y]"
+    text = lines(0, 0, apache, text="valid from 2020-01-01T00:00:00Z") + lines(1, count, apache)
+    write(tmp_path / name, text, count)
+    [sent] = Sessions(tmp_path).take(periods=at((500, 9999))).values()
+    assert sent == text or gzip.decompress(sent.encode("latin-1")).decode() == text
+
+
+def test_a_compressed_file_that_takes_too_long_to_cut_is_sent_as_it_is(rotated, tmp_path):
+    sent = rotated.take("cut_file() { sleep 600; }", periods=at((10, 20)), item_timeout_s=1)
+    assert sent["a.4.gz"].encode("latin-1") == (tmp_path / "a.4.gz").read_bytes()
 
 
 @pytest.mark.parametrize("name", ["a", "a.1.gz"])
