@@ -7,8 +7,9 @@ LONGEST_HEADLINE = 160
 REPEATED_WORDS = 8
 
 _CITATION = re.compile(r"\s+\S+:\d+$")
-_CITED_LINE = re.compile(r"\s*\S+:\d+: ")
-_ABOUT_COMMAND = re.compile(r"\s*(\$ |(or )?(with|on) .*:$|The cluster then )")
+_CITED_LINE = re.compile(r"  “.*”  \S+:\d+$")
+_LABEL = re.compile(r"  \[[^][]*\]$")
+_ABOUT_COMMAND = re.compile(r"\s*(\$ |The cluster then )")
 _RAW = re.compile(r".{0,30}(\\n|#012|ocf-exit-reason:|\w\[\d+\]: +(notice|error|warning|crit):).{0,30}")
 _CHORE = re.compile(r"Read what .{0,40} wrote.*|\$ (tail|less|journalctl) .*")
 _TWO_CONDITIONS = re.compile(r"(Only if|If|Unless) [^:.]*: (If|Unless|Only if) .{0,30}")
@@ -16,7 +17,7 @@ _TWO_CONDITIONS = re.compile(r"(Only if|If|Unless) [^:.]*: (If|Unless|Only if) .
 
 def wording_flaws(screen: str, headlines: Sequence[str], *, is_bundle: bool) -> dict[str, str]:
     """Return an example of each kind of flaw.  `headlines` are the lines of the screen that state a cause."""
-    prose = [line for line in screen.splitlines() if not _ABOUT_COMMAND.match(line)]
+    prose = [_LABEL.sub("", line) for line in screen.splitlines() if not _ABOUT_COMMAND.match(line)]
     examples = {
         "raw": _first_match(_RAW, "\n".join(line for line in prose if not _CITED_LINE.match(line))),
         "cut": next((line for line in headlines if "…" in line), None),

@@ -33,7 +33,8 @@ def address_lines(data: ClusterData, runs: tuple[str, ...]) -> Iterator[StateLin
     if has_sockets and (passed := list(_passed_checks(data, present_paths(data)))):
         count = len(present_paths(data))
         label = Phrase.counted("Checked for {count} address", "Checked for {count} addresses", count)
-        yield StateLine("plain", label, Phrase.joined(passed, ", "), runs, lists_checks=True)
+        brief = _checks_in_brief(data, present_paths(data))
+        yield StateLine("plain", label, Phrase.joined(passed, ", "), runs, lists_checks=True, brief_text=brief)
     if notes := _notes(present_paths(data)):
         yield StateLine("plain", Phrase("Seen, and may be intended"), notes, runs, lists_checks=True)
     if nodes := unreached_nodes(data):
@@ -64,6 +65,25 @@ def _passed_checks(data: ClusterData, paths: Sequence[Path]) -> Iterator[str]:
             yield words
         elif count:
             yield Phrase("{check} (checked for {count})", check=words, count=count)
+
+
+def _checks_in_brief(data: ClusterData, paths: Sequence[Path]) -> str | None:
+    """Return the main checks in a sentence or two; None if an address is not known to be up, or was tried on request."""
+    held, listening, open_count = (
+        sum(_has_passed(data, path, question) for path in paths)
+        for question in (Question.HELD, Question.LISTENER, Question.FIREWALL)
+    )
+    was_tried = any(other_holders(data, path.address) == [] or _accepts_peer(data, path) for path in paths)
+    if held < len(paths) or was_tried:
+        return None
+    state = Phrase.counted("{count} address is up on its node", "{count} addresses are up on their nodes", held)
+    if listening == held:
+        state = Phrase("{state}, with a listener", state=state)
+    elif listening:
+        state = Phrase("{state}, {count} with a listener", state=state, count=listening)
+    if not 0 < open_count < held:
+        return state
+    return Phrase("{state}. The firewall could be checked for only {count}", state=state, count=open_count)
 
 
 def _has_passed(data: ClusterData, path: Path, question: Question) -> bool:

@@ -66,7 +66,7 @@ def with_blocks(data: ClusterData, choice: Choice, answer: Answer, state: Servic
         division.add(service)
     division.share_out_troubles()
     division.share_out_steps()
-    blocks = tuple(_block(data, choice, draft) for draft in division.in_order())
+    blocks = tuple(_block(data, choice, answer, draft) for draft in division.in_order())
     return answer._replace(blocks=blocks, omits_outages=wanted != down)
 
 
@@ -202,9 +202,10 @@ def _is_bare_node_trouble(finding: Finding) -> bool:
     return finding.basis is Basis.NONE and not is_about_service
 
 
-def _block(data: ClusterData, choice: Choice, draft: _Draft) -> Block:
+def _block(data: ClusterData, choice: Choice, answer: Answer, draft: _Draft) -> Block:
     states = outage_lines(data, [outage for service in draft.services for outage in service.outages])
-    if not draft.services and choice.subject.incident:
+    is_later_trouble = answer.first_fault is not None and answer.data_loss is None  # it did not cause that outage
+    if not (draft.services or is_later_trouble) and choice.subject.incident:
         states = recovered_lines(data, choice.subject.incident, is_healthy=False)
     return Block(
         incident=draft.incident,

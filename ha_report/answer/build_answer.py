@@ -10,9 +10,10 @@ from ha_report.answer.file_gaps import gaps_for
 from ha_report.answer.headline import finding_on_fault, headline_of, related_troubles_of
 from ha_report.answer.healthy_headline import has_logs, no_failure_headline
 from ha_report.answer.lost_writes import led_by_lost_writes
+from ha_report.answer.maintenance import maintenance_sentence
 from ha_report.answer.other_news import with_other_news
 from ha_report.answer.present_obstacle import led_by_obstacle, present_obstacle
-from ha_report.answer.remaining_risks import remaining_risk_lines
+from ha_report.answer.remaining_risks import remaining_risk_lines, spare_node_lines
 from ha_report.answer.state_lines import state_lines_of
 from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
@@ -45,7 +46,7 @@ def _causes_in_order(data: ClusterData, choice: Choice, findings: Sequence[Findi
     answer = Answer(
         incident=incident.number if incident else None,
         state_lines=_state_lines(data, state, headline, choice),
-        risk_lines=remaining_risk_lines(data, state, incident),
+        risk_lines=(*remaining_risk_lines(data, state, incident), *spare_node_lines(headline.finding)),
         headline=headline,
         related_troubles=related_troubles,
         other_troubles=_other_troubles(data, choice, headline, related_troubles),
@@ -75,6 +76,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         covers_replicas = has_lost_writes or any(each.claim.scope.is_about_replicas for each in answer.findings)
         course = account.course._replace(replication=()) if covers_replicas else account.course
         main_events = events.events_of(data, account, answer.state_lines, answer.findings)
+        main_events = events.with_lasting_stop(subject.incident, main_events)
         answer = answer._replace(events=main_events, notes=recovery_notes(course, main_events))
     elif unnoticed := events.unnoticed_events(data, answer.headline.finding):
         answer = answer._replace(events=unnoticed)
@@ -83,7 +85,8 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     only = subject.down_resources if choice.is_chosen else None
     answer = answer._replace(plan=plan_of(data, account, own, answer.other_troubles, findings, only, warnings))
     answer = _with_most_urgent_first(data, choice, answer)
-    return with_other_news(data, choice, with_blocks(data, choice, answer, state), state)
+    answer = with_other_news(data, choice, with_blocks(data, choice, answer, state), state)
+    return answer._replace(maintenance=maintenance_sentence(data, answer))
 
 
 def _with_most_urgent_first(data: ClusterData, choice: Choice, answer: Answer) -> Answer:
@@ -186,15 +189,6 @@ def _findings_with_steps(answer: Answer, subject: Subject) -> list[Finding]:
     return list({finding.number: finding for finding in findings if finding}.values())
 
 
-def _is_repeated_by(finding: Finding | None, answer: Answer) -> bool:
-    """Say whether the only finding of an answer also stands for this one, on the same node and with the same cause."""
-    if finding is None or len(answer.findings) != 1:
-        return False
-    [shown] = answer.findings
-    is_alike = (finding.node, finding.claim.chosen_clauses) == (shown.node, shown.claim.chosen_clauses)
-    return is_alike and any(each.number == finding.number for each in shown.claim.links.repeats)
-
-
 def _other_incidents_sentence(
     data: ClusterData, choice: Choice, findings: Sequence[Finding], answer: Answer
 ) -> str | None:
@@ -208,11 +202,12 @@ def _other_incidents_sentence(
         return None
     number = others[0].number
     headline = headline_of(data, Subject(others[0], findings_by_number(data, findings).get(number, ())))
-    if headline is None or any(finding is headline.finding for finding in answer.findings):
+    told = {each.number for finding in answer.findings for each in (finding, *finding.claim.links.repeats)}
+    if headline is None or (headline.finding and headline.finding.number in told):
         return None
     return Phrase(
         "Another incident, at {time}: {title} (--incident {number}).",
         time=time_formatter(data)(time_us),
-        title=Phrase("the same failure") if _is_repeated_by(headline.finding, answer) else headline.sentence,
+        title=headline.sentence,
         number=str(number),
     )

@@ -6,14 +6,13 @@ from itertools import islice
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import COMMAND
-from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.times import microseconds
-from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
-from ha_report.facts.model import FactKind
+from ha_report.facts.effects import TRANSFERS
+from ha_report.facts.model import FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
-from ha_report.history.time_bounds import at
+from ha_report.history.time_bounds import is_later
 from ha_report.incidents.account.interventions import trigger_links
 from ha_report.incidents.account.model import (
     AccountLink,
@@ -32,11 +31,12 @@ from ha_report.incidents.cause_objects import objects_of_cause
 from ha_report.incidents.lapses import lapses_of
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Basis, Finding, Topic
-from ha_report.wording.statements import Statement, describe_start
+from ha_report.wording.statements import describe_start, group_similar
 from ha_report.wording.times import is_vague
 from reports.summary.answer_data import StateLine
 
 MAX_EVENTS = 6  # one for each role, if the outcome is the cluster's only response
+_RETURNS = (FactKind.RAN, FactKind.PROMOTED, *TRANSFERS)
 
 
 def events_of(
@@ -54,7 +54,23 @@ def events_of(
     if is_fault_alone and is_vague(links[0].time):
         return ()  # it would repeat the headline, and not even date it
     events = main_links(links, MAX_EVENTS)
-    return tuple(link for link in events if not _repeats_request(link, events))
+    return tuple(link for link in events if not _repeats_request(data, link, events))
+
+
+def with_lasting_stop(incident: Incident, events: tuple[AccountLink, ...]) -> tuple[AccountLink, ...]:
+    """Add the stop that lasts, if the events would otherwise end with its service running."""
+    turns = [link for link in events if link.time.time_us and (link.kind in _RETURNS or link.role is LinkRole.FAULT)]
+    if not turns or turns[-1].kind not in _RETURNS:
+        return events
+    told = {fact for link in events if link.time.time_us for fact in link.statement.facts}
+    lasting = (fact for outage in incident.outages for fact in outage.facts if fact.lasts and fact.id not in told)
+    stops = [fact for fact in lasting if fact.kind is FactKind.DOWN and is_later(fact.time_us, turns[-1].time.time_us)]
+    if not stops:
+        return events
+    facts = group_similar(sorted(stops, key=order_of))[0]
+    stop = link_of(LinkRole.FAULT, facts[0].begin, describe_start(facts, None), facts)
+    position = sum(position_of(link) <= position_of(stop) for link in events)
+    return *events[:position], stop, *events[position:]
 
 
 def _without_strangers(data: ClusterData, account: IncidentAccount) -> list[ExplainedLink]:
@@ -73,13 +89,19 @@ def _without_strangers(data: ClusterData, account: IncidentAccount) -> list[Expl
     return [each for each in account.explained_links if not is_stranger(each.link)]
 
 
-def _repeats_request(link: AccountLink, events: Sequence[AccountLink]) -> bool:
+def _repeats_request(data: ClusterData, link: AccountLink, events: Sequence[AccountLink]) -> bool:
     """Say whether a link only says that a node is still in the standby that another event put it in."""
     is_lasting_standby = link.kind is FactKind.STANDBY and link.time.time_us is None
     if not is_lasting_standby or link.claim is not None:
         return False
-    requests = (each for each in events if each.kind is FactKind.CHANGED and each.node == link.node)
-    return any(not set(request.statement.sources).isdisjoint(link.statement.sources) for request in requests)
+    began = fact_with_id(data, link.statement.facts[0]).begin
+    requests = (each for each in events if each.kind in (FactKind.CHANGED, FactKind.STANDBY) and each.time.time_us)
+    return any(
+        (request.node, request.time) == (link.node, began)
+        or not set(request.statement.sources).isdisjoint(link.statement.sources)
+        for request in requests
+        if request.node in (link.node, None)
+    )
 
 
 def _is_said_above(explained: ExplainedLink, stated: set[str], shown_numbers: Collection[int | None]) -> bool:
@@ -125,17 +147,14 @@ def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[Accoun
 def planned_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
     """Return the latest requests for planned work, and the end of each standby, maintenance or shutdown.
 
-    Below a trouble that belongs to no incident, they include its fault; if its cause is known, only the work that it
-    began in or rests on.
+    Below a trouble with a known cause, they are only the work that it began in or rests on.
     """
     works = planned_work_of(data)
     if finding and finding.basis.names_cause:
         works = [work for work in works if _bears_on(work, finding)]
     links = [link for work in works[-MAX_EVENTS:] for link in _work_links(data, work)]
     dated = {link.statement: link for link in links if link and link.time.time_us}
-    fault = [*_fault_links(finding)] if finding and dated else []
-    latest = sorted(dated.values(), key=position_of)[len(fault) - MAX_EVENTS :]
-    return tuple(sorted((*latest, *fault), key=position_of))
+    return tuple(sorted(dated.values(), key=position_of)[-MAX_EVENTS:])
 
 
 def _bears_on(work: Incident, finding: Finding) -> bool:
@@ -158,13 +177,3 @@ def _work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | Non
         yield link_of(LinkRole.TRIGGER, stops[0].begin, describe_start(stops, None), stops)
     if work.request and work.request.end != work.request.begin:
         yield end_link(LinkRole.TRIGGER, [work.request])
-
-
-def _fault_links(finding: Finding) -> Iterator[AccountLink]:
-    """Yield when and where a fault showed; the headline says what it is."""
-    if finding.claim.topic is Topic.HELD_BACK or not finding.evidence:
-        return
-    if finding.time and finding.node:
-        sources = (Source(finding.evidence[0].file, finding.evidence[0].line),)
-        statement = Statement(Phrase("The fault showed on {node}", node=finding.node), finding.claim.facts, sources)
-        yield AccountLink(LinkRole.FAULT, at(microseconds(finding.time)), statement, node=finding.node)

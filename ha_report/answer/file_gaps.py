@@ -17,8 +17,17 @@ def gaps_for(answer: Answer, incident: Incident | None, findings: Sequence[Findi
     shown = {finding.number for finding in answer.findings}
     for gap in (each for each in findings if each.claim.topic is Topic.MISSING_DATA):
         is_told = gap.number in shown or gap.claim.scope.repeats_caveat
-        if not is_told and bears_on(gap, filter(None, [incident]), answer.findings):
+        if not (is_told or _is_beside_the_point(gap, answer)) and bears_on(
+            gap, filter(None, [incident]), answer.findings
+        ):
             yield gap.title
+
+
+def _is_beside_the_point(gap: Finding, answer: Answer) -> bool:
+    """Say whether the causes are certain, and a gap is in the files of a node that none of them is about."""
+    if gap.node is None or answer.headline.finding is None:
+        return False
+    return all(each.is_cause_certain and gap.node not in (each.node, *each.claim.nodes) for each in answer.findings)
 
 
 def bears_on(gap: Finding, incidents: Iterable[Incident], findings: Iterable[Finding] = ()) -> bool:

@@ -18,6 +18,7 @@ from ha_report.history.model import BanCause
 from ha_report.history.service_state_model import ServiceState
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Finding
@@ -29,7 +30,13 @@ def with_other_news(data: ClusterData, choice: Choice, answer: Answer, state: Se
     """Add that news to a whole answer, unless the user has asked for one incident."""
     if choice.is_chosen or not state.has_status:
         return answer
-    news = *_ban_lines(data, answer), *_recent_outage_lines(data, answer, state)
+    news = [*_ban_lines(data, answer)]
+    if last := _recent_outage(data, answer, state):
+        label = Phrase("Recent outage (incident {number})", number=str(last.number))
+        for line in outage_lines_of(data, label, [last]):
+            news.append(line._replace(is_of_other_incident=True))
+            pointer = Phrase("Recent outage: {text} (--incident {number}).", text=line.text, number=str(last.number))
+            answer = answer._replace(other_incidents=pointer)
     others = tuple(_dated_if_earlier(data, finding, answer.headline.finding) for finding in answer.other_troubles)
     return answer._replace(risk_lines=(*answer.risk_lines, *news), other_troubles=others)
 
@@ -49,18 +56,16 @@ def _dated_if_earlier(data: ClusterData, finding: Finding, leading: Finding | No
     return finding._replace(outcome=outcome)
 
 
-def _recent_outage_lines(data: ClusterData, answer: Answer, state: ServiceState) -> Iterator[StateLine]:
-    """Yield the last outage that ended in the last minutes of the files, if it came of a trouble and no block has it."""
+def _recent_outage(data: ClusterData, answer: Answer, state: ServiceState) -> Incident | None:
+    """Return the last incident with an outage, if that ended in the last minutes of the files and no block has it."""
     if state.time_us is None:
-        return
+        return None
     since_us = state.time_us - JUST_NOW
     ended = (each for each in incidents_of(data) if each.troubles and not each.lasts)
     ended = (each for each in ended if each.outages and (each.end_us or START_OF_TIME) >= since_us)
     last = max(ended, key=lambda incident: incident.end_us or START_OF_TIME, default=None)
     told = {block.incident for block in answer.blocks}
-    if last and last.number not in told:
-        label = Phrase("Recent outage (incident {number})", number=str(last.number))
-        yield from outage_lines_of(data, label, [last])
+    return last if last and last.number not in told else None
 
 
 def _ban_lines(data: ClusterData, answer: Answer) -> Iterator[StateLine]:

@@ -19,7 +19,7 @@ from ha_report.incidents.account.fault import cause_key, explanatory_findings, r
 from ha_report.incidents.account.in_the_way import stands_in_the_way
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Basis, Depth, Finding
+from ha_report.results.finding import Basis, Depth, Finding, Topic
 from reports.summary.answer_data import Answer, RelatedTrouble
 
 
@@ -149,6 +149,15 @@ def _had_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
     return any(is_later(begin_us, failed_us) and is_later(blocking[0].time_us, begin_us) for begin_us in starts)
 
 
+def _is_the_news(answer: Answer, obstacle: Finding) -> bool:
+    """Say whether the first fault is certain and lasts, while the obstacle below it only describes the cluster's state."""
+    fault = answer.headline.finding
+    if fault is None or not fault.is_cause_certain or fault.claim.over_us is not None:
+        return False
+    is_listed = any(each.finding is obstacle for each in answer.related_troubles)
+    return is_listed and fault.resource is None and obstacle.claim.topic is Topic.HELD_BACK
+
+
 def led_by_obstacle(data: ClusterData, choice: Choice, answer: Answer) -> Answer:
     """Make an obstacle the headline of an answer, and tell the first fault below it."""
     obstacle, incident = present_obstacle(data, choice), choice.subject.incident
@@ -156,6 +165,8 @@ def led_by_obstacle(data: ClusterData, choice: Choice, answer: Answer) -> Answer
         return answer
     fault = answer.headline.finding
     is_past = _had_recovered(incident) if incident.lasts else not _keeps_replica_out(data, obstacle)
+    if not is_past and _is_the_news(answer, obstacle):
+        return answer
     label = Phrase("Earlier") if is_past else Phrase("How it began")
     beginning = [RelatedTrouble(label, fault)] if fault else []  # or else the events tell it
     later = [each for each in answer.related_troubles if each.finding is not obstacle]

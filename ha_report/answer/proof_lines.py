@@ -1,7 +1,7 @@
 """Orders the evidence for display: the deciding line with its key words highlighted, two more lines, then the rest."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_at
@@ -19,6 +19,7 @@ MIN_FRAGMENT_LENGTH = 8  # characters of a part of a message that is marked by i
 # Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".
 _AFTER_HEADER = lazy_compile(r"(?:: +|\[ |\] +)(?=\S)")
 _MAX_HEADERS = 8
+_RESULT_KINDS = ("operation-", "action-")  # how the kinds of these events begin
 _ATTRIBUTE = lazy_compile(r"""([\w-]+)=["']?[^\s"'<>]+["']?""")
 _SUBSYSTEM = lazy_compile(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
 _USAGE_TEXT = lazy_compile(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
@@ -41,9 +42,9 @@ def proofs_of(data: ClusterData, findings: Sequence[Finding], headline: Headline
     symptoms_by_id = {}
     if ids:
         symptoms_by_id = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids}
-    proofs = {
-        headline.evidence: _build_proof(headline.evidence, _exit_reason_candidates(headline.evidence, reasons), events)
-    }
+    results = {source for failed in failures for source in failed.sources}
+    exit_reasons = _exit_reason_candidates(headline.evidence, reasons)
+    proofs = {headline.evidence: _build_proof(headline.evidence, exit_reasons, events, results)}
     for finding in reversed(findings):
         symptom = symptoms_by_id.get(finding.symptom) if finding.symptom else None
         candidates = (
@@ -53,12 +54,15 @@ def proofs_of(data: ClusterData, findings: Sequence[Finding], headline: Headline
             *((line, match[0]) for line in finding.evidence if (match := _DECISIVE_MESSAGE.search(line.text))),
             *_setting_candidates(finding, events),
         )
-        proofs[finding.evidence] = _build_proof(finding.evidence, candidates, events)
+        proofs[finding.evidence] = _build_proof(finding.evidence, candidates, events, results)
     return proofs
 
 
 def _build_proof(
-    evidence: Sequence[Evidence], candidates: Iterable[tuple[Evidence, str]], events: Mapping[Source, Event]
+    evidence: Sequence[Evidence],
+    candidates: Iterable[tuple[Evidence, str]],
+    events: Mapping[Source, Event],
+    results: Collection[Source],
 ) -> Proof:
     """Return a proof led by the first of `candidates` (a line and the words to highlight), or else by its first line."""
     if not evidence:
@@ -68,7 +72,9 @@ def _build_proof(
         line for line in informative if _equivalence_key(line, events) == _equivalence_key(evidence[0], events)
     ]
     deciding, words = next(iter(candidates), ((like_first_line or informative)[0], ""))
-    event = events.get(Source(deciding.file, deciding.line))
+    source = Source(deciding.file, deciding.line)
+    event = events.get(source)
+    is_result = not words and (source in results or (event is not None and event.kind.startswith(_RESULT_KINDS)))
     marked = _fragments_in_line(words, deciding)
     if not marked and event:
         marked = _fragments_in_line(_SUBSYSTEM.sub("", message_text(event.text)), deciding)
@@ -81,7 +87,8 @@ def _build_proof(
     first = tuple(dict.fromkeys((*by_kind.values(), *by_message.values())))[:FIRST_LINES]
     if len(evidence) <= FIRST_LINES:
         first = tuple(dict.fromkeys((*first, *evidence)))
-    return Proof(first, tuple(line for line in evidence if line not in first), marked)
+    rest = tuple(line for line in evidence if line not in first)
+    return Proof(first, rest, marked, states_claim=bool(words or event or is_result), is_result=is_result)
 
 
 def _equivalence_key(line: Evidence, events: Mapping[Source, Event]) -> str:

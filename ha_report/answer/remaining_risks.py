@@ -22,6 +22,7 @@ from ha_report.facts.model import FactKind
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
+from ha_report.results.finding import Finding
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
@@ -42,6 +43,13 @@ def remaining_risk_lines(
         *(tuple(_replica_risk_lines(data)) or _drbd_risk_lines(state)),
         *_quorum_risk_lines(data),
     )
+
+
+def spare_node_lines(finding: Finding | None) -> Iterator[StateLine]:
+    """Yield the resource of a finding, if it runs on the only node that has not failed to start it."""
+    if finding and finding.resource and any(part.lacks_spare for part in finding.parts):
+        clause = Phrase("{resource} has no node left to fail over to", resource=finding.resource)
+        yield StateLine("doubtful", Phrase("No node left to fail over to"), finding.resource, clause=clause)
 
 
 def resources_without_replica(data: ClusterData) -> list[str]:

@@ -6,7 +6,7 @@ from operator import attrgetter
 from ha_report.answer.address_checks import address_lines
 from ha_report.answer.outage_names import named_outages
 from ha_report.answer.past_outages import recovered_lines
-from ha_report.answer.service_checks import ailing_lines, all_clear_basis, unasked_lines
+from ha_report.answer.service_checks import ailing_lines, all_clear_basis, unasked_lines, unmanaged_service_names
 from ha_report.answer.unread_failures import unread_failure_lines, unread_failures
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
@@ -38,7 +38,7 @@ LABELS = {
     "down": Phrase("Down now"),
     "runs twice": Phrase("Running on two nodes at once"),
     "not promoted": Phrase("Not promoted anywhere"),
-    "not monitored": Phrase("May be down, not monitored"),
+    "not monitored": Phrase("Not monitored"),
     "unsure": Phrase("May be down"),
 }
 MAX_NAMES_WITH_TIMES = 3
@@ -270,6 +270,7 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
             None,
             _running_fact_ids(data),
             basis=all_clear_basis(data),
+            brief_basis=None if unmanaged_service_names(data) else Phrase("Client access was not tested"),
         )
         yield from address_lines(data, _running_fact_ids(data))
         yield from unasked_lines(data)
@@ -325,7 +326,7 @@ def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
         # Each side of a split has its own count, and a status may omit stopped resources or be partly unreadable.
         is_count_misleading = members.is_split or state.hidden or _unread_resources_text(data)
         if not is_count_misleading:
-            yield StateLine("plain", None, text, _running_fact_ids(data))
+            yield StateLine("plain", None, text, _running_fact_ids(data), counts_resources=True)
     yield from disabled_lines(data, state)
 
 

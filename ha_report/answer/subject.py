@@ -25,7 +25,7 @@ from ha_report.incidents.present_state import present_state
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
 from ha_report.incidents.their_findings import findings_by_number, incidents_about
 from ha_report.results.finding import Depth, Finding, Topic
-from ha_report.results.step import Purpose
+from ha_report.results.step import LOCK_NOTICE, Purpose
 
 _LOSSES = (FactKind.ABSENT, FactKind.FENCED, FactKind.SPLIT, FactKind.RAN_TWICE)
 
@@ -187,6 +187,7 @@ class _Candidates:
             has_cost_replica = finding.severity == "error" and base_name(finding.resource or "") in without_replica
             if has_cost_replica or _harms_service(finding):
                 yield from self._of([finding])
+        yield from self._of(each for each in self._present() if _hides_locked_copy(each))
 
     def past_interruptions(self) -> Iterator[Subject]:
         """The incidents that interrupted a service or lost a node."""
@@ -334,6 +335,11 @@ def _harms_service(finding: Finding) -> bool:
     """Say whether a running service keeps logging an error, or its replica is broken."""
     has_broken_replica = finding.claim.scope.is_about_replicas and finding.severity != "notice"
     return finding.claim.at_end.is_live_warning or has_broken_replica
+
+
+def _hides_locked_copy(finding: Finding) -> bool:
+    """Say whether a node is held back, and its copy of replicated data could not start even if it were not."""
+    return finding.claim.topic is Topic.HELD_BACK and any(step.name[:1] == (LOCK_NOTICE,) for step in finding.steps)
 
 
 def _endangers_data(finding: Finding) -> bool:

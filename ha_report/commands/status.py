@@ -35,7 +35,7 @@ from ha_report.incidents.service_state import undated_service_state
 from ha_report.masking.mask import Mask
 from ha_report.views.build_summary import build_summary
 from reports.terminal.brief_view import state_and_headline
-from reports.terminal.finding import state_lines
+from reports.terminal.state_lines import state_lines
 
 
 @click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})

@@ -133,6 +133,12 @@ def without_colon(text: str) -> str:
     return with_template(text, without_colon, {**text.words, **last, _WHOLE_TEMPLATE: text.template})
 
 
+def with_full_stop(text: str) -> str:
+    """Return a text with a full stop in place of its last colon, so that another sentence can follow it."""
+    bare = without_colon(text)
+    return text if bare == text else Phrase.joined((bare, "."), "")
+
+
 def _template_without_lead_in(template: str) -> str:
     if not template.endswith(":"):
         return template

@@ -115,6 +115,7 @@ class Symptom:
     confidence: Confidence = CERTAIN
     stated_in: str = ""  # the group of `regex` with the cause: where it matches, the cause is certain
     restates: bool = False  # says only that something failed or ended
+    warns_of_data: bool = False  # its cause says that data is at risk
     severity: str = "error"
     # For symptoms of agents
     agents: tuple[str, ...] = ()

@@ -15,9 +15,7 @@ from ha_report.diagnosis.advice.repair_by_hand import UNLOCK_PRIMARY, keep_lock,
 from ha_report.history.last_state import cluster_nodes
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.before_starts import before_first_start
-from ha_report.results.step import Step, Steps
-
-LOCK_NOTICE = "lock-notice"  # the name of a step
+from ha_report.results.step import LOCK_NOTICE, Step, Steps
 
 
 def with_primaries_unlocked(data: ClusterData, steps: Steps) -> Steps:

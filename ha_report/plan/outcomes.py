@@ -21,7 +21,7 @@ from ha_report.placement.rehearsal.possible_stops import possible_stops
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
 from ha_report.placement.settings import resource_named
 from ha_report.plan.starting_state import is_in_motion, starting_state
-from ha_report.results.command import Command
+from ha_report.results.command import Command, Interruption
 from ha_report.results.step import Outcome, Step, Steps, Transition
 
 _MAX_REHEARSED_STEPS = 40  # each runs the scheduler
@@ -95,7 +95,8 @@ def _with_risk_to(data: ClusterData, step: Step, names: Sequence[str]) -> Step:
     if not names:
         return step
     resources = listed(collapse_groups(data, dict.fromkeys(names)))
-    return _as_interrupting(step, Phrase("This may interrupt {resources}.", resources=resources))
+    warning = Phrase("This may interrupt {resources}.", resources=resources)
+    return _as_interrupting(step, Interruption(warning, Phrase("can interrupt {resources}", resources=resources)))
 
 
 def _running_among(data: ClusterData, names: Sequence[str], state: SettledCluster) -> list[str]:
@@ -146,18 +147,19 @@ def _with_outcome(data: ClusterData, step: Step, before: SettledCluster, after: 
     if not set(at_risk).issubset(interrupted):
         step = _with_risk_to(data, step, [*interrupted, *at_risk])
     elif interrupted:
-        warning = Phrase("This interrupts {resources}.", resources=listed(collapse_groups(data, interrupted)))
-        step = _as_interrupting(step, warning)
+        names = listed(collapse_groups(data, interrupted))
+        warning = Phrase("This interrupts {resources}.", resources=names)
+        step = _as_interrupting(step, Interruption(warning, Phrase("interrupts {resources}", resources=names)))
     elif _is_whole_story(data, step, before, after):
         sentences.append(Phrase("No running service is interrupted."))
     return replace(step, outcome=Outcome(Phrase.joined(sentences), tuple(transitions)))
 
 
-def _as_interrupting(step: Step, warning: str) -> Step:
+def _as_interrupting(step: Step, interruption: Interruption) -> Step:
     def warned(command: Command) -> Command:
         if command.effect == "changes":
-            return command.with_effect("interrupts").with_warning(warning)
-        return command.with_warning(warning) if command.effect == "destroys" else command
+            return command.with_interruption(interruption)
+        return command.with_warning(interruption.warning) if command.effect == "destroys" else command
 
     return replace(step, commands=tuple(map(warned, step.commands)))
 

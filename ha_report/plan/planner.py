@@ -74,7 +74,7 @@ def plan_of(
     changes = (command.action for command in commands_in(plan) if not command.action.only_reads)
     if any(map(affects_placement, changes)):
         plan = tuple(without_locked_starts(data, with_locks_kept(data, tuple(with_outcomes(data, plan)))))
-    return *plan, *_check(own, plan)
+    return _with_check(plan, _check(own, plan))
 
 
 class _Planner:
@@ -174,6 +174,15 @@ def _is_about_absent_node(finding: Finding) -> bool:
 
 def _for(purpose: Purpose, steps: Iterable[Step]) -> Steps:
     return tuple(step.with_purpose(purpose) for step in steps)
+
+
+def _with_check(plan: Steps, checks: Steps) -> Steps:
+    """Put a check last.  If it tells whether a start can succeed, it comes before the clean-up after the repair."""
+    clean_ups = [index for index, step in enumerate(plan) if step.is_clean_up]
+    if len(clean_ups) != 1 or clean_ups == [0] or not all(check.precedes_start for check in checks):
+        return *plan, *checks
+    [index] = clean_ups
+    return *plan[:index], *(check.in_place_of(plan[index]) for check in checks), *plan[index:]
 
 
 def _check(findings: Sequence[Finding], plan: Steps) -> Steps:

@@ -28,9 +28,8 @@ from ha_report.knowledge.actions import Action, Means, Verb
 from ha_report.knowledge.recipes import recipe_for
 from ha_report.plan.before_starts import repairs_of_copy
 from ha_report.plan.holds import ban_removal, sparing_hold
-from ha_report.plan.lock_files import LOCK_NOTICE
 from ha_report.results.finding import Finding
-from ha_report.results.step import Purpose, Rejoin, Step, StepKind, Steps, commands_in, without_void
+from ha_report.results.step import LOCK_NOTICE, Purpose, Rejoin, Step, StepKind, Steps, commands_in, without_void
 
 _URGENT = (Purpose.PROTECT, Purpose.RESTORE, Purpose.REJOIN)
 

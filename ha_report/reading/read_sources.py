@@ -346,9 +346,11 @@ def _record_changed_files(manifests: list[_BundleContents], readings: Readings) 
             present[name].is_cut_off |= present[name].format not in ("cib", "crm_mon-xml")
         if shorter or edited:
             names = first_names([*shorter, *edited])
-            readings.notes.append(
-                Phrase("Files that differ from {file}, and were read as they are: {names}.", file=file, names=names)
-            )
+            note = Phrase("Files that differ from {file}, and were read as they are: {names}.", file=file, names=names)
+            readings.notes.append(note)
+            statuses = {snapshot.file for snapshot in readings.snapshots}
+            if not (shorter or any(present[name].events or present[name].path in statuses for name in edited)):
+                readings.note_kinds[note] = NoteKind.EDITED
         if shorter:
             yield f"{file} lists files that are shorter than when they were collected: {first_names(shorter)}"
 

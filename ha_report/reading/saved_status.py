@@ -1,6 +1,7 @@
 """Adds what only the manifest says about a bundle of `status --save`: when its CIB was read, and what it leaves out."""
 
 from ha_report.cluster.cluster_data import Readings
+from ha_report.cluster.model.core import NoteKind
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.files.bundle_format import MANIFEST
@@ -17,6 +18,7 @@ def complete_saved_statuses(readings: Readings) -> None:
                 "The bundle has only what status needed; {file} lists what was not examined.", file=prefix + MANIFEST
             )
             readings.notes.append(note)
+            readings.note_kinds[note] = NoteKind.UNOPENED
         for node in manifest.nodes:
             _date_cib(readings, f"{prefix}{node.name}/cib.xml", microseconds(manifest.created))
 

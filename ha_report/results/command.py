@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
+from typing import NamedTuple
 
 from ha_report.knowledge.actions import CLUSTER_TOOLS, READ, Action, Effect, Place, Tool, Verb
 
@@ -22,6 +23,13 @@ class Guess(Blank):
     __slots__ = ()
 
 
+class Interruption(NamedTuple):
+    """What a command interrupts."""
+
+    warning: str  # "This interrupts web."
+    label: str | None = None  # "interrupts web", if that says as much
+
+
 @dataclass(frozen=True)
 class Command:
     """A command to paste.  Only outputs use its `text`."""
@@ -38,6 +46,8 @@ class Command:
     # The name of a recipe's script, without ".sh".  `text` is then all of it, between the lines "(" and ")".
     script: str | None = field(default=None, repr=False)
     further_actions: tuple[Action, ...] = field(default=(), repr=False)  # of a script
+    interruption: Interruption | None = field(default=None, repr=False)  # its warning is among `warnings`
+    neutral_text: str | None = field(default=None, repr=False)  # of crm or pcs: the same with Pacemaker's own tool
 
     @property
     def line(self) -> str:
@@ -76,6 +86,10 @@ class Command:
     def with_effect(self, effect: Effect) -> Command:
         """Return the same command with the effect that it has in this cluster's state."""
         return replace(self, effect=effect)
+
+    def with_interruption(self, interruption: Interruption) -> Command:
+        """Return the same command as one that interrupts a service."""
+        return replace(self.with_warning(interruption.warning), effect="interrupts", interruption=interruption)
 
     def with_warning(self, warning: str) -> Command:
         """Return the same command with a further warning, which comes first."""

@@ -197,6 +197,13 @@ class Aspect(Enum):
     MEANING = "meaning"  # what can or cannot happen because of it
 
 
+class DatedChange(NamedTuple):
+    """A change as a row among the events."""
+
+    time_us: int
+    text: str  # without the time
+
+
 class Part(NamedTuple):
     """A part of a finding's explanation."""
 
@@ -210,6 +217,9 @@ class Part(NamedTuple):
     claim: int | None = None  # the number of the claim that it only points to
     addition: str | None = None  # what it adds to the headline, if that is less than `sentence`; empty: nothing
     needs_context: bool = False  # it makes sense only beside the finding's headline, steps and quoted lines
+    is_details: bool = False  # the text that came with the cause, which may be true of any cluster
+    lacks_spare: bool = False  # it says that the resource has no node left to fail over to
+    change: DatedChange | None = None  # what it states, if that is one
 
 
 class Gist(NamedTuple):
@@ -222,6 +232,7 @@ class Gist(NamedTuple):
     told_messages: tuple[str, ...] = ()  # those that add nothing to the headline
     has_effects: bool = False  # `failure` also says how the cause led to it
     has_period: bool = False  # `failure` has both bounds of its time, where an event has only one
+    warns_of_data: bool = False  # the details of its cause do
 
 
 class Finding(NamedTuple):

@@ -7,9 +7,11 @@ from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.common.translation import Phrase, with_template
+from ha_report.common.translation import Phrase, with_full_stop, with_template
 from ha_report.knowledge.actions import Action, Means, Verb
 from ha_report.results.command import Command, Where
+
+LOCK_NOTICE = "lock-notice"  # the name of the step that warns of the lock file on a node in standby
 
 
 class Purpose(Enum):
@@ -80,6 +82,7 @@ class Step:
     restores: tuple[str, ...] = ()  # in a plan: the primitives that it helps to bring back
     rejoin: Rejoin | None = field(default=None, repr=False)  # whose recipe it is a part of
     is_outline: bool = field(default=False, repr=False)  # it has data replaced by hand, so no command shows the risk
+    precedes_start: bool = field(default=False, repr=False)  # of a check: it tells whether a start can succeed
     quoted: QuotedMessage | None = field(default=None, repr=False, compare=False)
     name: tuple[str, ...] = field(default=(), repr=False)  # see `named`
 
@@ -133,7 +136,7 @@ class Step:
     def as_alternative(self) -> str:
         """The sentence as it is printed below the first choice.  "Or" is followed by the action, not by a warning."""
         choice = Phrase("Or: {step}", step=self.sentence)
-        return Phrase.joined([choice, *self._warnings]) if self._warnings else choice
+        return Phrase.joined([with_full_stop(choice), *self._warnings]) if self._warnings else choice
 
     @property
     def all_commands(self) -> tuple[Command, ...]:

@@ -3,15 +3,17 @@
 It compares the ids of facts, the places of lines and the messages of programs, never our sentences.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.common.translation import Phrase, words_in
+from ha_report.common.translation import Phrase, values_in, words_in
 from ha_report.incidents.account.model import AccountLink
 from ha_report.results.finding import Aspect, Basis, Finding, Part, Topic
+from ha_report.results.step import Purpose
 from reports.findings.evidence_parts import with_clues
+from reports.findings.further_troubles import related_worth_listing
 from reports.findings.labelled_parts import LabelledParts, parts_not_in_account, parts_not_in_state_lines, without_parts
 from reports.findings.repeated_messages import without_repeated_messages
 from reports.summary.answer_data import Block, Headline
@@ -48,16 +50,23 @@ def explanation_of(
     headline, finding = block.headline, block.headline.finding
     events = report.answer.events if has_events and finding is report.headline.finding else ()
     quote = quote_of(headline, report)
-    if _is_cited_by_part(quote, finding):
+    if _is_cited_by_part(quote, finding) or _adds_nothing(quote, headline, report, events):
         quote = None
     quoted = [quote.line] if quote and quote.line else []
     own = without_parts(parts_not_in_state_lines(headline, report), lambda part: part == _quotation(finding))
+    own, lessons = _without_lessons(own, block)
     worded = [line for group in own if group.aspect is Aspect.CAUSE for part in group.parts for line in part.proof[:1]]
-    whole = parts_not_in_account(with_clues(own, finding, shown=quoted), events)
+    whole = [*lessons, *parts_not_in_account(with_clues(own, finding, shown=quoted), events)]
     best = parts_not_in_account(with_clues(own, finding, most_clues, [*quoted, *worded], has_bystanders=False), events)
     first = without_parts(best, lambda part: _is_idle(part, block, events))
     if finding and finding.is_cause_settled:  # the headline and its explanation tell the difference that proves it
         first = without_parts(first, lambda part: part.aspect is Aspect.DIFFERS and bool({*part.proof[:1]} & {*worded}))
+        first = _without_further_messages(first, quote)
+    if (
+        any(line.clause for line in report.answer.risk_lines)
+        and finding is report.answer.from_first_fault.headline.finding
+    ):
+        first = without_parts(first, lambda part: part.lacks_spare)
     if len(report.answer.blocks) > 1:
         first = [group for group in first if group.aspect is not Aspect.IMPACT]
     first = without_repeated_messages(first, quote.part if quote else None)
@@ -69,12 +78,82 @@ def explanation_of(
     return Explanation(_untold_failure(block, events), quote, first, without_parts(whole, shown.__contains__))
 
 
+def _without_lessons(groups: list[LabelledParts], block: Block) -> tuple[list[LabelledParts], list[LabelledParts]]:
+    """Take the sentences that are true of any cluster from the details of a known cause, and return them too."""
+    finding = block.headline.finding
+    if not (finding and groups and groups[0].parts[0].is_details) or _needs_lessons(finding, block):
+        return groups, []
+    if not (finding.symptom or finding.claim.failures):  # a rule on a state chooses its sentences by what it has seen
+        return groups, []
+    details, *others = groups[0].parts
+    sentences = list(_sentences_in(details.sentence))
+    lessons = [sentence for sentence in sentences if not any(values_in(sentence))]
+    if not lessons:
+        return groups, []
+    facts = Phrase.joined(sentence for sentence in sentences if sentence not in lessons)
+    kept = [groups[0]._replace(parts=(details._replace(sentence=facts), *others)), *groups[1:]]
+    lesson = groups[0]._replace(parts=(details._replace(sentence=Phrase.joined(lessons)),))
+    return without_parts(kept, lambda part: not part.sentence), [lesson]
+
+
+def _needs_lessons(finding: Finding, block: Block) -> bool:
+    """Say whether the headline names no cause, no step says what follows from it, or data may be at stake."""
+    risks_data = finding.gist.warns_of_data or any(
+        step.purpose is Purpose.PROTECT or any(command.effect == "destroys" for command in step.all_commands)
+        for step in finding.steps
+    )
+    is_about_copies = finding.claim.scope.is_about_replicas or finding.claim.topic is Topic.SPLIT
+    return risks_data or is_about_copies or not (finding.basis.names_cause and block.steps)
+
+
+def _sentences_in(text: str) -> Iterator[str]:
+    """Yield the phrases from which a paragraph was joined."""
+    if isinstance(text, Phrase) and text.gap == " ":
+        for part in text.parts:
+            yield from _sentences_in(part)
+    else:
+        yield text
+
+
+def _without_further_messages(groups: list[LabelledParts], quote: Quote | None) -> list[LabelledParts]:
+    """Keep of each program only the first message."""
+    speakers = {quote.speaker} if quote and quote.part and not quote.is_told else set()
+    further = set()
+    for part in (part for group in groups for part in group.parts if part.words):
+        if part.speaker in speakers:
+            further.add(part)
+        speakers.add(part.speaker)
+    return without_parts(groups, further.__contains__)
+
+
+def _adds_nothing(quote: Quote | None, headline: Headline, report: Summary, events: Sequence[AccountLink]) -> bool:
+    """Say whether a line that is no program's own message is told by the headline or by an event."""
+    if quote is None or quote.part or quote.line is None:
+        return False
+    finding = headline.finding
+    if quote.is_told or (events and report.proof(headline.evidence).is_result):
+        return True
+    sources = {source for link in events for source in link.statement.sources}
+    return bool(finding and finding.basis.names_cause) and (quote.line.file, quote.line.line) in sources
+
+
 def _below_headline(part: Part) -> Part:
     return part._replace(sentence=part.addition) if part.addition else part
 
 
+def shown_messages(block: Block, report: Summary, most_clues: int) -> set[str]:
+    """Return the messages of programs that stand below the headline of a block."""
+    if block.headline.is_healthy:
+        return set()
+    explanation = explanation_of(block, report, most_clues)
+    said = (part for group in explanation.first if group.aspect is Aspect.SAID for part in group.parts)
+    related, _ = related_worth_listing(block, report.answer)
+    messages = [explanation.quote, *said, *(needed_quotation(each.finding, block) for each in related)]
+    return {message.words for message in messages if message and message.words}
+
+
 def quote_of(headline: Headline, report: Summary) -> Quote | None:
-    """Return the message that a headline rests on, or else the best line of its proof."""
+    """Return the message that a headline rests on, or else the line of its proof that states it."""
     finding, proof = headline.finding, report.proof(headline.evidence)
     if finding and (part := _quotation(finding)) and part.words:
         marked = tuple(words for words in proof.highlighted_words if words in part.words)
@@ -82,7 +161,7 @@ def quote_of(headline: Headline, report: Summary) -> Quote | None:
         is_told = part.words in finding.gist.told_messages
         return Quote(part.words, part.speaker, next(iter(part.proof), None), marked if is_basis else (), is_told, part)
     has_leads = finding and any(part.words for part in finding.parts)  # they stand among the clues
-    if headline.is_healthy or has_leads or not proof.first:
+    if headline.is_healthy or has_leads or not (proof.first and proof.states_claim):
         return None
     line = (proof.deciding or proof.first)[0]
     marked = tuple(words for words in proof.highlighted_words if words in line.text)

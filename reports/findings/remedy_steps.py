@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import groupby, takewhile
 from typing import NamedTuple
 
-from ha_report.common.translation import Phrase
+from ha_report.common.translation import Phrase, with_full_stop
 from ha_report.knowledge.actions import SHELLS, Effect, Place
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
@@ -52,6 +52,9 @@ class StepCommand(NamedTuple):
     side_effect: str | None = None
     blanks: tuple[str, ...] = ()
     script: Script | None = None  # `text` then only calls it
+    nodes: tuple[str, ...] = ()  # those that `machine` names
+    interruption: str | None = None  # "interrupts web"
+    neutral_text: str | None = None  # the same with Pacemaker's own tool
 
     @property
     def guesses(self) -> tuple[str, ...]:
@@ -61,19 +64,25 @@ class StepCommand(NamedTuple):
     @property
     def labels(self) -> tuple[str, ...]:
         """What to fill in, where to run it and what it does, as far as that is known."""
-        unknown = [word for word in self.blanks if word not in self.guesses]
-        fill_in = Phrase("replace {names} first", names=list_text(unknown)) if unknown else None
-        confirm = Phrase("confirm {values} first", values=list_text(self.guesses)) if self.guesses else None
-        effect = EFFECTS.get(self.effect, self.side_effect)
-        return tuple(mark for mark in (fill_in, confirm, self.machine, effect) if mark)
+        return tuple(filter(None, (*self._blank_labels, self.machine, EFFECTS.get(self.effect, self.side_effect))))
 
     @property
     def inline_labels(self) -> tuple[str, ...]:
-        """The labels for a single line of text. Machine and effect form one phrase, to be translated together."""
-        marks = self.labels
-        if self.machine is None or marks[-1] == self.machine:
-            return marks
-        return (*marks[:-2], Phrase("{machine}, {effect}", machine=self.machine, effect=marks[-1]))
+        """The labels for a single line of text."""
+        return self.labels_with(EFFECTS.get(self.effect, self.side_effect))
+
+    def labels_with(self, effect: str | None) -> tuple[str, ...]:
+        """Return the labels for a single line.  Machine and effect form one phrase, to be translated together."""
+        if self.machine and effect:
+            return *self._blank_labels, Phrase("{machine}, {effect}", machine=self.machine, effect=effect)
+        return tuple(filter(None, (*self._blank_labels, self.machine, effect)))
+
+    @property
+    def _blank_labels(self) -> tuple[str, ...]:
+        unknown = [word for word in self.blanks if word not in self.guesses]
+        fill_in = Phrase("replace {names} first", names=list_text(unknown)) if unknown else None
+        confirm = Phrase("confirm {values} first", values=list_text(self.guesses)) if self.guesses else None
+        return tuple(filter(None, (fill_in, confirm)))
 
     @property
     def pieces(self) -> list[str]:
@@ -101,6 +110,13 @@ class StepAlternative(NamedTuple):
     commands: tuple[StepCommand, ...]
 
 
+class StepChoice(NamedTuple):
+    """One way to do a step, for a layout that letters them and puts the labels behind the sentence."""
+
+    sentence: str  # with the warnings that no label stands for
+    commands: tuple[StepCommand, ...]
+
+
 class RemedyStep(NamedTuple):
     """A step with its number and heading."""
 
@@ -112,6 +128,7 @@ class RemedyStep(NamedTuple):
     alternatives: tuple[StepAlternative, ...] = ()  # each sentence begins with "Or: "
     outcome: str | None = None  # of its first choice
     restores: tuple[str, ...] = ()
+    choices: tuple[StepChoice, ...] = ()  # the first choice and the alternatives
 
     @property
     def is_urgent(self) -> bool:
@@ -146,9 +163,23 @@ def numbered(steps: Iterable[Step]) -> list[RemedyStep]:
             ),
             outcome=step.outcome.sentence if step.outcome else None,
             restores=step.restores,
+            choices=tuple(_choice(each, is_lettered=bool(step.alternatives)) for each in (step, *step.alternatives)),
         )
         for number, step in enumerate(steps, 1)
     ]
+
+
+def _choice(step: Step, *, is_lettered: bool) -> StepChoice:
+    """Put the warnings first, unless the sentence is to begin with its condition."""
+    labelled = {each.interruption.warning for each in step.commands if each.interruption and _interruption_label(each)}
+    warnings = dict.fromkeys(text for each in step.commands for text in each.warnings if text not in labelled)
+    if is_lettered and warnings:
+        return StepChoice(Phrase.joined([with_full_stop(step.sentence), *warnings]), labelled_commands(step))
+    return StepChoice(Phrase.joined([*warnings, step.sentence]), labelled_commands(step))
+
+
+def _interruption_label(command: Command) -> str | None:
+    return command.interruption.label if command.interruption and command.effect == "interrupts" else None
 
 
 def numbered_steps(finding: Finding) -> list[RemedyStep]:
@@ -205,6 +236,9 @@ def labelled_commands(step: Step) -> tuple[StepCommand, ...]:
             shell=command.tool if has_both_shells and command.tool in SHELLS else None,
             side_effect=command.side_effect,
             blanks=tuple(dict.fromkeys(command.blanks)),
+            nodes=command.nodes,
+            interruption=_interruption_label(command),
+            neutral_text=command.neutral_text,
         )
         for command, script in zip(step.commands, map(script_of, step.commands), strict=True)
     )
@@ -226,7 +260,13 @@ def _repair_heading(steps: Sequence[Step]) -> Phrase:
     kinds = {step.kind for step in steps if step.purpose is Purpose.REPAIR and not _only_clears(step)}
     if not kinds:
         return _CLEAN_UP_HEADING
+    if all(_ends_maintenance(step) for step in steps if step.purpose is Purpose.REPAIR):
+        return Phrase("When the work is done")
     return Phrase("To find the cause") if kinds == {StepKind.SEARCH} else HEADINGS[Purpose.REPAIR]
+
+
+def _ends_maintenance(step: Step) -> bool:
+    return any(action.resumes and action.name in ("maintenance", "maintenance-mode") for action in step.actions)
 
 
 def _clean_ups_after_search(steps: Sequence[Step]) -> set[int]:

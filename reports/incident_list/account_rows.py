@@ -1,11 +1,15 @@
 """An account as the rows that the terminal, the ticket and the postmortem print."""
 
+from collections import deque
+from collections.abc import Iterable, Sequence
 from datetime import date, tzinfo
 from typing import NamedTuple
 
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.common.times import TimeWord, instant
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import AccountLink
+from ha_report.results.finding import DatedChange
 from ha_report.wording.times import TimeFormatter, is_vague, when_phrase
 from reports.summary.summary_data import Summary
 from reports.text.formatting import common_day
@@ -31,14 +35,24 @@ def account_row(link: AccountLink, clock: TimeFormatter) -> AccountRow:
 
 
 def event_rows(summary: Summary) -> list[AccountRow]:
-    """Return the events of the answer.  A state at the end of the files has "now" for its time."""
+    """Return the events of the answer."""
+    return rows_with_changes(summary, summary.answer.events, ())
+
+
+def rows_with_changes(
+    summary: Summary, events: Sequence[AccountLink], changes: Iterable[DatedChange]
+) -> list[AccountRow]:
+    """Return events with changes between them.  A state at the end of the files has "now" for its time."""
     clock = _clock(summary.zone, common_day(summary.window))
-    rows = []
-    for link in summary.answer.events:
+    rows, waiting = [], deque(sorted(changes))
+    for link in events:
+        while waiting and waiting[0].time_us <= (link.time.time_us or END_OF_TIME):
+            change = waiting.popleft()
+            rows.append(AccountRow(clock(change.time_us), change.text))
         row = account_row(link, clock)
         time = row.time or (Phrase("now") if link.holds or link.states_time else "")
         rows.append(row._replace(time=time, text=link.title or row.text))
-    return rows
+    return [*rows, *(AccountRow(clock(change.time_us), change.text) for change in waiting)]
 
 
 def _clock(zone: tzinfo, day: date | None) -> TimeFormatter:

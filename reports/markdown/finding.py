@@ -10,8 +10,9 @@ from ha_report.results.finding import Aspect, Finding, Part
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, parts_not_in_account
-from reports.findings.remedy_steps import RemedyStep, StepCommand, group_under_headings, numbered_steps, scripts_in
+from reports.findings.remedy_steps import RemedyStep, group_under_headings, numbered_steps, scripts_in
 from reports.findings.scripts import HOW_TO_GET_SCRIPTS
+from reports.findings.step_layout import StepItem, step_items
 from reports.markdown.escaping import code_block, escaped, shortened
 from reports.summary.answer_data import Headline, finding_of
 from reports.text.control_characters import one_line
@@ -105,9 +106,7 @@ def remedy_blocks(plan: Sequence[RemedyStep], say: Language, printed: set[Hashab
     for title, steps in group_under_headings(plan):
         heading = [f"**{prose(title, say)}**", ""]
         for step in steps:
-            commands = (line for command in step.commands for line in command_lines(command, say))
-            sentence = f"**{step.number}.** {prose(step.sentence, say)}".rstrip()
-            yield [*heading, sentence, "", *commands, *_outcome_and_alternatives(step, say)]
+            yield [*heading, *(line for item in step_items(step) for line in _item_lines(item, step.number, say))]
             heading = []
         if scripts_in(steps):
             yield [prose(HOW_TO_GET_SCRIPTS, say), ""]
@@ -127,23 +126,18 @@ def _step_key(step: RemedyStep) -> Hashable:
     return step.sentence, step.commands, step.alternatives
 
 
-def _outcome_and_alternatives(step: RemedyStep, say: Language) -> Iterator[str]:
-    if step.outcome:
-        yield from (prose(step.outcome, say), "")
-    for sentence, commands in step.alternatives:
-        yield from (prose(sentence, say), "")
-        for command in commands:
-            yield from command_lines(command, say)
-
-
-def command_lines(command: StepCommand, say: Language) -> Iterator[str]:
-    """Yield a command below its machine and its effect."""
-    marks = [say.text(label) for label in command.inline_labels]
-    if command.shell:
-        marks.insert(0, command.shell)
-    if marks:
-        yield f"{escaped(say.joined(marks))}:"
-    yield from code_block([one_line(command.paste_safe_text)], "sh")
+def _item_lines(item: StepItem, number: int, say: Language) -> Iterator[str]:
+    """Yield a step or one of its choices, with each command in a fence of its own."""
+    labels = [f"*{prose(f'[{say.text(run.label)}]', say)}*" if run.label else "" for run in item.runs]
+    start = f"**{number}{item.letter}.**"
+    yield from (" ".join(filter(None, (start, prose(item.sentence, say), *labels[:1]))), "")
+    for position, (run, label) in enumerate(zip(item.runs, labels, strict=True)):
+        if position and label:
+            yield from (label, "")
+        for command in run.commands:
+            yield from code_block([one_line(command.paste_safe_text)], "sh")
+    if item.outcome:
+        yield from (prose(item.outcome, say), "")
 
 
 def reference_lines(finding: Finding, say: Language) -> Iterator[str]:

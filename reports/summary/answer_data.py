@@ -26,6 +26,11 @@ class StateLine(NamedTuple):
     basis: str | None = None  # what an all-clear rests on
     lists_checks: bool = False  # too long for a monitoring system
     trouble: str | None = None  # of a line on services that are down, or may be: that of their `Outage`
+    brief_basis: str | None = None  # a sentence that will do for `basis` above a trouble
+    clause: str | None = None  # the line as it continues "Nothing is down, but"
+    brief_text: str | None = None  # stands for the whole line on the first screen
+    counts_resources: bool = False
+    is_of_other_incident: bool = False
 
     @property
     def full_text(self) -> str:
@@ -119,10 +124,11 @@ class Answer(NamedTuple):
     events: tuple[AccountLink, ...] = ()  # a link keeps its `title` only if that is to be printed
     notes: tuple[tuple[str, str], ...] = ()  # labels and texts: a fence race, the replicas
     plan: Steps = ()
-    other_incidents: str | None = None  # a sentence on the only other one
+    other_incidents: str | None = None  # a sentence on the latest outage among them, or on the only one
     gaps: tuple[str, ...] = ()  # what the files lack
     alike: tuple[AlikeTroubles, ...] = ()
     blocks: tuple[Block, ...] = ()  # the first has the headline, the events and the notes
+    maintenance: str | None = None  # stands for the headline, above the state, if that is all that is wrong
     omits_outages: bool = False  # other services are down than those of the chosen incident
 
     @property

@@ -50,6 +50,8 @@ class Proof(NamedTuple):
     first: tuple[Evidence, ...]  # at most FIRST_LINES, the deciding line first
     rest: tuple[Evidence, ...]
     highlighted_words: tuple[str, ...]  # the deciding words
+    states_claim: bool = True  # the first line says what is claimed, and does not just show the circumstances
+    is_result: bool = False  # it only reports how an operation ended
 
     @property
     def deciding(self) -> tuple[Evidence, ...]:

@@ -17,9 +17,9 @@ def unread_file_notes(report: Report, folder: str = "") -> list[str]:
 
 
 def notes_on_answer(report: Report) -> list[str]:
-    """Return the notes that bear on the answer.  Files of other programs matter only while a cause is open."""
+    """Return the notes that bear on the answer.  Files that were not opened matter only while a cause is open."""
     needed = (entry for entry in report.inputs if not (entry.skipped or "").endswith(NOT_NEEDED))
-    notes = _input_notes(report)
+    notes = [note for note in _input_notes(report) if report.note_kinds.get(note) is not NoteKind.EDITED]
     causes = [block.headline.finding for block in report.answer.blocks]
     if all(finding and finding.basis.names_cause for finding in causes):
         notes = [note for note in notes if report.note_kinds.get(note) is not NoteKind.UNOPENED]

@@ -1,101 +1,91 @@
 """Renders a block for a terminal: its state, its cause and the proof."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
-from ha_report.common.translation import Phrase
-from ha_report.results.finding import Aspect, Finding, Part
-from reports.findings.block_order import block_heading, has_one_incident
-from reports.findings.block_parts import Explanation, Quote, explanation_of, needed_quotation, related_headline
+from ha_report.results.finding import Aspect, Part
+from reports.findings.block_order import block_heading
+from reports.findings.block_parts import Explanation, Quote, needed_quotation, related_headline
+from reports.findings.further_troubles import related_worth_listing
 from reports.findings.labelled_parts import LabelledParts, speaker_label
 from reports.summary.answer_data import Block
 from reports.summary.summary_data import Summary
-from reports.terminal.finding import file_and_line, headline_lines, labelled_lines, quotation, related_trouble_lines
-from reports.terminal.style import Terminal
+from reports.terminal.finding import file_and_line, headline_lines, quotation, related_trouble_lines
+from reports.terminal.style import Terminal, display_width
 
-MAX_OTHER_FINDINGS = 3  # besides those that keep a service down
-MAX_OUTAGE_FINDINGS = 20
+_INDENT, _DEEPER = "  ", "    "
+_PARAGRAPH_ASPECTS = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)
+_FACT_ASPECTS = (Aspect.CAUSE, Aspect.DIFFERS)  # they stand above what the programs said
 
 
-def block_lines(
-    block: Block, report: Summary, terminal: Terminal, aspects: Collection[Aspect], clue_count: int
-) -> Iterator[str]:
-    """Yield a block without its steps, and with only some `aspects` of its explanation."""
+def block_lines(block: Block, explanation: Explanation, report: Summary, terminal: Terminal) -> Iterator[str]:
+    """Yield a block without its events and steps."""
     yield ""
-    yield from terminal.wrapped(block_heading(block, report.answer), "", "  ", "head")
+    yield from terminal.wrapped(block_heading(block, report.answer), "", _INDENT, "head")
     yield from headline_lines(block.headline, terminal)
-    explanation = explanation_of(block, report, clue_count, has_events=has_one_incident(report.answer))
-    yield from lines_below_headline(block, explanation, report, terminal, aspects)
-    yield from _related_trouble_lines(block, terminal)
+    yield from lines_below_headline(block, explanation, report, terminal)
+    listed, omitted_count = related_worth_listing(block, report.answer)
+    for related in listed:
+        yield from related_trouble_lines(related, related_headline(related.finding, block), terminal)
+        if message := needed_quotation(related.finding, block):
+            yield from _message_lines(speaker_label(message), [message], terminal)
+    yield from omitted_count_lines(omitted_count, terminal)
 
 
-def lines_below_headline(
-    block: Block, explanation: Explanation, report: Summary, terminal: Terminal, aspects: Collection[Aspect]
-) -> Iterator[str]:
-    """Yield what failed, the deciding line, and some `aspects` of the explanation."""
+def lines_below_headline(block: Block, explanation: Explanation, report: Summary, terminal: Terminal) -> Iterator[str]:
+    """Yield what failed, the facts about the cluster, what the programs said, and what follows from it."""
     if block.headline.is_healthy:
-        yield from terminal.wrapped(block.headline.cause or "", "  ")
+        yield from terminal.wrapped(block.headline.cause or "", _INDENT)
         return
-    yield from terminal.wrapped(explanation.failure or "", "  ", "    ")
+    yield from terminal.wrapped(explanation.failure or "", _INDENT, _DEEPER)
     for alike in report.answer.alike:
         if alike.first is block.headline.finding:
-            yield from terminal.wrapped(alike.sentence, "  ", "    ")
-    groups = [group for group in explanation.first if group.aspect in aspects]
-    yield from _explanation_lines(groups, explanation.quote, terminal)
+            yield from terminal.wrapped(alike.sentence, _INDENT, _DEEPER)
+    for group in sorted(
+        _with_quote(explanation.first, explanation.quote), key=lambda each: each.aspect not in _FACT_ASPECTS
+    ):
+        yield from _group_lines(group, terminal)
 
 
-def shown_messages(block: Block, report: Summary, clue_count: int) -> set[str]:
-    """Return the messages of programs that a block prints."""
-    if block.headline.is_healthy:
-        return set()
-    explanation = explanation_of(block, report, clue_count, has_events=has_one_incident(report.answer))
-    said = (part for group in explanation.first if group.aspect is Aspect.SAID for part in group.parts)
-    related = worth_listing([each.finding for each in block.related_troubles])
-    messages: list[Quote | Part | None] = [explanation.quote, *said]
-    messages += (needed_quotation(finding, block) for finding in related)
-    return {message.words for message in messages if message and message.words}
-
-
-def _explanation_lines(groups: list[LabelledParts], quote: Quote | None, terminal: Terminal) -> Iterator[str]:
-    """Yield the parts.  A program's message stands among them, and any other line of proof below them."""
-    if quote and quote.part and not quote.is_told:
-        yield from labelled_lines(_with_message(groups, quote.part), terminal, "  ")
-        return
-    yield from labelled_lines(groups, terminal, "  ")
-    if quote and quote.line:
-        text = Phrase("See {place}", place=file_and_line(quote.line))
-        if not quote.is_told:
-            text = Phrase("{label}: {text}", label=file_and_line(quote.line), text=quotation(quote.words))
-        yield from terminal.wrapped(text, "  ", "    ", style="soft")
-
-
-def _with_message(groups: Sequence[LabelledParts], message: Part) -> list[LabelledParts]:
-    """Put a message after the cause, and before the others of its program."""
-    label = speaker_label(message)
-    causes = [group for group in groups if group.aspect is Aspect.CAUSE]
+def _with_quote(groups: Sequence[LabelledParts], quote: Quote | None) -> list[LabelledParts]:
+    """Put the deciding message first, with the others of its program."""
+    if quote is None or quote.is_told:
+        return list(groups)
+    if quote.part is None:
+        line = Part(Aspect.SAID, quote.words, (quote.line,) if quote.line else (), words=quote.words)
+        return [LabelledParts(Aspect.SAID, "", (line,)), *groups]
+    label = speaker_label(quote.part)
     same_speaker = [part for group in groups if group.label == label for part in group.parts]
-    others = [group for group in groups if group.aspect is not Aspect.CAUSE and group.label != label]
-    return [*causes, LabelledParts(Aspect.SAID, label, (message, *same_speaker)), *others]
+    others = [group for group in groups if group.label != label]
+    return [LabelledParts(Aspect.SAID, label, (quote.part, *same_speaker)), *others]
 
 
-def _related_trouble_lines(block: Block, terminal: Terminal) -> Iterator[str]:
-    listed = {finding.number for finding in worth_listing([related.finding for related in block.related_troubles])}
-    for related in block.related_troubles:
-        if (finding := related.finding).number in listed:
-            yield from related_trouble_lines(related, related_headline(finding, block), terminal)
-            if message := needed_quotation(finding, block):
-                yield from labelled_lines(_with_message([], message), terminal, "  ")
-    yield from omitted_count_lines(len(block.related_troubles) - len(listed), terminal)
+def _group_lines(group: LabelledParts, terminal: Terminal) -> Iterator[str]:
+    if group.aspect in _PARAGRAPH_ASPECTS:
+        yield from terminal.wrapped(group.text, _INDENT)
+    elif group.aspect is Aspect.SAID:
+        yield from _message_lines(group.label, group.parts, terminal)
+    else:
+        for part in group.parts:
+            yield from terminal.wrapped(quotation(part.words) if part.words else part.sentence, _INDENT, _DEEPER)
 
 
-def worth_listing(findings: Sequence[Finding]) -> list[Finding]:
-    """Return the first few findings, and the later ones that say why yet another resource is down."""
-    listed: list[Finding] = []
-    explained: set[str] = set()
-    for finding in findings:
-        if len(listed) < MAX_OTHER_FINDINGS or not explained.issuperset(finding.claim.outages):
-            explained.update(finding.claim.outages)
-            listed.append(finding)
-    return listed[:MAX_OUTAGE_FINDINGS]
+def _message_lines(label: str, parts: Sequence[Part], terminal: Terminal) -> Iterator[str]:
+    """Yield messages behind their label.  Each has its place, but a file gets a line of its own only once."""
+    cited_files: set[str] = set()
+    for position, part in enumerate(parts):
+        text = quotation(part.words) if part.words else part.sentence
+        if position or not label:
+            lines = terminal.wrapped(text, _DEEPER if label else _INDENT, _DEEPER)
+        else:
+            lines = terminal.wrapped(f"{terminal.say.text(label)}  {terminal.say.text(text)}", _INDENT, _DEEPER)
+        for line in part.proof[:1] if lines else ():
+            place = file_and_line(line).removeprefix(terminal.folder)
+            if display_width(f"{lines[-1]}  {place}") <= terminal.width:
+                lines[-1] += "  " + terminal.paint(place, "soft")
+            elif line.file not in cited_files:
+                lines.append(_DEEPER + terminal.paint(place, "soft"))
+            cited_files.add(line.file)
+        yield from lines
 
 
 def omitted_count_lines(count: int, terminal: Terminal) -> Iterator[str]:

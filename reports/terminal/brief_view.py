@@ -4,20 +4,21 @@ Parts of the explanation are left out to make it fit.  Steps are never cut: a se
 follows it.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect
 from reports.findings.block_order import block_heading, divided_plan, state_above_blocks
-from reports.findings.block_parts import explanation_of, full_headline, related_headline
+from reports.findings.block_parts import Explanation, explanation_of, full_headline, related_headline
 from reports.findings.labelled_parts import LONGEST_TITLE, row_title
 from reports.findings.remedy_steps import RemedyStep, first_steps, numbered
 from reports.summary.answer_data import Headline
 from reports.summary.summary_data import Summary
 from reports.terminal.block_lines import lines_below_headline
-from reports.terminal.finding import confidence_of, state_lines
+from reports.terminal.finding import confidence_of
+from reports.terminal.state_lines import state_lines
 from reports.terminal.step_lines import closing_lines, plan_lines
 from reports.terminal.style import Terminal, display_width
 
@@ -86,14 +87,18 @@ def _explanation_rows(report: Summary, terminal: Terminal, room: int) -> list[st
     block = report.answer.blocks[0]
     explanation = explanation_of(block, report, most_clues=0, has_events=False)
     aspects: list[Aspect] = []
-    rows = list(lines_below_headline(block, explanation, report, terminal, aspects))
+    rows = list(lines_below_headline(block, _with_only(explanation, aspects), report, terminal))
     if len(rows) > room:
         return [*rows[: room - 1], "  …"] if room > 1 else []
     for aspect in _IMPORTANCE:
-        fuller = list(lines_below_headline(block, explanation, report, terminal, [*aspects, aspect]))
+        fuller = list(lines_below_headline(block, _with_only(explanation, [*aspects, aspect]), report, terminal))
         if _row_count(fuller, terminal) <= room:
             aspects, rows = [*aspects, aspect], fuller
     return rows
+
+
+def _with_only(explanation: Explanation, aspects: Collection[Aspect]) -> Explanation:
+    return explanation._replace(first=[group for group in explanation.first if group.aspect in aspects])
 
 
 def _wrap_and_truncate(text: str, most: int, terminal: Terminal, *, later: str, after: str = "") -> list[str]:

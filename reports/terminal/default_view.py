@@ -1,81 +1,81 @@
-"""What `show` prints by default: the state, and a block for each cause with its steps.
+"""What `show` prints by default: the state, the cause with its proof, the events and the steps.
 
-Where that is too long, the least important parts are left to `--all`.  No sentence is cut, and neither are the events
-or the steps that protect the data and restore a service.
+A line is left to `--all` for what it says, and never for lack of room.
 """
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import NamedTuple
+from functools import partial
+from itertools import takewhile
 
 from ha_report.common.translation import Phrase
-from ha_report.results.finding import Aspect
+from ha_report.facts.model import FactKind
+from ha_report.files.bundle_format import MANIFEST
+from ha_report.results.finding import DatedChange
 from ha_report.results.step import Purpose, Step
 from reports.content.report_data import Report
 from reports.findings.block_order import divided_plan, has_one_incident, state_above_blocks
-from reports.findings.labelled_parts import row_title
+from reports.findings.block_parts import Explanation, explanation_of, shown_messages
+from reports.findings.further_troubles import worth_listing
+from reports.findings.labelled_parts import row_title, without_parts
 from reports.findings.remedy_steps import RemedyStep, numbered
-from reports.incident_list.account_rows import event_rows
-from reports.summary.answer_data import Answer, StateLine
+from reports.findings.step_layout import first_screen_items, has_open_choices, step_items
+from reports.incident_list.account_rows import rows_with_changes
+from reports.summary.answer_data import Answer, Block, StateLine
 from reports.summary.told_state import without_told_state
 from reports.summary.unread_files import notes_on_answer
-from reports.terminal.block_lines import block_lines, omitted_count_lines, shown_messages, worth_listing
-from reports.terminal.finding import state_lines
+from reports.terminal.block_lines import block_lines, omitted_count_lines
 from reports.terminal.incident_lines import event_lines
-from reports.terminal.step_lines import closing_lines, plan_lines
+from reports.terminal.state_lines import state_lines
+from reports.terminal.step_lines import StepLayout, closing_lines, plan_lines
 from reports.terminal.style import Terminal
+from reports.text.formatting import common_folder
 
-MAX_LINES = 40
 MAX_NOTES = 3
-MOST_CLUES, _FEWEST_CLUES = 6, 3
-_ESSENTIAL_ASPECTS = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED})
-
-
-class _Selection(NamedTuple):
-    """How much of an answer is printed."""
-
-    step_count: int
-    aspects: frozenset[Aspect] = frozenset(Aspect)
-    clue_count: int = MOST_CLUES
+MOST_CLUES = 6
 
 
 def lines(report: Report, terminal: Terminal, told: Sequence[StateLine] = ()) -> list[str]:
-    """Return the answer, if possible in MAX_LINES.  `status` has `told` a part of the state already."""
+    """Return the answer.  `status` has `told` a part of the state already."""
     head = _state_lines(report, terminal, told)
     report = report.in_local_time
     plan = numbered(_plan_below_blocks(report))
-    more = ["", *terminal.wrapped(report.answer.other_incidents or ""), *_note_lines(report, terminal)]
-    printed: list[str] = []
-    for selection in _selections(report, plan):
-        printed = [
-            *head,
-            *_body_lines(report, terminal, plan, selection),
-            *more,
-            *terminal.wrapped(_footer(report, len(plan) - selection.step_count), style="soft"),
-        ]
-        if len(printed) <= MAX_LINES:
-            break
-    return printed
+    shown = _steps_to_show(report.answer, plan)
+    members = report.state.members
+    layout = partial(first_screen_items, absent_nodes={*members.starting, *(node.name for node in members.down)})
+    return [
+        *head,
+        *_body_lines(report, terminal, shown, layout),
+        "",
+        *_note_lines(report, terminal),
+        *terminal.wrapped(_footer(report, terminal, plan, shown), style="soft"),
+    ]
 
 
 def lines_for_ticket(report: Report, terminal: Terminal) -> list[str]:
-    """Return the answer with all its steps and no hint on options; its times must be local."""
-    plan = numbered(_plan_below_blocks(report))
+    """Return the answer with all its commands and no hint on options; its times must be local."""
     answer = report.answer._replace(state_lines=state_above_blocks(report.answer))
-    body = _body_lines(report, terminal, plan, _Selection(len(plan)))
-    return [*state_lines(replace(report, answer=answer), terminal), *body, *_note_lines(report, terminal)]
-
-
-def _plan_below_blocks(report: Report) -> Iterator[Step]:
-    """Yield the steps, without the messages that their blocks quote even when they are shortest."""
-    for step in report.answer.plan:
-        blocks = [block for block in report.answer.blocks if step.quoted and step in block.steps]
-        yield step.below(shown_messages(blocks[0], report, _FEWEST_CLUES)) if blocks else step
+    head = _head_lines(replace(report, answer=answer), terminal)
+    return [*head, *_body_lines(report, terminal, numbered(_plan_below_blocks(report))), *_note_lines(report, terminal)]
 
 
 def diagnosis_lines(report: Report, terminal: Terminal) -> list[str]:
     """Return the answer without its steps, for people who do not run the cluster; its times must be local."""
-    return [*_state_lines(report, terminal), *_body_lines(report, terminal, (), _Selection(step_count=0))]
+    return [*_state_lines(report, terminal), *_body_lines(report, terminal, ())]
+
+
+def _plan_below_blocks(report: Report) -> Iterator[Step]:
+    """Yield the steps, without the messages that their blocks quote."""
+    for step in report.answer.plan:
+        blocks = [block for block in report.answer.blocks if step.quoted and step in block.steps]
+        yield step.below(shown_messages(blocks[0], report, MOST_CLUES)) if blocks else step
+
+
+def _steps_to_show(answer: Answer, plan: list[RemedyStep]) -> list[RemedyStep]:
+    """Return all steps, except those of a healthy cluster that only end what somebody has set on purpose."""
+    if answer.headline.is_healthy and not any(step.rejoin for step in answer.plan):
+        return [step for step in plan if step.purpose is Purpose.PROTECT]
+    return plan
 
 
 def _state_lines(report: Report, terminal: Terminal, told: Sequence[StateLine] = ()) -> list[str]:
@@ -84,61 +84,73 @@ def _state_lines(report: Report, terminal: Terminal, told: Sequence[StateLine] =
         answer = report.answer._replace(state_lines=state_above_blocks(report.answer))
         untold = without_told_state(replace(report, answer=answer), told).state_lines
         local = replace(local, answer=local.answer._replace(state_lines=report.with_local_times(untold)))
-    return list(state_lines(local, terminal))
+    return _head_lines(local, terminal)
 
 
-def _body_lines(report: Report, terminal: Terminal, plan: Sequence[RemedyStep], selection: _Selection) -> Iterator[str]:
-    """Yield each block with its steps.  The events stand within a single block, and after several."""
-    blocks = report.answer.blocks
-    steps = divided_plan(blocks, plan[: selection.step_count])
-    last_words = closing_lines(plan, terminal) if selection.step_count == len(plan) else []
-    for block, own_steps in zip(blocks, steps.by_block, strict=True):
-        yield from block_lines(block, report, terminal, selection.aspects, selection.clue_count)
-        yield from plan_lines(own_steps, terminal, spaced=False)
+def _head_lines(report: Report, terminal: Terminal) -> list[str]:
+    return [*terminal.wrapped(report.answer.maintenance or "", "", "  ", "head"), *state_lines(report, terminal)]
+
+
+def _body_lines(
+    report: Report, terminal: Terminal, plan: Sequence[RemedyStep], layout: StepLayout = step_items
+) -> Iterator[str]:
+    """Yield each block with its events and steps.  The events of several blocks of one incident come after them."""
+    answer, terminal = report.answer, terminal._replace(folder=_folder_of_bundle(report))
+    steps = divided_plan(answer.blocks, plan)
+    share_events = len(answer.blocks) > 1 and has_one_incident(answer)
+    shared_changes: list[DatedChange] = []
+    for block, own_steps in zip(answer.blocks, steps.by_block, strict=True):
+        explanation, changes = _without_changes(explanation_of(block, report, MOST_CLUES))
+        if not answer.maintenance:
+            yield from block_lines(block, explanation, report, terminal)
+        if share_events:
+            shared_changes += changes
+        else:
+            yield from _event_lines(block, changes, report, terminal)
+        yield from plan_lines(own_steps, terminal, layout, spaced=not share_events)
     if not steps.closing:
-        yield from last_words
-    if has_one_incident(report.answer):
-        rows = event_rows(report)
-        title = terminal.say("What happened") if len(blocks) > 1 else None
-        yield from event_lines(rows, report.answer.notes, terminal, title)
-    yield from _other_trouble_lines(report.answer, terminal)
+        yield from closing_lines(plan, terminal)
+    if share_events:
+        rows = rows_with_changes(report, answer.events, dict.fromkeys(shared_changes))
+        yield from event_lines(rows, answer.notes, terminal, terminal.say("What happened"))
+    if others := list(_other_trouble_lines(answer, terminal)):
+        yield from ("", *others)
     if steps.closing:
-        yield from (*plan_lines(steps.closing, terminal), *last_words)
+        yield from (*plan_lines(steps.closing, terminal, layout), *closing_lines(plan, terminal))
 
 
-def _selections(report: Report, plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
-    """Yield shorter and shorter selections.  Steps are dropped from the end, as each may rely on those before it."""
-    has_recipe = any(step.rejoin for step in report.answer.plan)
-    if report.headline.is_healthy and not has_recipe:  # its steps only end what somebody has set on purpose
-        yield _Selection(step_count=sum(step.purpose is Purpose.PROTECT for step in plan))
-        return
-    needed_count = _needed_step_count(plan)
-    remedy_count = max(sum(not step.is_check for step in plan), needed_count)
-    yield _Selection(len(plan))
-    yield _Selection(remedy_count)
-    for count in range(remedy_count, needed_count - 1, -1):
-        yield _Selection(count, _ESSENTIAL_ASPECTS)
-    for clues in range(MOST_CLUES - 1, _FEWEST_CLUES - 1, -1):
-        yield _Selection(needed_count, _ESSENTIAL_ASPECTS, clues)
+def _without_changes(explanation: Explanation) -> tuple[Explanation, list[DatedChange]]:
+    """Take from an explanation the changes that can be rows among the events."""
+    changes = dict.fromkeys(part.change for group in explanation.first for part in group.parts if part.change)
+    first = without_parts(explanation.first, lambda part: part.change is not None)
+    return explanation._replace(first=first), list(changes)
 
 
-def _needed_step_count(plan: Sequence[RemedyStep]) -> int:
-    """Return the number of the last step that protects or restores; without one, that of the first step."""
-    return max((step.number for step in plan if step.is_urgent), default=min(len(plan), 1))
+def _event_lines(block: Block, changes: Sequence[DatedChange], report: Report, terminal: Terminal) -> Iterator[str]:
+    answer = report.answer
+    if block is not answer.blocks[0]:
+        return event_lines(rows_with_changes(report, (), changes), (), terminal)
+    if answer.maintenance and [link.kind for link in answer.events] == [FactKind.MAINTENANCE]:
+        return iter(())
+    return event_lines(rows_with_changes(report, answer.events, changes), answer.notes, terminal)
+
+
+def _folder_of_bundle(report: Report) -> str:
+    """Return the folder that holds all files, without that of a node."""
+    names = common_folder([entry.path for entry in report.inputs]).split("/")[:-1]
+    return "".join(f"{name}/" for name in takewhile(lambda name: name not in report.node_names, names))
 
 
 def _other_trouble_lines(answer: Answer, terminal: Terminal) -> Iterator[str]:
-    findings = answer.remaining_troubles
+    listed, omitted_count = worth_listing(answer.remaining_troubles, answer)
     headed = {block.headline.finding.number for block in answer.blocks if block.headline.finding}
-    groups = [alike for alike in answer.alike if alike.first.number not in headed]
-    if findings or groups:
-        yield from terminal.heading(terminal.say("Also found"))
-    listed = worth_listing(findings)
-    for finding in listed:
-        yield from terminal.wrapped(row_title(finding), "  ", "    ", style=finding.severity)
-    for alike in groups:
-        yield from terminal.wrapped(alike.sentence, "  ", "    ", style=alike.others[0].severity)
-    yield from omitted_count_lines(len(findings) - len(listed), terminal)
+    rows = [(row_title(finding), finding.severity) for finding in listed]
+    rows += [(alike.sentence, alike.others[0].severity) for alike in answer.alike if alike.first.number not in headed]
+    for title, severity in rows:
+        yield from terminal.wrapped(
+            Phrase("{label}: {text}", label=Phrase("Also found"), text=title), "", "  ", severity
+        )
+    yield from omitted_count_lines(omitted_count, terminal)
 
 
 def _note_lines(report: Report, terminal: Terminal) -> Iterator[str]:
@@ -150,19 +162,20 @@ def _note_lines(report: Report, terminal: Terminal) -> Iterator[str]:
         yield f"! {terminal.say.counted('{count} more note on the input', '{count} more notes on the input', more)}"
 
 
-def _footer(report: Report, steps_left: int) -> str:
+def _footer(report: Report, terminal: Terminal, plan: Sequence[RemedyStep], shown: Sequence[RemedyStep]) -> str:
     """Return the one line on how to see more."""
-    answer = report.answer
+    answer, steps_left = report.answer, len(plan) - len(shown)
+    is_collected = terminal.is_live or any(entry.format == MANIFEST for entry in report.inputs)
+    if not is_collected and any(map(has_open_choices, shown)):
+        return Phrase.joined(
+            [answer.other_incidents or "", Phrase("On a node, ha-report status can narrow this down.")]
+        )
     rest = Phrase.counted("{count} more step", "{count} more steps", steps_left) if steps_left else Phrase("the rest")
     if answer.omits_outages:
-        return Phrase("Add --all for {rest}. Omit --incident for all that is down now.", rest=rest)
-    if report.incident_count > 1 and not answer.other_incidents:
+        pointer = Phrase("Add --all for {rest}. Omit --incident for all that is down now.", rest=rest)
+    elif report.incident_count > 1 and not answer.other_incidents:
         count = f"{report.incident_count:,}"
-        return Phrase("Add --all for {rest}, or --incident N for one of {count} incidents.", rest=rest, count=count)
-    if not steps_left:
-        return Phrase("Add --all for the proof, the timeline and the rest.")
-    return Phrase.counted(
-        "Add --all for {count} more step, the proof and the timeline.",
-        "Add --all for {count} more steps, the proof and the timeline.",
-        steps_left,
-    )
+        pointer = Phrase("Add --all for {rest}, or --incident N for one of {count} incidents.", rest=rest, count=count)
+    else:
+        pointer = Phrase("Add --all for {rest}.", rest=rest)
+    return Phrase.joined([answer.other_incidents or "", pointer])

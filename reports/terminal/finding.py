@@ -1,4 +1,4 @@
-"""Renders the state lines and the leading finding for a terminal: headline, explanation, steps and proof."""
+"""Renders the leading finding for a terminal: headline, explanation, steps and proof."""
 
 import shlex
 from collections.abc import Iterator, Sequence
@@ -20,24 +20,8 @@ from reports.text.formatting import clock_text, common_day
 if TYPE_CHECKING:
     from reports.content.report_data import Report, StoryStep
 
-STATE_LINE_STYLES = {"bad": "error", "data": "error", "doubtful": "warning", "good": "notice"}
 WIDEST_LABEL = 18  # columns; a longer label has a line of its own
 _PARAGRAPH_ASPECTS = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)  # their parts are one paragraph
-
-
-def state_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
-    """Yield the news, the worst first, and then the counts with their time.  Good news is green only if there is no other."""
-    news = report.answer.news
-    for part in news:
-        is_mixed_news = part.kind == "good" and news[0].kind != "good"
-        yield from terminal.wrapped(
-            part.full_text, "", "  ", None if is_mixed_news else STATE_LINE_STYLES.get(part.kind)
-        )
-    counts = [part.full_text for part in report.state_lines if part.kind in ("plain", "source") and not part.label]
-    yield from terminal.wrapped(Phrase.joined(counts, ", "), style="soft")
-    for part in report.state_lines:
-        if part.kind == "caveat":
-            yield from terminal.wrapped(part.full_text, style="soft")
 
 
 def confidence_of(headline: Headline, terminal: Terminal) -> str:
@@ -55,8 +39,8 @@ def title_labels(finding: Finding, terminal: Terminal) -> str:
 
 def headline_lines(headline: Headline, terminal: Terminal) -> list[str]:
     """Return the headline, and how sure its cause is."""
-    title, confidence = terminal.say.text(headline.text), confidence_of(headline, terminal)
-    return terminal.wrapped(title + terminal.say.aside(confidence), style=headline.severity)
+    confidence = terminal.say(certainty_label(headline.finding)) if headline.finding else ""
+    return terminal.wrapped(terminal.say.text(headline.text) + terminal.say.aside(confidence), style=headline.severity)
 
 
 def related_trouble_lines(related: RelatedTrouble, headline: str, terminal: Terminal) -> list[str]:

@@ -17,11 +17,11 @@ from reports.terminal.finding import (
     explanation_lines,
     lines_command,
     proof_lines,
-    state_lines,
     story_lines,
     title_labels,
 )
 from reports.terminal.incident_lines import event_lines, other_incident_lines
+from reports.terminal.state_lines import state_lines
 from reports.terminal.step_lines import closing_lines, plan_lines, script_lines
 from reports.terminal.style import WIDTH, Terminal, padded
 from reports.text.formatting import (
@@ -65,7 +65,7 @@ def lines(
     notes = recovery_notes(report.main_incident.course) if report.main_incident else ()
     plan = numbered(report.answer.plan)
     return [
-        *state_lines(report, terminal),
+        *state_lines(report, terminal, is_whole=True),
         "",
         *cause_lines(report, terminal),
         *event_lines(event_rows(report), notes, terminal),

@@ -1,10 +1,10 @@
 """Renders steps and their commands for a terminal."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
-from ha_report.common.translation import Phrase
 from reports.findings.remedy_steps import RemedyStep, StepCommand, closing_line, group_under_headings, scripts_in
 from reports.findings.scripts import HOW_TO_GET_SCRIPTS
+from reports.findings.step_layout import CommandRun, StepItem, shell_label, step_items
 from reports.terminal.style import Terminal, display_width
 from reports.text.control_characters import one_line, visible
 
@@ -12,14 +12,19 @@ COMMAND_INDENT = "     "
 _LABEL_STYLES = {"interrupts": "warning", "destroys": "error", "powers off": "error"}  # the others are dim
 
 
-def plan_lines(plan: Iterable[RemedyStep], terminal: Terminal, *, spaced: bool = True) -> Iterator[str]:
+StepLayout = Callable[[RemedyStep], Sequence[StepItem]]
+
+
+def plan_lines(
+    plan: Iterable[RemedyStep], terminal: Terminal, layout: StepLayout = step_items, *, spaced: bool = True
+) -> Iterator[str]:
     """Yield numbered steps below the heading of their purpose."""
     for heading, section_steps in group_under_headings(list(plan)):
         if spaced:
             yield ""
         yield from terminal.wrapped(heading, style="head")
         for step in section_steps:
-            yield from step_lines(step, terminal)
+            yield from step_lines(step, terminal, layout)
         yield from script_note_lines(section_steps, terminal)
 
 
@@ -42,15 +47,28 @@ def closing_lines(plan: Sequence[RemedyStep], terminal: Terminal) -> list[str]:
     return terminal.wrapped(line, "  ") if line else []
 
 
-def step_lines(step: RemedyStep, terminal: Terminal) -> Iterator[str]:
-    """Yield a step with its number, and with labels above its commands."""
-    yield from terminal.wrapped(f"{step.number}. {terminal.say.text(step.sentence)}", "  ", COMMAND_INDENT)
-    yield from _labelled_lines(step.commands, terminal)
-    if step.outcome:
-        yield from terminal.wrapped(step.outcome, COMMAND_INDENT)
-    for sentence, commands in step.alternatives:
-        yield from terminal.wrapped(sentence, COMMAND_INDENT)
-        yield from _labelled_lines(commands, terminal)
+def step_lines(step: RemedyStep, terminal: Terminal, layout: StepLayout = step_items) -> Iterator[str]:
+    """Yield a step with its number, and its choices with their letters."""
+    for item in layout(step):
+        start = f"{COMMAND_INDENT}{item.letter}. " if item.letter else f"  {step.number}. "
+        indent = " " * len(start) if item.letter else COMMAND_INDENT
+        sentence = terminal.wrapped(item.sentence, start, indent) or [start.rstrip()]
+        yield from _with_label(sentence, item.runs[0], terminal, indent) if item.runs else sentence
+        for position, run in enumerate(item.runs):
+            if position:
+                yield from _with_label([], run, terminal, indent)
+            yield from (indent + command_line(command, terminal) for command in run.commands)
+        yield from terminal.wrapped(item.outcome or "", indent)
+
+
+def _with_label(sentence: Sequence[str], run: CommandRun, terminal: Terminal, indent: str) -> list[str]:
+    """Return the lines of a sentence with a label behind it, or else below it."""
+    if not run.label:
+        return list(sentence)
+    label, style = f"[{one_line(terminal.say.text(run.label))}]", _LABEL_STYLES.get(run.effect, "soft")
+    if sentence and display_width(f"{sentence[-1]}  {label}") <= terminal.width:
+        return [*sentence[:-1], f"{sentence[-1]}  {terminal.paint(label, style)}"]
+    return [*sentence, *terminal.wrapped(label, indent, style=style)]
 
 
 def compact_step_lines(step: RemedyStep, terminal: Terminal, indent: str) -> Iterator[str]:
@@ -60,20 +78,10 @@ def compact_step_lines(step: RemedyStep, terminal: Terminal, indent: str) -> Ite
         yield from _commented_lines(commands, terminal, indent)
 
 
-def _labelled_lines(commands: Sequence[StepCommand], terminal: Terminal) -> Iterator[str]:
-    """Yield commands; those that follow each other with the same machine and effect have one label."""
-    previous_label = ""
-    for command, label in zip(commands, _labels(commands, terminal), strict=True):
-        if label and label != previous_label:
-            yield from terminal.wrapped(f"{label}:", COMMAND_INDENT, style=_label_style(command))
-        yield COMMAND_INDENT + command_line(command, terminal)
-        previous_label = label
-
-
 def _commented_lines(commands: Sequence[StepCommand], terminal: Terminal, indent: str) -> Iterator[str]:
     shared_label = ""  # printed on a separate line; it applies to all commands below it
     for command, label in zip(commands, _labels(commands, terminal), strict=True):
-        comment = terminal.paint(f"# {one_line(label)}", _label_style(command))
+        comment = terminal.paint(f"# {one_line(label)}", _LABEL_STYLES.get(command.effect, "soft"))
         line = indent + command_line(command, terminal)
         if label == shared_label:
             yield line
@@ -85,22 +93,9 @@ def _commented_lines(commands: Sequence[StepCommand], terminal: Terminal, indent
 
 
 def _labels(commands: Sequence[StepCommand], terminal: Terminal) -> Iterator[str]:
-    shells = [command.shell for command in commands if command.shell]
+    first_shell = next((command.shell for command in commands if command.shell), None)
     for command in commands:
-        yield terminal.say.joined((*_shell_label(command, shells), *command.inline_labels))
-
-
-def _label_style(command: StepCommand) -> str:
-    return _LABEL_STYLES.get(command.effect, "soft")
-
-
-def _shell_label(command: StepCommand, shells: Sequence[str]) -> tuple[str, ...]:
-    """Return the label "with crm" or "or with pcs" for alternative commands, so that nobody runs both."""
-    if command.shell is None:
-        return ()
-    if command.shell == shells[0]:
-        return (Phrase("with {shell}", shell=command.shell),)
-    return (Phrase("or with {shell}", shell=command.shell),)
+        yield terminal.say.joined((shell_label(command.shell, first_shell), *command.inline_labels))
 
 
 def command_line(command: StepCommand, terminal: Terminal) -> str:

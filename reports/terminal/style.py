@@ -46,6 +46,7 @@ class Terminal(NamedTuple):
     full_view_option: str = "--all"  # how the reader asks for what a short view leaves out
     script_note: str | None = None  # where the scripts of a plan are, if the reader has them already
     is_live: bool = False  # the report is on the running cluster, not on saved files
+    folder: str = ""  # holds all files, so that the place of a quotation can do without it
 
     def paint(self, text: str, style: str | None) -> str:
         """Return `text`, which holds no control characters, in one of COLOURS, or as it is."""
@@ -101,7 +102,7 @@ def wrapped(text: str, width: int, first: str, later: str, *, cuts_words: bool =
     return [line.rstrip() for line in lines if line.strip()]
 
 
-# The default screen is laid out again and again, until it is short enough.
+# `--brief` is laid out again and again, until it is short enough.
 _wrapped_once = lru_cache(maxsize=1024)(wrapped)
 
 

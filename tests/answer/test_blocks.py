@@ -156,7 +156,7 @@ def test_a_later_failure_does_not_repeat_its_cause(case):
         case_parameter("field/live/health-red", "is red", "The attribute is #health-smart"),
         case_parameter("field/live/no-capacity-left", "too little memory", "the same reason applies to vm_files"),
         case_parameter("field/live/fence-map-swapped", "node02 went silent", "Fencing node03 hit node02"),
-        case_parameter("field/services/logrotate-signal", "each failure came", "17:46:05: the same failure"),
+        case_parameter("field/services/logrotate-signal", "each failure came", "--incident N for one of 2 incidents"),
     ],
     indirect=["case"],
 )

@@ -151,10 +151,8 @@ def test_a_wait_for_a_file_system_is_shown_with_the_load_on_the_disks(case):
 
 
 @each_case(["database_night/04-wal-gone"])
-def test_outside_an_incident_only_the_work_that_the_fault_began_in_is_listed_with_the_fault(case):
-    *work, fault = case.report.answer.events
-    assert ["standby" in link.statement.text for link in work] == [True, True]
-    assert (fault.role, fault.node) == (LinkRole.FAULT, "node01")
+def test_outside_an_incident_only_the_work_that_the_fault_began_in_is_listed(case):
+    assert ["standby" in link.statement.text for link in case.report.answer.events] == [True, True]
 
 
 @each_case(["database_night/04-wal-gone"])

@@ -35,7 +35,7 @@ def two_stories(folder, db_failed_s):
 def test_another_outage_is_told_if_it_has_just_ended(tmp_path, db_failed_s, is_told):
     text = unwrapped(printed("show", two_stories(tmp_path, db_failed_s)))
     assert text.startswith("Down now: web")
-    assert ("Recent outage (incident 1): db" in text) == is_told
+    assert ("Recent outage: db" in text) == is_told
 
 
 def test_a_ban_of_another_incident_is_told_unless_one_incident_was_asked_for(tmp_path):
@@ -51,7 +51,7 @@ def test_a_stopped_fence_device_that_the_status_omits_is_down_and_counted(tmp_pa
     log = start(1) + result(10, "start", 1, "pdu") + stop(11, "pdu") + result(12, "start", 1, "pdu", "blue")
     (tmp_path / "messages").write_text(log + stop(13, "pdu", "blue"))
     (tmp_path / "status.txt").write_text(status(row("web", "Started red")) + failed)
-    text = unwrapped(printed("show", tmp_path))
+    text = unwrapped(printed("show", "--all", tmp_path))
     assert text.startswith("Fence device down: pdu")
     assert "1 of 2 resources running" in text
 

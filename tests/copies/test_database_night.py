@@ -76,7 +76,7 @@ def test_a_routing_rule_on_the_primary_is_found_and_deleted(case):
     text = screen(case)
     assert "a routing rule on node02 blocks port 5432" in text
     assert "mkeller ran sudo ip rule add" in text
-    assert "on node02, makes changes: $ ip rule del priority 32765 type blackhole" in text
+    assert "[on node02, makes changes] $ ip rule del priority 32765 type blackhole" in text
 
 
 @night("09-firewall")

@@ -238,7 +238,7 @@ def test_a_step_names_the_directory_that_the_installed_agent_uses(show, paramete
 
 def test_an_expected_output_stands_before_its_own_command(show):
     log = agent(1, "ERROR: Setup problem: couldn't find command: fuser", program="Filesystem") + result(2, "start", 1)
-    assert "print a path: on red, reads only: $ command -v fuser" in show({"messages": log}, "--all")
+    assert "print a path [on red, reads only] $ command -v fuser" in show({"messages": log}, "--all")
 
 
 def test_words_of_the_cib_are_not_quoted_from_the_status():

@@ -61,7 +61,7 @@ def test_a_monitoring_agent_changes_nothing(tmp_path, command, seconds, is_chang
 
 
 @pytest.mark.parametrize(("earlier_runs", "is_shown"), [((), True), (range(61, 3000, 60), False)])
-def test_a_job_during_a_timeout_is_recent_activity_unless_it_runs_all_the_time(tmp_path, earlier_runs, is_shown):
+def test_a_job_during_a_timeout_is_an_event_unless_it_runs_all_the_time(tmp_path, earlier_runs, is_shown):
     rows = [line(second, "CRON[8]: (root) CMD (/usr/local/sbin/archive)") for second in (*earlier_runs, 3001)]
     first, _ = screens(tmp_path, rows, "Timed Out")
-    assert ("Recent activity" in first, "archive" in first) == (is_shown, is_shown)
+    assert ("archive" in first) is is_shown

@@ -193,6 +193,14 @@ def test_a_job_counts_if_it_ran_throughout_and_far_longer_than_usual(show, usual
     assert "10:01:50 cron ran" not in text
 
 
+@pytest.mark.parametrize(("copy_s", "is_named"), [(11, False), (95, True)])
+def test_a_start_that_syslog_dates_later_than_the_journal_is_no_second_run(show, copy_s, is_named):
+    starting, finished = (f"systemd[1]: {verb} sweep.service - Sweep..." for verb in ("Starting", "Finished"))
+    journal = [logged(10, starting), logged(11, finished)]
+    text = show(log=sorted([STARTED, TIMED_OUT, logged(copy_s, starting)]), **{"red/journal.log": journal})
+    assert ("throughout the monitor" in text) is is_named
+
+
 @pytest.mark.parametrize(("usual", "is_advised"), [("18.100s", True), ("90ms", False)])
 def test_a_longer_timeout_is_for_what_is_usually_slow_and_otherwise_the_recorder(show, usual, is_advised):
     good = logged(

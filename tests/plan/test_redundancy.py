@@ -32,7 +32,7 @@ def recipe(folder, files):
 def test_a_former_primary_is_held_saved_copied_unlocked_and_checked(tmp_path):
     text = output(tmp_path, postgresql() | {"node01/database_layout.txt": LAYOUT}, "show")
     rebuilding = "Save the data of node01", "pg_basebackup", "PGSQL.lock", "$ sh rebuild-db-node01.sh"
-    waiting = "on node02, reads only: $ sh wait-db-node01.sh"
+    waiting = "[on node02, reads only] $ sh wait-db-node01.sh"
     assert_in_order(text, "To restore redundancy", "--ban --node node01", *rebuilding, waiting, "--scripts DIR")
 
 

@@ -12,6 +12,7 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.site import site_files
 from ha_report.knowledge.toml_files import parse_toml
 from tests.reading.sources import manifest, shown, write
+from tests.support.outputs import printed
 from tests.support.cluster_data import data_of
 
 pytestmark = pytest.mark.bulk
@@ -142,6 +143,18 @@ def test_a_file_that_differs_from_the_manifest_is_named_and_read(tmp_path, text,
     code, output = shown(tmp_path)
     assert (code, "Files that differ from manifest.json" in output) == (status, differs)
     assert "Down now: web" in output
+
+
+def test_an_edited_file_that_shows_neither_history_nor_state_is_named_only_in_the_full_report(tmp_path):
+    content = json.loads(manifest(**{"disks.txt": "ok", "crm_mon.txt": "ok"})["manifest.json"])
+    [node] = content["nodes"]
+    files = {"disks.txt": "tmpfs /run tmpfs rw 0 0\n", "crm_mon.txt": STATUS}
+    for item, text in zip(node["items"], (files["disks.txt"].replace("rw", "ro"), STATUS), strict=True):
+        item |= {"bytes": len(text), "sha256": hashlib.sha256(text.encode()).hexdigest()}
+    write(tmp_path, {f"{node['name']}/{name}": text for name, text in files.items()})
+    write(tmp_path, {"manifest.json": json.dumps(content, indent=1)})
+    assert "Files that differ" not in printed("show", tmp_path)
+    assert "Files that differ" in printed("show", "--all", tmp_path)
 
 
 def test_the_configuration_of_pcs_below_a_status_does_not_replace_it(tmp_path):

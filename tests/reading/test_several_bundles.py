@@ -163,7 +163,8 @@ def test_a_saved_cib_tells_the_present(during, after):
     edit(after, "*/cib.xml", stop, r'shop_start_0" operation="start"\1 call-id="30"\g<2>1798432850')
     write_manifest(after, "04:41:48", not_examined=NotExamined(items=["logs"]))
     both = printed("show", during, after)
-    assert "3 of 3 resources running, as of 2026-12-28 04:41:48" in both
+    assert "as of 2026-12-28 04:41:48" in both
+    assert both.startswith("Nothing is down")
     assert CAUSE in both
     assert "--cleanup" not in both
     assert "SELinux" not in both

@@ -61,10 +61,10 @@ def test_the_outcome_and_the_alternative_stand_inside_their_step(text_of):
     text = text_of(report_with(*PLAN))
     parts = (
         "To restore shop",
-        "Bring the interface up:",
+        "Bring the interface up",
         "ip link set eth1 up",
         "The cluster then starts vip.",
-        "Or: Correct the address:",
+        "Correct the address",
         "replace ADDRESS first",
         "pcs resource update vip",
         "To prevent a repeat",
@@ -129,7 +129,7 @@ def test_a_terminal_sends_only_those_back_to_status_who_came_from_it():
 def test_a_command_is_bold_and_only_a_risky_label_has_a_colour(effect, colour):
     steps = numbered([Step.run("Do it:", LINK_UP.with_effect(effect))])
     *_, label, command = plan_lines(steps, Terminal(colour=True))
-    assert label.startswith(f"\x1b[{colour}m")
+    assert label.startswith(f"  1. Do it  \x1b[{colour}m[on node02, ")
     assert command == f"     $ \x1b[1m{LINK_UP.text}\x1b[0m"
 
 

@@ -312,7 +312,7 @@ def test_an_automatic_registration_needs_the_failed_start_cleaned_up(tmp_path):
     files = cluster(FORMER, PRIMARY, log, parameters="AUTOMATED_REGISTER=true")
     failed = "  * hana start on node01 returned 'not running' at Mon Nov 23 00:10:30 2026"
     files["crm_mon.txt"] += ["\nFailed Resource Actions:", failed]
-    assert "can destroy data: $ crm_resource --cleanup --resource hana --node node01" in report(tmp_path, files)
+    assert "can destroy data] $ crm_resource --cleanup --resource hana --node node01" in report(tmp_path, files)
 
 
 def test_a_secondary_in_sync_that_may_not_be_promoted_is_not_called_a_spare(tmp_path):

@@ -343,7 +343,8 @@ class NoteKind(Enum):
     """What a note on the input is about, where an output treats it differently from the others."""
 
     ORIGIN = "which program collected a bundle"
-    UNOPENED = "files of other programs"
+    UNOPENED = "files of other programs, and what `status` did not examine"
+    EDITED = "files that differ from the manifest, but are whole and show neither the history nor the state"
 
 
 PARTLY_READ = "not read to its end"  # begins the reason why only part of a file was read

@@ -307,24 +307,27 @@ def node_command(data: ClusterData, verb: str, node: str) -> tuple[Command, ...]
 def _permanent_node_commands(data: ClusterData, verb: str, action: Action) -> tuple[Command, ...]:
     node, attribute = str(action.node), str(action.name)
     effect: Effect = "interrupts" if verb == "standby" else "changes"
+    change = "--update on" if action.value else "--delete"
+    neutral = f"{_node_attribute(data, node, attribute)} {change}"
     # From 4.4 on, crmsh skips a node that it cannot reach, and still exits with 0.
     crm_skips = attribute == "standby" and "crm" in shells(data) and not is_node_up(data, node)
     pcs_lacks = attribute == "maintenance" and "pcs" in shells(data) and not accepts(data, Form.PCS_NODE_MAINTENANCE)
     if crm_skips or pcs_lacks:
-        change = "--update on" if action.value else "--delete"
-        return (cluster_command(f"{_node_attribute(data, node, attribute)} {change}", action, effect),)
+        return (cluster_command(neutral, action, effect),)
     noun = "node"
     if attribute == "standby" and not accepts(data, Form.PCS_NODE_STANDBY):
         noun = "cluster"
-    texts = {"crm": f"crm node {_CRM_VERBS.get(verb, verb)} {quote(node)}", "pcs": f"pcs {noun} {verb} {quote(node)}"}
-    return tuple(cluster_command(texts[shell], action, effect, tool=shell) for shell in shells(data))
+    crm, pcs = f"crm node {_CRM_VERBS.get(verb, verb)} {quote(node)}", f"pcs {noun} {verb} {quote(node)}"
+    return tuple(command.with_effect(effect) for command in for_each_shell(data, action, crm, pcs, neutral=neutral))
 
 
 def set_property(data: ClusterData, name: str, value: str) -> tuple[Command, ...]:
     """Return the commands that set a property of the cluster, one for each shell."""
     setting = quote(f"{name}={value}")
     action = Action(Verb.SET_PROPERTY, name=name, value=value)
-    return for_each_shell(data, action, f"crm configure property {setting}", f"pcs property set {setting}")
+    crm, pcs = f"crm configure property {setting}", f"pcs property set {setting}"
+    neutral = f"crm_attribute --type crm_config --name {quote(name)} --update {quote(value)}"
+    return for_each_shell(data, action, crm, pcs, neutral=neutral)
 
 
 def require_quorum(data: ClusterData) -> Iterator[Step]:

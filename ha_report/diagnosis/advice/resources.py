@@ -20,7 +20,7 @@ from ha_report.cluster.model.core import TRUE
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.exact_settings import where_it_is_set
-from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
+from ha_report.diagnosis.advice.restarts import is_fence_device, restart_interruption
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell, format_options, pcs_command_prefix
 from ha_report.diagnosis.advice.tools_and_versions import accepts, shells
 from ha_report.knowledge.actions import Action, Effect, Verb
@@ -154,7 +154,19 @@ def set_parameter(data: ClusterData, resource: str, name: str, value: str) -> tu
     crm = f"crm resource param {quote(resource)} set {quote(name)} {quote(value)}"
     pcs = f"{pcs_command_prefix(data, 'update', resource)} {format_options({name: value})}"
     action = Action(Verb.SET_PARAMETER, resource, name=name, value=value)
-    return where_it_is_set(data, *for_each_shell(data, action, crm, pcs, restart_warning(data, resource)))
+    neutral = f"crm_resource --resource {quote(resource)} {_setting_options(name, value)}"
+    return _with_restart(data, resource, for_each_shell(data, action, crm, pcs, neutral=neutral))
+
+
+def _setting_options(name: str, value: str) -> str:
+    return f"--set-parameter {quote(name)} --parameter-value {quote(value)}"
+
+
+def _with_restart(data: ClusterData, resource: str, commands: tuple[Command, ...]) -> tuple[Command, ...]:
+    """Return the commands that change a parameter, with what the restart of their resource interrupts."""
+    if interruption := restart_interruption(data, resource):
+        commands = tuple(command.with_interruption(interruption) for command in commands)
+    return where_it_is_set(data, *commands)
 
 
 def allow_more_time(data: ClusterData, resource: str, name: str, minimum: str, *exceeded: str) -> tuple[Command, ...]:
@@ -175,7 +187,8 @@ def delete_parameter(data: ClusterData, resource: str, name: str) -> tuple[Comma
     crm = f"crm resource param {quote(resource)} delete {quote(name)}"
     pcs = f"{pcs_command_prefix(data, 'update', resource)} {quote(name)}="
     action = Action(Verb.SET_PARAMETER, resource, name=name)
-    return where_it_is_set(data, *for_each_shell(data, action, crm, pcs, restart_warning(data, resource)))
+    neutral = f"crm_resource --resource {quote(resource)} --delete-parameter {quote(name)}"
+    return _with_restart(data, resource, for_each_shell(data, action, crm, pcs, neutral=neutral))
 
 
 def set_meta(
@@ -187,7 +200,8 @@ def set_meta(
     action = Action(Verb.SET_META, resource, name=name, value=value)
     if action.stops and not warning:
         warning = Phrase("This interrupts {resources}.", resources=resource)
-    return where_it_is_set(data, *for_each_shell(data, action, crm, pcs, warning))
+    neutral = f"crm_resource --resource {quote(resource)} --meta {_setting_options(name, value)}"
+    return where_it_is_set(data, *for_each_shell(data, action, crm, pcs, warning, neutral=neutral))
 
 
 def set_clone_meta(data: ClusterData, resource: str, name: str, value: str) -> tuple[Command, ...]:
@@ -309,7 +323,8 @@ def manage(data: ClusterData, resource: str) -> tuple[Command, ...]:
         return set_meta(data, resource, "is-managed", "true")
     action = Action(Verb.SET_META, resource, name="is-managed", value="true")
     crm, pcs = f"crm resource manage {quote(resource)}", f"pcs resource manage {quote(resource)}"
-    return where_it_is_set(data, *for_each_shell(data, action, crm, pcs))
+    neutral = f"crm_resource --resource {quote(resource)} --meta {_setting_options('is-managed', 'true')}"
+    return where_it_is_set(data, *for_each_shell(data, action, crm, pcs, neutral=neutral))
 
 
 def set_failure_timeout(data: ClusterData, resource: str | None = None) -> tuple[Command, ...]:

@@ -22,6 +22,7 @@ from ha_report.history.nodes.fencing import fencings
 from ha_report.incidents.present_state import present_state
 from ha_report.placement.cib_at_time import StateFile, evaluate_cib, latest_evaluation
 from ha_report.placement.model import ResourceKind
+from ha_report.results.command import Interruption
 
 if TYPE_CHECKING:
     from ha_report.cluster.cluster_data import ClusterData
@@ -58,16 +59,18 @@ def _devices_used_to_fence(data: ClusterData) -> frozenset[str]:
     return frozenset(device for fencing in fencings(data) for device in fencing.devices)
 
 
-def restart_warning(data: ClusterData, resource: str) -> Phrase | None:
-    """Return a warning that lists the services interrupted by a parameter change, or None if there are none."""
+def restart_interruption(data: ClusterData, resource: str) -> Interruption | None:
+    """Return the services that a parameter change interrupts, or None if there are none."""
     name = base_name(resource)
     if is_fence_device(data, name):
-        return _unfencing_warning(data, name)
+        warning = _unfencing_warning(data, name)
+        return Interruption(warning) if warning else None
     graph = _restart_graph(data)
     if graph is not None and name in graph.stopped:
         return None
     if graph is None and _has_only_failed_to_start(data, name):
-        return Phrase("This interrupts {resource} only if it runs elsewhere.", resource=name)
+        warning = Phrase("This interrupts {resource} only if it runs elsewhere.", resource=name)
+        return Interruption(warning, Phrase("can interrupt {resources}", resources=name))
     is_in_graph = graph is not None and name in graph.primitives
     dependents = _dependents(graph, name) if graph and is_in_graph else _later_in_group(data, name)
     others = list(islice(dependents, _MAX_NAMED + 1))
@@ -75,10 +78,11 @@ def restart_warning(data: ClusterData, resource: str) -> Phrase | None:
         names: str = Phrase("{resources}, with all dependent resources", resources=listed([name, *others[:_MAX_NAMED]]))
     else:
         names = listed([name, *others])
-    return Phrase(
+    warning = Phrase(
         "The following change normally restarts the resource wherever it runs. This interrupts {resources}.",
         resources=names,
     )
+    return Interruption(warning, Phrase("interrupts {resources}", resources=names))
 
 
 def _has_only_failed_to_start(data: ClusterData, name: str) -> bool:

@@ -3,6 +3,7 @@
 Sources: pcs/cli/routing/stonith.py and check_is_not_stonith() of pcs 0.9 to 0.12.
 """
 
+from dataclasses import replace
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -31,12 +32,16 @@ def cluster_command(
 
 
 def for_each_shell(
-    data: ClusterData, action: Action, crm: str, pcs: str, warning: str | None = None
+    data: ClusterData, action: Action, crm: str, pcs: str, warning: str | None = None, *, neutral: str | None = None
 ) -> tuple[Command, ...]:
-    """Return a command for each shell that the cluster has; `warning` says what it interrupts."""
+    """Return a command for each shell that the cluster has; `warning` says what it interrupts.
+
+    `neutral` does the same with Pacemaker's own tool.
+    """
     texts = {"crm": crm, "pcs": pcs}
     effect: Effect | None = "interrupts" if warning else None
-    return tuple(cluster_command(texts[shell], action, effect, tool=shell, warning=warning) for shell in shells(data))
+    commands = (cluster_command(texts[shell], action, effect, tool=shell, warning=warning) for shell in shells(data))
+    return tuple(replace(command, neutral_text=neutral) for command in commands)
 
 
 def pcs_role(data: ClusterData, role: str) -> str:

@@ -133,7 +133,7 @@ def _add_once(
 def _finish_finding(data: ClusterData, finding: Finding) -> Finding:
     """Assemble a finding's explanation, remove duplicate evidence, and adapt its commands to the cluster."""
     distinct: list[Part] = []
-    for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
+    for part in (Part(Aspect.CAUSE, finding.cause, is_details=True), *finding.parts):
         earlier_words = filter(None, (earlier.words for earlier in distinct))
         is_quoted_already = part.words and is_mentioned(part.words, *earlier_words)
         if part not in distinct and not is_quoted_already:

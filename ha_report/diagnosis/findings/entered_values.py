@@ -57,7 +57,7 @@ def _without_choices_on(step: Step, corrections: Steps) -> Step | None:
 def _if_values_stay(step: Step, values: set[str | None]) -> Step:
     """Put the condition before a step and before each of its alternatives, unless they have their own."""
     has_condition = step.doubted_value is not None and values == {step.doubted_value}
-    sentence = step.sentence if has_condition else Phrase("Only if the new values stay: {step}", step=step.sentence)
+    sentence = step.sentence if has_condition else Phrase("If the new values are right: {step}", step=step.sentence)
     alternatives = tuple(_if_values_stay(other, values) for other in step.alternatives)
     return replace(step, sentence=sentence, alternatives=alternatives)
 

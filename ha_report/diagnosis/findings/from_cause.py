@@ -140,9 +140,10 @@ def completed(
         quoted_messages=_messages_in_cause(decision, parts),
     )
     told = _messages_in_cause(without_message(decision), parts)
+    gist = with_messages(gist or gist_of_trouble(decision, frame), decision, parts, told)
     return draft._replace(
         title=title,
-        gist=with_messages(gist or gist_of_trouble(decision, frame), decision, parts, told),
+        gist=gist._replace(warns_of_data=cause.symptom is not None and cause.symptom.warns_of_data),
         confidence=decision.confidence,
         cause=cause.details,
         open_question=open_question_of(decision, names_change=bool(frame.occasion)),

@@ -27,7 +27,7 @@ from ha_report.evidence.voice import voice_of_resource
 from ha_report.incidents.cause_objects import objects_of_cause
 from ha_report.incidents.decided_troubles import trouble_of_finding
 from ha_report.placement.cib.values import is_true
-from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
+from ha_report.results.finding import Aspect, DatedChange, Depth, Finding, Part, Topic
 
 _MAX_REPORTED, _MAX_RESOURCES = 3, 20
 _AFFECTS_STACK = lazy_compile(
@@ -184,16 +184,19 @@ def _change_part(data: ClusterData, group: Sequence[Change], time_us: int) -> Pa
     if change.since_us is not None and change.kind not in NODE_KINDS:
         begin_us = change.since_us
     formatter = format_time if abs(end_us - begin_us) < RECENT_PAST // 2 else format_date_time
-    if begin_us // SECOND == change.time_us // SECOND:
+    is_one_moment = begin_us // SECOND == change.time_us // SECOND
+    if is_one_moment:
         when = Phrase("at {time}", time=formatter(change.time_us))
     else:
         when = Phrase("between {begin} and {end}", begin=formatter(begin_us), end=formatter(change.time_us))
     nodes = None if change.kind == KERNEL else listed(sorted(filter(None, last)))
     proof = quotes(data, (source for change in last.values() for source in change.sources))
-    return Part(Aspect.CHANGED, Phrase("{change}.", change=describe_change(change, nodes, when)), proof)
+    row = DatedChange(change.time_us, describe_change(change, nodes)) if is_one_moment else None
+    return Part(Aspect.CHANGED, Phrase("{change}.", change=describe_change(change, nodes, when)), proof, change=row)
 
 
 def command_part(data: ClusterData, command: Change) -> Part:
     """Return the part that names the command with which somebody stopped a service."""
     sentence = Phrase("{change} at {time}.", change=command.sentence, time=format_time(command.time_us))
-    return Part(Aspect.CHANGED, sentence, quotes(data, command.sources[:1]), is_trigger=True)
+    row = DatedChange(command.time_us, command.sentence)
+    return Part(Aspect.CHANGED, sentence, quotes(data, command.sources[:1]), is_trigger=True, change=row)

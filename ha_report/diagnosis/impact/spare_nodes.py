@@ -33,7 +33,7 @@ def failover_limit_parts(data: ClusterData, failure: Failure) -> Iterator[Part]:
     """Yield what keeps a failed resource off the other nodes."""
     if failure.rc == OcfRc.NOT_CONFIGURED:
         yield Part(Aspect.MEANING, Phrase("The cluster treats this error as fatal, and tries no other node."))
-    yield from (Part(Aspect.MEANING, sentence) for sentence in no_spare_warning(data, failure))
+    yield from (Part(Aspect.MEANING, sentence, lacks_spare=True) for sentence in no_spare_warning(data, failure))
     if blocking := obstacles(data).get(failure.resource):
         for reason in why_no_failover(blocking):
             yield Part(Aspect.MEANING, reason.text + ".", quotes(data, blocking.sources([reason])))

@@ -142,10 +142,18 @@ def cron_runs(messages: Sequence[LogMessage]) -> Iterator[JobRun]:
 def unit_runs(messages: Sequence[LogMessage]) -> Iterator[JobRun]:
     """Yield the runs of services from systemd's "Starting" on."""
     starting: dict[str, LogMessage] = {}
+    ended: dict[str, LogMessage] = {}
     for message in messages:
         job, finished = unit_job_in(message), finished_unit_in(message)
         if job and job.verb == "Starting":
-            starting[job.unit] = message
+            if not _is_late_copy(message, ended.get(job.unit)):
+                starting[job.unit] = message
         elif finished and finished in starting:
+            ended[finished] = message
             yield JobRun(finished, starting.pop(finished), message.time_us)
     yield from (JobRun(unit, message, None) for unit, message in starting.items())
+
+
+def _is_late_copy(start: LogMessage, end: LogMessage | None) -> bool:
+    """Say whether another log has the start of a run that has just ended.  At boot, syslog dates lines as it gets them."""
+    return end is not None and start.source.file != end.source.file and start.time_us - end.time_us <= ROUNDING

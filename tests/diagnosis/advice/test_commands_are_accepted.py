@@ -167,6 +167,19 @@ class TestTheInstalledTools:
         assert len(refused) > 12
         assert {command: answer for command, answer in refused.items() if answer} == {}
 
+    def test_do_with_pacemakers_own_tools_what_the_shells_would_do(self, run, cib):
+        data = data_with(INSTALLED, None)
+        changes = [
+            (advice.set_parameter(data, "r_app", "state", "/run/a b"), 'name="state" value="/run/a b"', True),
+            (advice.delete_parameter(data, "r_app", "state"), 'name="state"', False),
+            (advice.set_meta(data, "r_app", "priority", "5"), 'name="priority" value="5"', True),
+            (advice.manage(data, "r_app"), 'name="is-managed" value="true"', True),
+            (advice.set_property(data, "maintenance-mode", "false"), 'name="maintenance-mode" value="false"', True),
+        ]
+        for commands, pair, is_set in changes:
+            assert run(shlex.split(commands[0].neutral_text)) is None
+            assert (pair in cib.read_text()) is is_set
+
     def test_set_and_end_the_standby_of_a_node_that_cannot_be_reached(self, run, cib):
         for verb in ("standby", "unstandby"):
             [command] = advice.node_command(data_with(INSTALLED, "crmsh"), verb, "node01")

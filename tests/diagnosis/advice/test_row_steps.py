@@ -132,7 +132,7 @@ def test_the_report_guards_the_command_of_a_sites_file(tmp_path):
     for name, lines in newer_copy_on_node01(line(1790, "mirrord[412]: giving up on peer node01", "node02")).items():
         written(tmp_path / "in" / name, "\n".join(lines) + "\n")
     text = " ".join(ran("show", "--all", "--knowledge", site, tmp_path / "in").output.split())
-    assert text.index("$ cp -aL /srv/db ") < text.index("on node02, can destroy data: $ /opt/rejoin node01")
+    assert text.index("$ cp -aL /srv/db ") < text.index("[on node02, can destroy data] $ /opt/rejoin node01")
 
 
 def test_the_command_rules_shows_an_alternative(tmp_path):

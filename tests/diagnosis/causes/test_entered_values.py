@@ -82,7 +82,7 @@ def test_a_new_address_outside_the_networks_of_all_nodes_may_be_mistyped(failed_
 def test_no_alternative_brings_up_a_suspect_address_unconditionally(failed_after, before):
     alternatives = failed_after(before, *NEW_ADDRESS[1:], kind="IPaddr2").steps[0].alternatives
     assert alternatives
-    assert all(step.sentence.startswith("Only if the new values stay") for step in alternatives)
+    assert all(step.sentence.startswith("If the new values are right") for step in alternatives)
 
 
 def test_a_new_address_that_fits_one_node_is_not_called_mistyped(failed_after):
@@ -95,7 +95,7 @@ def test_the_nodes_are_repaired_only_if_several_new_values_are_kept(failed_after
     before, after = {"ip": "192.0.2.60", "cidr_netmask": "16"}, NEW_ADDRESS[1]
     finding = failed_after(before, after, "Unable to find nic or netmask. Netmask 24", kind="IPaddr2")
     assert settings(finding) == before
-    assert finding.steps[2].sentence.startswith("Only if the new values stay: Give red")
+    assert finding.steps[2].sentence.startswith("If the new values are right: Give red")
 
 
 def test_a_step_that_already_doubts_the_new_value_gets_no_second_condition(failed_after, tmp_path):

@@ -127,8 +127,8 @@ FAULTS = {
     ),
     "two firewalls": (
         {node: {"firewall.txt": CLOSED.replace("RULE", "tcp dport 5405 accept")} for node in ("oak", "elm")},
-        ["The firewalls of elm and oak do not open corosync's port 5405/udp", "on elm, makes changes: $ nft insert rule inet f i 'ip saddr 192.0.2.1 udp",
-         "on oak, makes changes: $ nft insert rule inet f i 'ip saddr 192.0.2.2 udp"],
+        ["The firewalls of elm and oak do not open corosync's port 5405/udp", "[on elm, makes changes] $ nft insert rule inet f i 'ip saddr 192.0.2.1 udp",
+         "[on oak, makes changes] $ nft insert rule inet f i 'ip saddr 192.0.2.2 udp"],
     ),
     "loopback and a firewall": (
         {"oak": on_loopback("oak"), "elm": {"firewall.txt": CLOSED}},

@@ -1,8 +1,9 @@
-"""What `show` prints by default: at most 40 lines, with the deciding line once, and a word on what is left out."""
+"""What `show` prints by default: the deciding line once, all steps, and a word on what was not read."""
 
 import pytest
 
 from ha_report.cluster.model.core import Evidence, InputFile
+from ha_report.common.translation import Phrase
 from ha_report.results.command import Command
 from ha_report.results.finding import Aspect, Claim, Gist, Part, Topic
 from ha_report.results.step import Step
@@ -28,21 +29,26 @@ def shown(*findings, made=None):
 
 
 @pytest.mark.parametrize(
-    "gist", [Gist("shop could not start", quotation=PARTS[1]), Gist(f"shop: {WORDS}", told_messages=(WORDS,))]
+    ("gist", "place_count"),
+    [(Gist("shop could not start", quotation=PARTS[1]), 1), (Gist(f"shop: {WORDS}", told_messages=(WORDS,)), 0)],
 )
-def test_the_deciding_line_is_quoted_once_and_has_its_place(gist):
+def test_the_deciding_line_is_told_once_and_no_place_stands_alone(gist, place_count):
     text = shown(FINDING._replace(title=f"shop could not start: {WORDS}", gist=gist))
-    assert (text.count(WORDS), text.count("node02/syslog:138")) == (1, 1)
+    assert (text.count(WORDS), text.count("node02/syslog:138")) == (1, place_count)
 
 
-def test_a_long_remedy_loses_its_last_steps_and_says_so():
+def test_a_long_remedy_keeps_all_its_steps():
     steps = [Step.run(f"Look at disk {number}:", Command(f"ls /disk{number}", "system")) for number in range(20)]
     text = shown(FINDING._replace(steps=tuple(steps), checks=()))
-    kept = text.count("$ ls ")
-    assert len(text.splitlines()) <= 40
-    assert f"$ ls /disk{kept - 1}\n" in text
+    assert text.count("$ ls ") == 20
     assert "stunnel4" in text
-    assert text.endswith(f"Add --all for {20 - kept} more steps, the proof and the timeline.")
+
+
+@pytest.mark.parametrize("warns_of_data", [False, True])
+def test_a_general_explanation_stays_only_if_it_warns_of_data(warns_of_data):
+    lesson = Part(Aspect.CAUSE, Phrase("Importing a pool twice destroys it."), is_details=True)
+    text = shown(FINDING._replace(parts=(lesson,), symptom="pool-in-use", gist=Gist(warns_of_data=warns_of_data)))
+    assert ("destroys it" in text) is warns_of_data
 
 
 @pytest.mark.parametrize(("over_us", "is_named"), [(None, True), (1, False)])

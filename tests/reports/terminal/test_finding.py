@@ -87,7 +87,7 @@ def test_a_pasted_command_with_a_placeholder_does_nothing(tmp_path):
 def test_commands_for_two_shells_are_alternatives():
     step = Step.run("Start it:", Command("crm resource start r_ip", "crm"), Command("pcs resource enable r_ip", "pcs"))
     text = shown(steps=(step.by_default_on(Place.ANY_NODE),))
-    assert re.search(r"with crm, .*\n +\$ crm .*\n +or with pcs, .*\n +\$ pcs ", text)
+    assert re.search(r"\[with crm, .*\]\n +\$ crm .*\n +\[or with pcs\]\n +\$ pcs ", text)
 
 
 @pytest.mark.parametrize("width", [40, 132])
@@ -110,7 +110,7 @@ def test_a_long_explanation_leaves_room_for_the_command_with_its_node_and_effect
     text = brief(parts=parts, steps=(Step.run("Restart it:", restart),))
     assert rows(text.splitlines()) <= brief_view.ROWS
     assert WORDS in text
-    assert "on node02, interrupts a service:\n     $ systemctl restart db\n" in text
+    assert "[on node02, interrupts a service]\n     $ systemctl restart db\n" in text
 
 
 def test_a_command_is_never_shown_without_the_warning_before_it():
@@ -124,7 +124,7 @@ def test_the_brief_answer_marks_the_verification_and_names_another_error():
     other = NO_ROUTE._replace(title="db could not start", resource="db")
     check = Step.run("Ping it:", Command("ping vip", "system"))
     report = build_report(nic_none(), with_numbers([NO_ROUTE._replace(checks=(check,)), other]), version=VERSION)
-    assert "\nVerify\n  3. Ping it:\n     reads only:\n     $ ping vip\nAlso found: db could not start\n" in "\n".join(
+    assert "\nVerify\n  3. Ping it  [reads only]\n     $ ping vip\nAlso found: db could not start\n" in "\n".join(
         brief_view.lines(report, Terminal())
     )
 

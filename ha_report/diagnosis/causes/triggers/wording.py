@@ -16,7 +16,7 @@ from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
 from ha_report.evidence.activities import edits_accounts, is_file_change
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.logs.lines.message_form import without_header
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding import Aspect, DatedChange, Part
 from ha_report.results.step import Step, Steps
 
 _FIREWALL = lazy_compile(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")
@@ -45,25 +45,32 @@ def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part
     words = {"node": trouble.node, "time": format_time(activity.begin_us)}
     if activity.change:
         sentence = Phrase("{change} at {time}.", change=activity.change.sentence, **words)
+        what = activity.change.sentence
         if is_file_change(activity) and activity.change.command:  # sed -i, for one, replaces a link with a file
             program = activity.change.command.partition(" ")[0]
             sentence = Phrase(
                 "{change} at {time}, with {program}.", change=activity.change.sentence, program=program, **words
             )
-        return Part(Aspect.CHANGED, sentence, quotes(data, activity.change.sources), is_trigger=True)
+            what = Phrase("{change}, with {program}", change=what, program=program)
+        row = DatedChange(activity.begin_us, what)
+        return Part(Aspect.CHANGED, sentence, quotes(data, activity.change.sources), is_trigger=True, change=row)
     first = activity.texts[0].source
     sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
+    what = Phrase("{change} on {node}", change=activity.clause, node=trouble.node)
     if trigger.words and (trigger.source != first or edits_accounts(activity)):
         sentence = Phrase(
             "On {node}, {occasion} at {time}: {words}.", occasion=activity.clause, words=trigger.words, **words
         )
-    return Part(Aspect.CHANGED, sentence, quotes(data, (first, trigger.source)), is_trigger=True)
+        what = Phrase("{label}: {text}", label=what, text=trigger.words)
+    row = DatedChange(activity.begin_us, what)
+    return Part(Aspect.CHANGED, sentence, quotes(data, (first, trigger.source)), is_trigger=True, change=row)
 
 
 def triggering_change_part(data: ClusterData, change: Change) -> Part:
     """Return the part that tells a change which a rule has found to be the trigger."""
     sentence = Phrase("{change} at {time}.", change=change.sentence, time=format_time(change.time_us))
-    return Part(Aspect.CHANGED, sentence, quotes(data, change.sources), is_trigger=True)
+    row = DatedChange(change.time_us, change.sentence)
+    return Part(Aspect.CHANGED, sentence, quotes(data, change.sources), is_trigger=True, change=row)
 
 
 def with_trigger_step(data: ClusterData, steps: Steps, trigger: Trigger, decision: Decision) -> Steps:
@@ -90,9 +97,11 @@ def complaint_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Par
     activity, time = trigger.activity, format_time(trigger.activity.begin_us)
     if trigger.touched_object and (change := activity.change):
         sentence = Phrase("{change} at {time}.", change=change.what, time=time)
-        return Part(Aspect.CHANGED, sentence, tuple(map(data.quotes.evidence, change.sources[:2])))
+        proof = tuple(map(data.quotes.evidence, change.sources[:2]))
+        return Part(Aspect.CHANGED, sentence, proof, change=DatedChange(activity.begin_us, change.what))
     sentence = Phrase("On {node}, {occasion} at {time}.", node=trouble.node, occasion=activity.clause, time=time)
-    return Part(Aspect.CHANGED, sentence, quotes(data, (source for _, source in activity.texts[:1])))
+    row = DatedChange(activity.begin_us, Phrase("{change} on {node}", change=activity.clause, node=trouble.node))
+    return Part(Aspect.CHANGED, sentence, quotes(data, (source for _, source in activity.texts[:1])), change=row)
 
 
 def loss_clause(triggers: Sequence[Trigger]) -> str:
@@ -106,9 +115,9 @@ def loss_parts(data: ClusterData, triggers: Sequence[Trigger], *, is_in_headline
         when = Phrase("at {time}", time=format_time(change.time_us))
         sentence = Phrase("{change} {when}", change=change.sentence, when=when)
         addition = Phrase("That change was made {when}.", when=when) if is_in_headline and position == 0 else None
-        yield Part(
-            Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(data, change.sources), addition=addition
-        )
+        proof = quotes(data, change.sources)
+        row = None if addition else DatedChange(change.time_us, change.sentence)
+        yield Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), proof, addition=addition, change=row)
     for line in filter(None, (trigger.later_line for trigger in triggers)):
         yield Part(Aspect.CAUSE, Phrase("After that change the log says: {line}.", line=without_header(line)), (line,))
 

@@ -255,7 +255,8 @@ def _no_route_verify_steps(nodes: Sequence[str | None], address: str | None) -> 
         "Check that {node} has an interface in this network. No output means that the start will fail:",
         node=listed(node or Phrase("the node") for node in nodes),
     )
-    return (Step.run(step, connected_route_command(address).on(filter(None, nodes))),)
+    command = connected_route_command(address).on(filter(None, nodes))
+    return (Step(step, (command,), needs_commands=True, precedes_start=True),)
 
 
 def _possible_no_route_finding(data: ClusterData, attempts: list[Attempt]) -> Finding:
@@ -276,11 +277,7 @@ def _possible_no_route_finding(data: ClusterData, attempts: list[Attempt]) -> Fi
         basis=Basis.STATED,
         confidence=POSSIBLE,
         clause=title,
-        details=Phrase(
-            "The result alone does not show the cause. For an address, the usual one is that nic is not set, and no"
-            " interface of {on} has an address in its segment.",
-            on=node,
-        ),
+        details=Phrase("The result alone does not show the cause. For an address, this is the usual one."),
         fix=steps_without_facts(data, attempts),
         references=("findif.sh of resource-agents: the same failure is rc 1 before 4.17 and rc 5 from then on",),
         headline=title,

@@ -26,6 +26,7 @@ from ha_report.facts.of_daemons import death_facts
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.knowledge.confidence import CERTAIN
+from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps
 
@@ -92,12 +93,21 @@ def _shutdown_finding(data: ClusterData, episode: Episode) -> Finding:
     return with_requester_named(data, draft, trouble, fact)
 
 
+def _was_removed(data: ClusterData, node: str) -> bool:
+    """Say whether the latest CIB lists the nodes, and one is not among them."""
+    cib = latest_cib(data)
+    names = [each.name for each in cib.cluster.nodes] if cib else []
+    return bool(names) and node not in names
+
+
 def _steps_to_rejoin(data: ClusterData, episode: Episode) -> Steps:
     node = episode.node
     starts = logged_during(data, node, episode.fact.span, "stack-started")
     if not episode.fact.lasts or any(start.program != "corosync" for start in starts):
         return ()
     if node in remote_nodes(data):  # it runs no cluster, and the findings on its connection have the steps
+        return ()
+    if _was_removed(data, node):
         return ()
     step = Phrase("To bring {node} back, start the cluster there:", node=node)
     return tuple(rejoin(data, node)) or (Step.run(step, start_cluster(data).on(node)),)

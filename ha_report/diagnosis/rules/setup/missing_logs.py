@@ -125,12 +125,13 @@ def _writer_of(data: ClusterData, log: InputFile) -> str | None:
 def _absent_file_findings(data: ClusterData) -> Iterator[Finding]:
     absent = [file.path for file in data.inputs if file.skipped == NOT_IN_BUNDLE]
     if absent:
-        yield _gap_finding(
+        gap = _gap_finding(
             Phrase("The bundle lacks {count} that its manifest lists", count=plural(len(absent), "file")),
             Phrase("The following were collected, but are not among these files: {paths}.", paths=listed(absent)),
             None,
             (Step(Phrase("Get an undamaged copy.")),),
         )
+        yield _limited_to(gap, ClaimScope(repeats_caveat=True))  # the note on skipped files names them
 
 
 def _covers(logs: list[TimeRange], time_us: int) -> bool:

@@ -1,0 +1,124 @@
+"""Steps as the terminal and the ticket lay them out: lettered choices, and one label for commands that are alike."""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from itertools import groupby
+from string import ascii_lowercase
+from typing import NamedTuple, get_args
+
+from ha_report.common.translation import Phrase, with_full_stop, without_colon
+from ha_report.knowledge.actions import SHELLS, Effect, Place
+from reports.findings.remedy_steps import EFFECTS, PLACES, RemedyStep, StepChoice, StepCommand
+
+_MANY_CHOICES = 3
+_MILDEST_FIRST = get_args(Effect)
+
+
+class CommandRun(NamedTuple):
+    """Successive commands with the same machine and effect."""
+
+    label: str  # empty if nothing is known
+    effect: Effect
+    commands: tuple[StepCommand, ...]
+
+
+class StepItem(NamedTuple):
+    """A step or one of its choices.  The label of its first run stands behind its sentence."""
+
+    letter: str  # empty for the step itself
+    sentence: str
+    runs: tuple[CommandRun, ...] = ()
+    outcome: str | None = None
+
+
+def step_items(step: RemedyStep) -> list[StepItem]:
+    """Return a step as one item, or as a lead-in and its choices."""
+    if len(step.choices) == 1:
+        return [_item("", step.choices[0])._replace(outcome=step.outcome)]
+    first, *others = (_item(letter, choice) for letter, choice in _lettered(step))
+    return [StepItem("", Phrase("Do one of these")), first._replace(outcome=step.outcome), *others]
+
+
+def first_screen_items(step: RemedyStep, absent_nodes: Collection[str]) -> list[StepItem]:
+    """Return a step with one tool, and without the commands of open choices."""
+    if has_open_choices(step):
+        worst = max(step.all_commands, key=lambda each: (_MILDEST_FIRST.index(each.effect), bool(each.interruption)))
+        run = CommandRun(_effect_label(worst) or "", worst.effect, ())
+        lead_in = StepItem("", Phrase("Do one of these. --all has the commands"), (run,))
+        return [lead_in, *(StepItem(letter, with_full_stop(each.sentence)) for letter, each in _lettered(step))]
+    choices = (
+        choice._replace(commands=_on_one_node(_with_one_tool(choice.commands), absent_nodes)) for choice in step.choices
+    )
+    return step_items(step._replace(choices=tuple(choices)))
+
+
+def has_open_choices(step: RemedyStep) -> bool:
+    """Say whether a step has many choices, and the files give the values for none of their commands."""
+    with_commands = [choice for choice in step.choices if choice.commands]
+    if len(step.choices) < _MANY_CHOICES or not with_commands:
+        return False
+    return all(any(each.blanks != each.guesses for each in choice.commands) for choice in with_commands)
+
+
+def _lettered(step: RemedyStep) -> Iterator[tuple[str, StepChoice]]:
+    for index, choice in enumerate(step.choices):
+        rounds, position = divmod(index, len(ascii_lowercase))
+        yield ascii_lowercase[position] * (rounds + 1), choice
+
+
+def _item(letter: str, choice: StepChoice) -> StepItem:
+    runs = _runs(choice.commands)
+    is_labelled = runs and runs[0].label
+    return StepItem(letter, without_colon(choice.sentence) if is_labelled else choice.sentence, runs)
+
+
+def _with_one_tool(commands: Sequence[StepCommand]) -> tuple[StepCommand, ...]:
+    """Replace the commands for crm and pcs by those of Pacemaker, if it has them all."""
+    if not all(command.neutral_text for command in commands if command.shell):
+        return tuple(commands)
+    return tuple(
+        command._replace(text=command.neutral_text or "", shell=None) if command.shell else command
+        for command in commands
+        if command.shell in (None, SHELLS[0])
+    )
+
+
+def _on_one_node(commands: tuple[StepCommand, ...], absent_nodes: Collection[str]) -> tuple[StepCommand, ...]:
+    """Move queries that work on any online node to the one on which the other queries run."""
+    places = {(each.nodes, each.machine) for each in commands if each.machine != PLACES[Place.ANY_NODE]}
+    if len(places) != 1 or any(each.effect != "reads" for each in commands):
+        return commands
+    [(nodes, machine)] = places
+    if len(nodes) != 1 or nodes[0] in absent_nodes:
+        return commands
+    return tuple(each._replace(nodes=nodes, machine=machine) for each in commands)
+
+
+def _runs(commands: Sequence[StepCommand]) -> tuple[CommandRun, ...]:
+    first_shell = next((command.shell for command in commands if command.shell), None)
+    runs = []
+    previous: tuple[str, ...] = ()
+    for (shell, *_), alike in groupby(commands, lambda each: (each.shell, each.machine, _effect_label(each))):
+        own = tuple(alike)
+        labels = _labels_of(own)
+        is_other_spelling = shell not in (None, first_shell) and labels == previous
+        words = (shell_label(shell, first_shell), *(() if is_other_spelling else labels))
+        runs.append(CommandRun(Phrase.joined(words, ", "), own[0].effect, own))
+        previous = labels
+    return tuple(runs)
+
+
+def _labels_of(commands: Iterable[StepCommand]) -> tuple[str, ...]:
+    first, *others = commands
+    blanks = dict.fromkeys(blank for command in (first, *others) for blank in command.blanks)
+    return first._replace(blanks=tuple(blanks)).labels_with(_effect_label(first))
+
+
+def _effect_label(command: StepCommand) -> str | None:
+    return command.interruption or EFFECTS.get(command.effect, command.side_effect)
+
+
+def shell_label(shell: str | None, first_shell: str | None) -> str:
+    """Return "with crm" or "or with pcs" for alternative commands, so that nobody runs both."""
+    if shell is None:
+        return ""
+    return Phrase("with {shell}", shell=shell) if shell == first_shell else Phrase("or with {shell}", shell=shell)
