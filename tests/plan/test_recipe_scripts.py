@@ -125,3 +125,11 @@ def test_a_script_that_lacks_its_directory_stops_at_once(tmp_path):
         [_, script, _] = map(script_of, commands_in(filled_recipe(data, recipe_for("pgsql"), Means.COPY, values)))
     done = subprocess.run(["sh", "-c", script.content], capture_output=True, text=True, check=False)
     assert (done.returncode, done.stderr) == (1, "Replace DIRECTORY below, and delete this line.\n")
+
+
+def test_a_password_among_the_options_of_the_connection_is_masked(tmp_path):
+    parameters = f"{LAB} primary_conninfo_opt=password=Zq8xv41k"
+    with logs(tmp_path, cluster("pgsql", "Stopped Promoted", parameters=parameters)) as data:
+        [_, script, _] = commands_in(steps_of(data, "pgsql", Means.COPY))
+        masked = Mask(data)(script)
+    assert ("Zq8xv41k" in script.text, "Zq8xv41k" in masked.text, bool(masked.blanks)) == (True, False, True)

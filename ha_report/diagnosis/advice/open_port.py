@@ -51,7 +51,7 @@ class Opening(NamedTuple):
 class _Repair(NamedTuple):
     """The commands that add a rule to one filter, and where that rule ends up."""
 
-    commands: list[Command]
+    commands: Sequence[Command]
     opening: Opening
     chains: tuple[str, ...]
     is_last: bool = False
@@ -257,7 +257,7 @@ def _with_ufw(drop: FirewallRule, opening: Opening) -> _Repair | None:
     if opening.interface:
         names |= {"on": "on", "interface": opening.interface}
     ends = [{other_end: host, own_end: opening.address or "any"} for host in opening.hosts or ("any",)]
-    commands: list[Command] = [networking.OPEN_UFW.fill(**names, **each) for each in ends]
+    commands = [networking.OPEN_UFW.fill(**names, **each) for each in ends]
     chains = tuple(f"{prefix}-user-{packet.direction}put" for prefix in ("ufw", "ufw6"))
     return _Repair(commands, opening, chains, is_last=not drop.conditions, is_managed=True)
 
