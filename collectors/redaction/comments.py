@@ -20,16 +20,33 @@ _READABLE_FILE = lazy_compile(
     r"(?<![^/_-])(?:(?:corosync|openais|booth|drbd|lvm|lvmlocal|resolv|dlm|global_common)\.conf|(?:ha|logd)\.cf"
     r"|haresources|fstab|differences\.txt|drbd\.d/[^/]+|booth/[^/]+\.conf)" + _COPY_SUFFIX
 )
+_FIREWALL_FILE = lazy_compile(r"(?<![^/_-])firewall\.txt" + _COPY_SUFFIX)
+# iptables-save escapes quotes and backslashes; nft prints a comment as it is.
+_IN_FIREWALL = lazy_compile(rb"""comment (?:(?<=--comment )"(?:\\.|[^"\\\n])*"|"[^"\n]*")""")
 _IN_HOSTS = lazy_compile(rb"#[^\r\n]*")
 _IN_SETTINGS = lazy_compile(rb"(?m)(?:(?:(?<![^\s;{}])|(?<=^[-+])|(?<= [-+]))#(?! ha-report: )|^;)[^\r\n]*")
 _HOSTS_ROW = rb"(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f:]{0,30}::[0-9a-f:]{1,30})(?:[ \t]{1,64}[A-Za-z][\w.-]{0,252}){1,16}[ \t]{0,64}"
 _QUOTED = rb"""(?:"(?:\\.|[^"\\\n]){1,1024}(?<!=)"|'[^'\n]{1,1024}(?<!=)')(?![^\s,;'])"""
+_COMMAND_WITH_COMMENT = (
+    rb"(\b(?:ufw|nft)(?: -[\w-]{1,20}){0,4} (?:allow|deny|reject|limit|route|rule|prepend|insert|delete|add|create|replace)"
+    rb" [^\n]{0,1000}?(?<= )comment )"
+)
+_REST_OF_COMMAND = rb"""(?:\\[ "']|[^\r\n"<\\]){1,1024}"""  # not beyond a string of JSON or XML
+# Ansible logs a module's parameters without quotes.  A comment may have `word=` in it, so only a known one ends it.
+_NEXT_PARAMETER = rb" (?:action|chain|destination_port|direction|jump|port|proto|protocol|rule|source|state|table)="
+_OF_ANSIBLE = (
+    rb"(ansible-[\w.]{0,40}(?:iptables|ufw)\S{0,20} Invoked with [^\n]{0,2000}?(?<= )comment=)(?!None\b)"
+    rb"(?:(?!%b)[^\r\n]){1,1024}" % _NEXT_PARAMETER
+)
 # What a text must have, the comment, and its replacement.
 # A rule keeps a masked comment, as iptables needs the real one to delete that rule.
 _OF_NETWORK = tuple(
     (sign, lazy_compile(pattern), replacement)
     for sign, pattern, replacement in (
         (b"comment ", rb"comment (?<![^\s-]comment )" + _QUOTED, b'comment "******"'),  # nft, iptables-save and ufw
+        (b"comment ", rb'comment (?<![^\s-]comment )"[^"\n]{1,1024}"(?=\r?\n|\Z| -j )', b'comment "******"'),  # any end
+        (b" comment ", _COMMAND_WITH_COMMENT + _REST_OF_COMMAND, rb"\1******"),  # sudo logs them without quotes
+        (b" comment=", _OF_ANSIBLE, rb"\1******"),
         (b"--comment", rb"""(--comment[ =])(?:(?! -)[^\r\n"'\\<>&]){1,1024}""", rb"\1******"),  # without quotes
         (b" /* ", rb"(\n[^\n/:]{1,80} (?:--|\*) [^\n]{1,400}? /\* )[^\n]{1,256}(?= \*/)", rb"\1******"),  # iptables -L
         (b" mtu ", rb"(\n    alias )(?![/\"'$]|\S{1,64}=)[^\r\n]+", rb"\1******"),  # ip link
@@ -42,6 +59,8 @@ def without_file_comments(file: str, text: bytes, *, is_anonymous: bool) -> byte
     """Return whole lines of a file without the comments that only its name shows to be such."""
     if _HOSTS_FILE.search(file):
         return _IN_HOSTS.sub(b"", text)
+    if _FIREWALL_FILE.search(file):
+        return _IN_FIREWALL.sub(b'comment "******"', text)
     return _IN_SETTINGS.sub(b"", text) if is_anonymous and _READABLE_FILE.search(file) else text
 
 

@@ -84,6 +84,8 @@ ACCOUNT_PATTERNS = tuple(
         rb"SupplementaryGroups=([\w. -]{1,400})$",
         rb"unit=" + INSTANCE,  # of listeners.txt and the recorder
         rb"\n\d{1,8} \S{1,64} " + INSTANCE + rb" /",  # of pending.txt
+        rb"\n" + INSTANCE + rb" {1,200}(?:enabled|disabled|static|indirect|masked|linked|generated|alias)\b",  # list-unit-files
+        rb"\n(?:\S{1,3} | {0,2})" + INSTANCE + rb" {1,200}[a-z-]{1,20} {1,20}failed ",  # systemctl --failed
         rb"@(?:(?<=syncthing@)|(?<=code-server@)|(?<=vncserver@)|(?<=emacs@)|(?<=tmux@))(" + USER + rb")\.service",
         # Commands.
         rb"ch(?:own|grp)" + OPTIONS + rb" :?" + OWNERS + rb"(?::? (?:/|\.\.\.))",

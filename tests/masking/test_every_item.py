@@ -14,12 +14,12 @@ WITHOUT_FREE_TEXT = {
     "the states of nodes and resources": "booth.txt cl_status.txt corosync_status.txt crm_node.txt dlm_dump.txt"
     " databases.txt drbd_info.txt fence_devices.txt members.txt ocfs2.txt quorum.txt sbd.txt",
     "addresses and interfaces": "bonds.txt ifconfig.txt ip_addr.txt ip_neigh.txt ip_route.txt ip_route_all.txt",
-    "the names of software": "sap_settings.txt security.txt sockets.txt unit_files.txt verify.txt versions.txt",
+    "the names of software": "sap_settings.txt security.txt sockets.txt verify.txt versions.txt",
 }
 # These name hosts, accounts or paths, but have no comments, arguments or settings in which a secret could be.
 ONLY_NAMES = """
-accounts.txt cores.txt culprits.txt data_folders.txt database_layout.txt denials.txt hostcache jobs.txt
-listeners.txt needs.txt package_log.txt paths.txt pending.txt permissions.txt qdevice.txt sar.txt sysinfo.txt
+accounts.txt cores.txt culprits.txt data_folders.txt database_layout.txt denials.txt hostcache
+listeners.txt needs.txt paths.txt pending.txt permissions.txt qdevice.txt sar.txt sysinfo.txt unit_files.txt
 """.split()
 # Plain words, which no precaution against random ones would catch.
 SHAPES = {"secret": "cobalt{}pepper", "login": "wen{}", "host": "tarn{}", "person": "Falken{}"}

@@ -40,10 +40,24 @@ def test_share_drops_a_comment_in_which_two_nodes_differ():
         "    0     0 DROP  tcp  --  *  *  0.0.0.0/0  0.0.0.0/0  tcp dpt:80 /* {} */",
         '-A INPUT -m comment --comment "{}" -j DROP',
         "iptables -A INPUT -m comment --comment {} -j DROP",
+        "COMMAND=/usr/sbin/ufw --force allow 22 comment {}",
+        '{{"message": "nft add rule inet filter input accept comment {}", "pid": 7}}',
+        "ansible-iptables: Invoked with chain=INPUT comment={} jump=ACCEPT",
+        "ansible-community.general.ufw[7]: Invoked with rule=allow comment={}",
     ]
 )
 def test_a_rule_keeps_all_but_its_comment(row):
     assert anonymous(row.format("for Quellbach")) == row.format("******")
+
+
+@for_each(['tcp dport 22 accept comment "{}"', '-A INPUT -m comment --comment "{}" -j DROP'])
+def test_a_pasted_comment_may_end_like_an_attribute(row):
+    assert anonymous(row.format("Quellbach aGVsbG8=")) == row.format("******")
+
+
+def test_a_word_with_an_equals_sign_does_not_end_a_comment_that_ansible_logs():
+    row = "ansible-iptables Invoked with comment={} jump=ACCEPT"
+    assert anonymous(row.format("see ticket=7 of Quellbach")) == row.format("******")
 
 
 def test_a_pasted_row_of_hosts_loses_its_comment():
@@ -54,6 +68,10 @@ def test_a_pasted_row_of_hosts_loses_its_comment():
     [
         '<nvpair value="no comment " id="a"/>',
         "error: unterminated comment in line 3",
+        "nft failed: unterminated comment in line 3",
+        "ansible-iptables Invoked with chain=INPUT comment=None jump=ACCEPT",
+        "serial-getty@ttyS0.service enabled enabled",
+        "* ifup@enp1s0.service loaded failed failed ifup",
         "statement: SELECT /* all rows */ 1",
         "    alias /srv/www;",
         "udp 0.0.0.0:68 pid=7 program=dhclient unit=ifup@enp1s0.service",
