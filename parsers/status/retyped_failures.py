@@ -13,7 +13,8 @@ SUBJECT = lazy_compile(
 _NODE = lazy_compile(r"(?:\bnode ?= ?|^(?: failed| timed out)? on (?:node )?)([\w.-]*\w)")
 _RC = lazy_compile(r"\brc ?[=:]? ?(\d{1,3})\b|\((\d{1,3})\)")
 _RESULT = lazy_compile(
-    r"(?i)\b(?:not (?:running|installed|configured)|invalid parameter|insufficient privileges|(?:unknown )?error)\b"
+    r"(?i)\b(?:not (?:running|installed|configured)|invalid parameter|insufficient privileges|unknown error)\b"
+    r"|(?<!\bno )(?<!\bwithout )\berror(?=['\"]| ?\(\d|[.,;]? ?$|, (?:call|rc|status)\b)"  # as a result, not in prose
 )
 _TIMEOUT = lazy_compile(r"(?i)\btimed out\b")
 _REASON = lazy_compile(r"exit-?reason='([^']*)'?")

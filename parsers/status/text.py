@@ -28,7 +28,7 @@ FORMAT = "crm_mon-text"
 # Both end the output: a shell's prompt, and a paragraph without bullet and indentation that is not a heading.
 _PROMPT = lazy_compile(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
 _HEADING = lazy_compile(r"[A-Z][A-Za-z /-]+:")
-_NO_ENTRY = lazy_compile(r"(?i)\(?none\)?\.?|[-=`~]+")
+_NO_ENTRY = lazy_compile(r"(?i)\(?(?:none|no fail(?:ures?|ed (?:resource )?actions?))\)?\.?|[-=`~]+")
 # Whether all instances are listed: some outputs have only those that run, or count more members of a bundle than they list.
 _LISTING = lazy_compile(
     r"(?P<all>^Full [Ll]ist)|(?P<part>^No (?:active )?resources|ontainer(?: bundle)?(?: set)?: |\):\s*Active\b)"

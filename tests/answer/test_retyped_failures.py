@@ -27,6 +27,8 @@ def shown(folder, text):
         ("    data_fs_start_0 (node=elm, rc=1): unknown error", ("start", "elm", 1, "complete")),
         ("* data_fs_monitor_10000 on elm not running", ("monitor", "elm", 7, "complete")),
         ("data_fs start failed on elm: not installed", ("start", "elm", 5, "complete")),
+        ("* data_fs start on elm: error", ("start", "elm", 1, "complete")),
+        ("* data_fs start on elm returned 'error' twice", ("start", "elm", 1, "complete")),
         ("\ndata_fs stop timed out", ("stop", None, None, "Timed Out")),
         ("data_fs monitor rc=1, no space left on device", ("monitor", None, 1, "complete")),
     ],
@@ -37,7 +39,17 @@ def test_a_resource_an_operation_and_a_result_are_enough(line, expected, tmp_pat
     assert "no failure" not in shown(tmp_path, line).lower()
 
 
-@pytest.mark.parametrize("line", ["* the mount broke on elm", "data_fs_start_0 on elm", "cannot start, some error"])
+@pytest.mark.parametrize(
+    "line",
+    [
+        "* the mount broke on elm",
+        "data_fs_start_0 on elm",
+        "cannot start, some error",
+        "* data_fs monitor on elm: no error",
+        "* data_fs start failed on elm, error log is empty",
+        "none of the starts worked",
+    ],
+)
 def test_other_text_is_quoted_and_is_no_all_clear(line, tmp_path):
     screen = shown(tmp_path, line)
     assert f"not understood: “{line}”" in screen
@@ -54,6 +66,6 @@ def test_the_quotation_is_masked(tmp_path):
     assert "Zq7canary9" not in screen
 
 
-@pytest.mark.parametrize("line", ["", "  none", "[root@oak ~]# exit"])
+@pytest.mark.parametrize("line", ["", "  none", "No failed actions", "[root@oak ~]# exit"])
 def test_an_empty_list_has_no_failure(line, tmp_path):
     assert "No failure is listed" in shown(tmp_path, line)
