@@ -112,11 +112,11 @@ def check_firewall(
     closed = [each for name in dropped for each in serving[name] if Port(each.protocol, each.port) in blocked.ports]
     if closed and blocked.nodes:
         if is_shut or (has_web_port(closed) and not fronts):
-            return blocked._replace(verdict=Verdict.DIFFERS) if tie.is_balanced else blocked
+            return blocked._replace(verdict=Verdict.DIFFERS) if _may_be_bypassed(data, tie, node) else blocked
     elif is_shut and has_fixed_tcp_port(closed):
-        has_other_use = fronts or listening.may_serve_unseen or tie.may_serve_without_socket or tie.is_balanced
+        has_other_use = fronts or listening.may_serve_unseen or tie.may_serve_without_socket
         has_other_way = (
-            translates_addresses(data, node)
+            _may_be_bypassed(data, tie, node)
             or firewall.admits_on_other_address(tie, blocked.ports)
             or firewall.admits_on_other_interface(blocked.ports)
         )
@@ -124,6 +124,11 @@ def check_firewall(
             return blocked
     fixed = {name: ports_of(each for each in own if not has_ephemeral_port(each)) for name, own in serving.items()}
     return _check_of_single_ports(firewall, used, fixed, peers)
+
+
+def _may_be_bypassed(data: ClusterData, tie: Tie, node: str) -> bool:
+    """Say whether a balancer or a NAT rule may serve the clients, although the port is closed."""
+    return tie.is_balanced or translates_addresses(data, node)
 
 
 def _check_left_blocked(data: ClusterData, tie: Tie, node: str, address: str) -> Check | None:
@@ -137,7 +142,8 @@ def _check_left_blocked(data: ClusterData, tie: Tie, node: str, address: str) ->
         return None
     owners = {each.resource for each in sockets_on(data, node) if Port(each.protocol, each.port) in ports}
     services = sorted(tie.services.intersection(owners) or tie.services)
-    return firewall.fault(Verdict.BROKEN, dict.fromkeys(services, ports), ())
+    verdict = Verdict.DIFFERS if _may_be_bypassed(data, tie, node) else Verdict.BROKEN
+    return firewall.fault(verdict, dict.fromkeys(services, ports), ())
 
 
 def check_present_firewall(

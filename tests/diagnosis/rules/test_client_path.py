@@ -48,6 +48,7 @@ ETH1 = "3: eth1: <BROADCAST,UP,LOWER_UP> mtu 1500\n    inet 10.0.1.11/24 scope g
 IPV6 = [edit("cib.xml", "10.0.1.5", "fd00::5"), edit("node01/ip_addr.txt", VIP, "    inet6 fd00::5/64 scope global\n")]
 STANDBY = cib("node2", pairs("instance_attributes", standby="on"))
 REDIRECT = "table ip nat {\n chain pre {\n  type nat hook prerouting priority dstnat;\n  tcp dport 80 dnat to 10.0.1.1:8080\n }\n}\n"
+OTHER_NAT = substitute("node01/firewall.txt", r"\Z", REDIRECT.replace("dport 80 ", "dport 443 "))
 STALE = "ip daddr 10.0.1.5 tcp dport 80 dnat to 10.0.1.5:8443"
 MASQUERADE = (
     "table ip nat {\n chain post {\n  type nat hook postrouting priority srcnat;\n  oifname eth1 masquerade\n }\n}\n"
@@ -169,6 +170,9 @@ DOWN = {
     "a weak colocation": ([*LOOSE, *APART, together("web", score="50")], "vip and web", "Their colocation does not keep", "colocation add web with vip"),
 }  # fmt: skip
 WARNINGS = {
+    "a port that only a peer admits, beside a NAT rule": ([*SERVED, firewall(), OTHER_NAT, OPEN_PEER], "does not admit port 80/tcp"),
+    "a rule that portblock has left, beside a NAT rule": ([*SERVED, listening(ADMIN), *portblock("unblock"), LEFT_RULE, OTHER_NAT], "blocks port 7500/tcp"),
+    "the same behind a balancer": ([*SERVED, listening(ADMIN), *portblock("unblock"), LEFT_RULE, *beside("lb", "ocf:heartbeat:azure-lb")], "blocks port 7500/tcp"),
     "no default route": ([*SERVED, no_route()], "node01 has no default route, unlike node02", "ip route add default via 10.0.1.254 dev eth0"),
     "a gateway out of reach": ([*SERVED, no_route(), edit("node02/ip_route.txt", "10.0.1.254", "10.9.9.9")], "no default route", "Give node01 a default route, as node02 has"),
     "another link in the network": ([*SERVED, no_carrier(), edit("node01/ip_addr.txt", VIP, VIP + ETH1)], "10.0.1.5 may not be reachable there", "Restore the link"),
