@@ -4,13 +4,15 @@ from bisect import bisect_left
 from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import migration_threshold_of, primitives_in
+from ha_report.cluster.config.durations import parse_duration_ms
+from ha_report.cluster.config.lookups import failure_timeout_of, migration_threshold_of, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, FailCount, OcfRc, Source, base_name
 from ha_report.cluster.time_order import follows_within
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_COLLECTION, ONE_MOMENT, ROUNDING
-from ha_report.common.times import microseconds
+from ha_report.common.numerals import whole_number
+from ha_report.common.times import SECOND, microseconds
 from ha_report.facts.model import Fact, FactKind, distinct_sources, ids_of, sorted_with_ids
 from ha_report.facts.specifics import FailureMode, NodeBan, Operation, OperationFailure
 from ha_report.history.changes.earlier_settings import meta_at, resource_at, was_fencing_off
@@ -287,6 +289,7 @@ def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailC
         observations += _bans_from_scheduler(events)
     error = BanCause.HARD_ERROR if node else BanCause.FATAL_ERROR
     observations += (_ban_observation(event, error) for event in events if event.kind == "restart-prevented")
+    has_expired = _has_expired(data, resource, node, observations)
     status, failed_on = last_status(data), node or _node_with_fatal_error(data, resource) or ""
     if status and any(_reaches_threshold(count, threshold) for count in counts):
         observations.append(
@@ -301,6 +304,8 @@ def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailC
         observations += (start._replace(time=start.time._replace(earliest_us=START_OF_TIME)) for start in starts)
     node_failures = failures_at(data, resource, failed_on)
     is_cleaned = node_failures and all(is_cleaned_up(data, failure) for failure in node_failures)
+    if status and has_expired:
+        observations.append(switch_in_status(status.order_us, None, is_on=False))
     if is_cleaned or _is_gone_from_cib(data, resource, failed_on, [each for each in observations if each.is_on]):
         observations.append(switch_in_status(data.window_us[1], None, is_on=False))
     return [run[0]._replace(end=run[-1].end) for run in in_runs(switched_on_periods(observations), _is_renewed_at_once)]
@@ -309,6 +314,28 @@ def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailC
 def _ignores_failures(data: ClusterData, resource: str, node: str) -> bool:
     """Say whether only operations with on-fail=ignore have failed: the scheduler then applies no migration-threshold."""
     return {_on_fail(data, failure) for failure in failures_at(data, resource, node)} == {"ignore"}
+
+
+def _has_expired(data: ClusterData, resource: str, node: str, logged: list[SwitchObservation]) -> bool:
+    """Say whether the failure-timeout ran out before a CIB was collected, and no log has a sign of the ban since.
+
+    The scheduler then ignores the fail count, although the CIB has it until its next run.  A failure with
+    on-fail=block does not expire, but that of a monitor is cleared with the record of the start before it.
+    Source: `pe_get_failcount()` of the scheduler.
+    """
+    timeout_ms = parse_duration_ms(failure_timeout_of(data, resource) or "0")
+    actions = (failure for failure in failures_at(data, resource, node) if failure.operation != "monitor")
+    if not timeout_ms or any(_on_fail(data, failure) == "block" for failure in actions):
+        return False
+    cibs = _collected_cibs(data)
+    counts = (row for cib in cibs for row in cib.snapshot.fail_counts if row.node == node)
+    times_s = [whole_number(row.last_failure) for row in counts if base_name(row.resource) == resource]
+    last_s = max(filter(None, times_s), default=None)
+    if last_s is None:
+        return False
+    expiry_us = (last_s + timeout_ms // 1000 + 1) * SECOND  # it counts whole seconds
+    is_renewed = any(each.is_on and (each.time.latest_us or END_OF_TIME) > expiry_us for each in logged)
+    return not is_renewed and any(expiry_us <= (cib.time_us or 0) for cib in cibs)
 
 
 def _is_gone_from_cib(data: ClusterData, resource: str, node: str, signs: list[SwitchObservation]) -> bool:

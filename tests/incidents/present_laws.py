@@ -41,6 +41,15 @@ def current_cib(data):
     return max(cibs, key=lambda cib: [int(cib.get(name, 0)) for name in ("admin_epoch", "epoch", "num_updates")])
 
 
+def with_membership_in_words(cib):
+    """Later versions record since when a node is a member, which Pacemaker 2.1.5 would take for a lost node."""
+    for node in cib.iter("node_state"):
+        for name, up, down in (("in_ccm", "true", "false"), ("crmd", "online", "offline")):
+            if node.get(name, "").isdecimal():
+                node.set(name, up if int(node.get(name)) else down)
+    return cib
+
+
 def scores_of(data, cib):
     """Return the resource, node and score of each line of crm_simulate.  Validation would refuse other versions' CIBs."""
     if not shutil.which("crm_simulate"):
@@ -50,7 +59,7 @@ def scores_of(data, cib):
     cib.set("crm_feature_set", ".".join(map(str, min(feature_set, NEWEST_FEATURE_SET))))
     now = time_of(data, latest_state(data))
     with tempfile.TemporaryDirectory() as folder:
-        ET.ElementTree(cib).write(path := Path(folder, "cib.xml"))
+        ET.ElementTree(with_membership_in_words(cib)).write(path := Path(folder, "cib.xml"))
         command = ["crm_simulate", "--quiet", "--show-scores", "--xml-file", path]
         command += ["--set-datetime", f"{now:%Y-%m-%d %H:%M:%S %z}"] if now else []
         environment = os.environ | {"CIB_shadow_dir": folder}
