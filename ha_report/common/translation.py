@@ -167,6 +167,13 @@ def values_in(text: str) -> Iterator[str]:
     for value in (*text.parts, *(word for name, word in text.words.items() if name in used)):
         if isinstance(value, str):
             yield from values_in(value)
+        elif isinstance(value, int):
+            yield str(value)
+
+
+def without_wording(*texts: str) -> str:
+    """Return what the files contributed to some texts.  Only this may be searched for names, paths and addresses."""
+    return " ".join(value for text in texts for value in values_in(text))
 
 
 def _unpickle_phrase(text: str, attributes: Mapping[str, Any]) -> Phrase:

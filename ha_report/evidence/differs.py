@@ -43,12 +43,13 @@ from ha_report.history.operations.failed_and_healthy_periods import last_good_ru
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.logs.reader.merged_logs import nodes_of
-from ha_report.results.trouble_evidence import Clue
+from ha_report.results.trouble_evidence import Clue, Subsystem
 
 _MAX_LINES_OF_FILE = 3
 _USUAL_RIGHTS = ("root:root 644", "root:root 755")
 _RESTRICTIONS = frozenset(("ro", "noexec"))
 _SET_BY_PACEMAKER = (" DropInPaths", " Restart")  # of a unit, where it runs
+_KINDS_OF_NETWORK = ("route", "interface", "host name")
 _KINDS_OF_ANY_TROUBLE = ("route", "interface", "sysctl", "security", "system")  # no service says that it uses these
 
 
@@ -143,9 +144,10 @@ class _Comparison:
                     "{path} is mounted with {options}, but not on {peer}",
                     path=mount.directory, options=",".join(sorted(options)), peer=self.peer,
                 )  # fmt: skip
-                yield Clue(sentence, (quote(mount.source), quote(other.source)))
+                yield Clue(sentence, (quote(mount.source), quote(other.source)), subsystem=Subsystem.STORAGE)
             if (full := full_file_system(self.data, self.node, mount.directory)) and full.mount == mount.directory:
-                yield Clue(Phrase("The file system {path} is full", path=mount.directory), (quote(full.source),))
+                sentence = Phrase("The file system {path} is full", path=mount.directory)
+                yield Clue(sentence, (quote(full.source),), subsystem=Subsystem.STORAGE)
 
     def setting_clues(self) -> Iterator[Clue]:
         """Yield the accounts, host names, packages and settings that differ; they have no time of change."""
@@ -163,7 +165,8 @@ class _Comparison:
                     name=name, kind=KINDS[kind], value=own.text, peer=self.peer, other=other.text,
                 )  # fmt: skip
                 proof = tuple(map(self.data.quotes.evidence, filter(None, (own.source, other.source))))
-                yield Clue(sentence, proof, is_minor=not is_used)
+                subsystem = Subsystem.NETWORK if kind in _KINDS_OF_NETWORK else None
+                yield Clue(sentence, proof, is_minor=not is_used, subsystem=subsystem)
 
     def _changed_us(self, own: PathStatus) -> int | None:
         """Return when a path changed since the last good start, unless the service's own writing explains that."""

@@ -16,13 +16,18 @@ from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.facts.all_facts import fact_with_id
-from ha_report.results.trouble_evidence import Clue
+from ha_report.results.trouble_evidence import Clue, Subsystem
 from ha_report.wording.measures import measure_name, value_text
 from ha_report.wording.times import time_formatter
 
 _MIN_USUAL_SAMPLES = 4
 _FAR_FACTOR = 3
 _FAR_PERCENTAGE_POINTS = 30  # a share that is usually a half cannot triple
+_SUBSYSTEMS = {
+    **dict.fromkeys(("cpu_busy", "cpu_pressure", "steal"), Subsystem.PROCESSOR),
+    **dict.fromkeys(("memory_pressure", "memory_used", "swap_in", "swap_out"), Subsystem.MEMORY),
+    **dict.fromkeys(("io_pressure", "iowait", "blocked", "disk_wait", "disk_busy"), Subsystem.STORAGE),
+}
 _MAX_CLUES = 4
 
 
@@ -106,7 +111,11 @@ def measure_clues(data: ClusterData, trouble: Trouble, first_rank: int = 0) -> t
     if unusual := [comparison for comparison in compared if comparison.is_unusual]:
         return tuple(
             Clue(
-                _unusual_sentence(data, each.peak, each.usual or 0), _proof(data, each.peak), rank=rank, is_measure=True
+                _unusual_sentence(data, each.peak, each.usual or 0),
+                _proof(data, each.peak),
+                rank=rank,
+                is_measure=True,
+                subsystem=_SUBSYSTEMS.get(each.peak.measure),
             )
             for rank, each in enumerate(unusual[:_MAX_CLUES], first_rank)
         )

@@ -11,6 +11,7 @@ from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_by_resource, needs_of
 from ha_report.cluster.service_names import matches_program_name
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import without_wording
 from ha_report.copies.postgresql_layout import settings_files
 from ha_report.evidence.voice import Voice
 from ha_report.files.needed_paths import PATH_KINDS, with_parents
@@ -45,6 +46,7 @@ class UsedThings(NamedTuple):
 
     def is_named_in(self, text: str) -> bool:
         """Say whether a text has one of its paths or names."""
+        text = without_wording(text)
         return not (self.paths.isdisjoint(_PATH.findall(text)) and self.names.isdisjoint(_WORD.findall(text.lower())))
 
 

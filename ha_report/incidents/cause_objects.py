@@ -10,12 +10,11 @@ from functools import cached_property
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import COMMAND, FILE, NODE_KINDS, PACKAGE, RESOURCE, Change
-from ha_report.cluster.model.core import has_name
 from ha_report.cluster.nodes.node_paths import is_below, is_system_directory
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import microseconds
-from ha_report.common.translation import words_in
+from ha_report.common.translation import values_in, without_wording
 from ha_report.evidence.harmless_changes import failures_up_to
 from ha_report.evidence.stated_waits import says_it_waits
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
@@ -29,9 +28,9 @@ from ha_report.knowledge.base import symptoms
 from ha_report.logs.lines.message_form import LogLevel, level_of
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Basis, Finding, Topic
-from ha_report.results.trouble_evidence import Clue
+from ha_report.results.trouble_evidence import Clue, Subsystem
 
-NETWORK = "network"  # the faulty object of a node that was cut off
+NETWORK = Subsystem.NETWORK.value  # the faulty object of a node that was cut off
 
 _WORD = lazy_compile(r"\w(?:[\w.@-]{0,100}\w)?")
 _DIRECTORIES = lazy_compile(r"(?<![\w.])/[\w./@+-]{1,300}/")
@@ -39,7 +38,6 @@ _IDENTIFIER = lazy_compile(r"(?<![\w./-])[A-Za-z][\w-]{0,60}[._]\w[\w.-]{0,60}\w
 _FILE_NAME = lazy_compile(r"(?<![\w./-])[\w.-]{1,60}\.(?:conf|cnf|cfg|ini|xml|ya?ml|json)\b")
 _STEM_OF_PACKAGE = lazy_compile(r"(?:lib)?([a-z]{3,})")
 _COMMON_STEMS = frozenset("bin common core data dev lib libs mod server tools utils".split())
-_LOADS = lazy_compile("CPU"), lazy_compile("memory|swap"), lazy_compile("I/O|file system|disk")
 _MOUNT = lazy_compile(r"\b(?:u?mount|fsfreeze|file system)")
 _STORAGE = lazy_compile(
     r"(?i)\b(?:i/o|ext\d|xfs|btrfs|gfs2|ocfs2|nfs|drbd|dm-\d|device-mapper|[sv]d[a-z]{1,2}\d*\b|scsi|nvme)"
@@ -56,12 +54,13 @@ class CauseObjects:
     def __init__(self, data: ClusterData, finding: Finding, trouble: Trouble) -> None:
         self._data, self._finding, self._trouble = data, finding, trouble
         self._culprit = finding.claim.reasoning.faulty_object or ""
-        self._clause = " ".join(finding.claim.chosen_clauses)
+        self._values = without_wording(*finding.claim.chosen_clauses)
         quotation = finding.gist.quotation or next((part for part in finding.parts if part.words), None)
         self._message = _with_errors(quotation.words) if quotation and quotation.words else Message("")
 
     def shares_clue(self, part: str, clue: Clue) -> bool:
         """Say whether a clue from one part of the evidence is about an object of the cause, or about what holds one."""
+        clue = clue._replace(text=without_wording(clue.text))
         if part == "said":  # every message of a service may name the service
             is_only_testimony = not self._message.words and clue.program != "systemd"
             may_be_cause = is_only_testimony or self._is_graver_than_cause(clue)
@@ -82,7 +81,7 @@ class CauseObjects:
             return True  # a file or a package of the cluster's own software
         if change.kind not in (COMMAND, FILE, PACKAGE):
             return True  # a boot renews all that a node holds
-        words = f"{change.subject} {change.command_text}"
+        words = without_wording(f"{change.subject}", change.command_text)
         package = change.subject if change.kind == PACKAGE else None
         if change.kind == FILE and change.user is None:  # the service itself may have written it
             return self._is_named_in(words) or self._is_in_own_settings(words)
@@ -92,9 +91,9 @@ class CauseObjects:
         """Return the path that the cause lies in, if it names exactly one."""
         if self._culprit:
             return self._culprit if self._culprit.startswith("/") else None
-        names = _FILE_NAME.findall(self._clause)
+        names = _FILE_NAME.findall(self._values)
         paths = {
-            *Message(self._clause).paths,
+            *Message(self._values).paths,
             *(path for path in self._message.paths if posixpath.basename(path) in names),
         }
         return paths.pop() if len(paths) == 1 else None
@@ -114,15 +113,21 @@ class CauseObjects:
 
     def _shares_wait(self, clue: Clue) -> bool:
         if clue.is_measure:
-            is_named = any(load.search(self._clause) and load.search(clue.text) for load in _LOADS)
-            return is_named or self._is_of_whole_machine
+            return self._lies_in(clue.subsystem) or self._is_of_whole_machine
         return not self._message.words or self._is_named_in(clue.text)
+
+    def _lies_in(self, subsystem: Subsystem | None) -> bool:
+        if subsystem is Subsystem.STORAGE and (self._has_file or _STORAGE.search(self._culprit)):
+            return True
+        return subsystem is not None and subsystem.value == self._culprit
 
     def _shares_difference(self, clue: Clue) -> bool:
         if clue.time:
             return self._is_named_in(clue.text) or self._is_in_own_settings(clue.text)
         if self._is_shortage and len(clue.proof) > 1:
             return False  # an old difference between the nodes does not explain why something ran short
+        if clue.subsystem is Subsystem.STORAGE:
+            return any(is_below(own, *Message(clue.text).paths) for own in self._paths)
         return self._is_named_in(clue.text) or self._is_on_network(clue.text, clue)
 
     def _shares_action(self, clue: Clue) -> bool:
@@ -169,9 +174,12 @@ class CauseObjects:
         """Say whether a kernel's message may be about what holds an object: the machine, its network or its storage."""
         if self._is_of_whole_machine or not self._trouble.resource:
             return True
-        paths = Message(f"{self._clause} {self._message.words}").paths
-        has_file = bool(paths) or Error.READ_ONLY in self._message.errors
-        return has_file and _STORAGE.search(message) is not None
+        return self._has_file and _STORAGE.search(message) is not None
+
+    @property
+    def _has_file(self) -> bool:
+        paths = Message(f"{self._values} {self._message.words}").paths
+        return bool(paths) or Error.READ_ONLY in self._message.errors
 
     def _is_within_path(self, text: str) -> bool:
         directories = [path for path in self._paths if not is_system_directory(path)]
@@ -180,7 +188,7 @@ class CauseObjects:
     def _is_on_network(self, text: str, clue: Clue) -> bool:
         if clue.is_minor and not clue.is_by_person:
             return False
-        return self._is_of_network and concerns_network(text)
+        return self._is_of_network and (clue.subsystem is Subsystem.NETWORK or concerns_network(text))
 
     def _is_in_package(self, package: str) -> bool:
         named = " ".join((self._message.words, *self._paths, *self._words, *self._own_names)).lower()
@@ -190,7 +198,7 @@ class CauseObjects:
         """Say whether a text names a file or a program of the service, and the cause is not known to lie in another."""
         if self._culprit:
             return not self._culprit.startswith("/") and self._used.is_named_in(text)
-        is_located = Message(self._clause).paths or _FILE_NAME.search(self._clause)
+        is_located = Message(self._values).paths or _FILE_NAME.search(self._values)
         has_trigger = any(part.is_trigger for part in self._finding.parts)
         if is_located or has_trigger:
             return False
@@ -212,7 +220,7 @@ class CauseObjects:
 
     @cached_property
     def _paths(self) -> frozenset[str]:
-        texts = self._culprit, self._clause, self._message.words, *self._finding.claim.reasoning.paths
+        texts = self._culprit, self._values, self._message.words, *self._finding.claim.reasoning.paths
         resolver = _RESOLVER_FILES if Error.UNRESOLVED in self._message.errors or self._is_of_network else ()
         return frozenset((*(path for text in texts for path in Message(text).paths), *resolver))
 
@@ -223,15 +231,15 @@ class CauseObjects:
         return frozenset(words - self._nodes - {"root", self._trouble.resource.lower()})
 
     def _named_words(self) -> Iterator[str]:
-        values = words_in(self._finding.claim.chosen_clauses)  # a row's text gets more values than it uses
-        values = [value for value in values if " " not in value and has_name(self._clause, value)]
+        clauses = self._finding.claim.chosen_clauses
+        values = [value for clause in clauses for value in values_in(clause) if " " not in value]
         for value in (*values, *self._culprit.split()[-1:]):
             if value.startswith("/"):
                 continue
             yield from _WORD.findall(value.partition("=")[0] if "/" not in value else value.partition("/")[0])
             yield value.removesuffix(".service")
-        yield from (posixpath.basename(path) for path in Message(self._clause).paths)
-        yield from _FILE_NAME.findall(self._clause)
+        yield from (posixpath.basename(path) for path in Message(self._values).paths)
+        yield from _FILE_NAME.findall(self._values)
         message = self._message
         yield from map(str, (*message.addresses, *message.ports, *message.accounts))
         yield from _IDENTIFIER.findall(message.words)
@@ -255,7 +263,7 @@ class CauseObjects:
             return True
         if failure and is_address(failure):
             return True
-        return bool(Message(self._clause).addresses) or not self._message.errors.isdisjoint(_NETWORK_ERRORS)
+        return bool(Message(self._values).addresses) or not self._message.errors.isdisjoint(_NETWORK_ERRORS)
 
 
 def _with_errors(words: str) -> Message:

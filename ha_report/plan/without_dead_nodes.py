@@ -24,6 +24,7 @@ from ha_report.history.model import Membership
 from ha_report.history.nodes.node_views import last_views, separate_memberships, unjoined_nodes
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known, partitions
 from ha_report.knowledge.actions import Action, Place, Tool, Verb
+from ha_report.knowledge.base import daemon_symptoms
 from ha_report.plan.procedures import started_nodes
 from ha_report.plan.signs_of_isolation import may_be_isolated
 from ha_report.results.command import Command
@@ -97,7 +98,9 @@ def _blames_network(finding: Finding) -> bool:
         return True
     if finding.claim.topic is Topic.NETWORK:
         return finding.basis.names_cause  # the links to a dead node are down, too
-    return (finding.symptom or "").startswith("corosync-") and finding.symptom != "corosync-no-priority"
+    programs = next((row.programs for row in daemon_symptoms() if row.id == finding.symptom), ())
+    # cman's errors follow from the missing node, and corosync is heard without a raised priority.
+    return "corosync" in programs and "cman" not in programs and finding.symptom != "corosync-no-priority"
 
 
 def _shows_life(data: ClusterData, node: str) -> bool:

@@ -1,6 +1,7 @@
 """What the files show around a trouble.  None of it claims a cause."""
 
 from datetime import datetime
+from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence, Source
@@ -16,6 +17,15 @@ class TroubleId(NamedTuple):
     facts: tuple[str, ...]
     first_report: Source | None
     is_state: bool
+
+
+class Subsystem(Enum):
+    """A part of a machine.  Each value is also the faulty object of a cause that lies in that part as a whole."""
+
+    PROCESSOR = "cpu"
+    MEMORY = "memory"
+    STORAGE = "io"
+    NETWORK = "network"
 
 
 class Clue(NamedTuple):
@@ -34,6 +44,7 @@ class Clue(NamedTuple):
     is_bystander: bool = False  # only its time ties it to the trouble, so a first screen leaves it out
     is_measure: bool = False  # of the node's load
     package: str | None = None  # that was installed, upgraded or removed
+    subsystem: Subsystem | None = None  # that a measure, a mount or a difference belongs to
 
 
 class EmptySearch(NamedTuple):

@@ -13,6 +13,7 @@ May  4 09:59:00 red corosync[7]:  [TOTEM ] A new membership (1.2a) was formed. M
 May  4 09:59:00 red corosync[7]:  [TOTEM ] Failed to receive the leave message. failed: 2
 May  4 09:59:00 red corosync[7]:  [QUORUM] This node is within the non-primary component and will NOT provide any services.
 """
+NO_PRIORITY = "May  4 09:59:01 red corosync[7]:  [MAIN  ] Could not set priority -2147483648: Permission denied (13)\n"
 LINK_UP = "May  4 09:59:50 red corosync[7]:  [KNET  ] rx: host: 2 link: 0 is up\n"
 NO_DEVICE_VOTE = """\
 Quorum information
@@ -49,9 +50,10 @@ def shown(folder, *texts):
         (status(online="red pink"), "corosync-quorumtool -e 2"),
         (status(stack="cman"), "cman_tool expected -e 1"),
         (WAITING, "corosync-quorumtool -e 1"),
+        (NO_PRIORITY + WAITING, "corosync-quorumtool -e 1"),
         (LOST, "corosync-quorumtool -e <VOTES>"),
     ],
-    ids=["one of three", "two of four", "cman", "wait_for_all", "unknown votes"],
+    ids=["one of three", "two of four", "cman", "wait_for_all", "a harmless warning", "unknown votes"],
 )
 def test_the_commands_are_commented_out_and_follow_the_check(tmp_path, text, command):
     output = shown(tmp_path, text)

@@ -79,6 +79,7 @@ def readers():
 def report_on(sources):
     # ruff: noqa: PLC0415 - their patterns must be compiled after `watch`
     from ha_report import demo
+    from reports.html import page
     from reports.markdown import ticket
     from reports.postmortem import as_markdown
     from reports.terminal import default_view
@@ -88,7 +89,7 @@ def report_on(sources):
     for source in (*map(demo.path, ("nic", "outage", "morning")), *sources):
         report = report_of(source)
         list(default_view.lines(report, Terminal(width=100)))
-        ticket.render(report)
+        page.render(report, as_markdown=ticket.render(report))
         as_markdown.render(report)
 
 

@@ -8,7 +8,14 @@ import pytest
 from tests.support.paths import ROOT
 
 KNOWN = ROOT / "tests/data/phrase_readers.txt"
-BUNDLES = ("disk-full-old-ban-cleared", "power-loss-fencing-confirmed-by-hand", "three-nodes-three-obstacles")
+BUNDLES = (
+    "disk-full-old-ban-cleared",
+    "power-loss-fencing-confirmed-by-hand",
+    "three-nodes-three-obstacles",
+    "cluster-interface-taken-down",
+    "stop-hangs-on-lock",
+    "wrong-nic-parameter",
+)
 NEW_CODE = """
 import re
 from ha_report.common.safe_regex import lazy_compile

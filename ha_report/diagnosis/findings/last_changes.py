@@ -19,7 +19,7 @@ from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, RECENT_PAST, SLOW
 from ha_report.common.phrases import format_date_time, format_time, listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
-from ha_report.common.translation import Phrase
+from ha_report.common.translation import Phrase, without_wording
 from ha_report.evidence.harmless_changes import is_harmless_timing
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
@@ -113,7 +113,8 @@ def _is_standby(data: ClusterData, trouble: Trouble) -> bool:
 def _blamed_fence_devices(data: ClusterData, finding: Finding) -> set[str]:
     causes = [part.sentence for part in finding.parts if part.aspect is Aspect.CAUSE]
     causes += [tested.clause for tested in finding.claim.reasoning.tested if tested.is_chosen]
-    return {device for device in fence_devices(data) if any(has_name(text, device) for text in causes)}
+    values = without_wording(*causes)
+    return {device for device in fence_devices(data) if has_name(values, device)}
 
 
 def _fitting(data: ClusterData, finding: Finding, trouble: Trouble, changes: Sequence[Change]) -> list[Change]:

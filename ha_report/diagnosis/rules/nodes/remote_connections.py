@@ -23,6 +23,8 @@ from ha_report.logs.lines.message_form import bare_message
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.results.step import Step
 
+_REMOTE_ROWS = "daemons/pacemaker_remote.toml"
+
 
 @rule("remote-connection-failed")
 def remote_connection_failed(data: ClusterData) -> Iterator[Finding]:
@@ -36,7 +38,7 @@ def remote_connection_failed(data: ClusterData) -> Iterator[Finding]:
 def _conclusion(data: ClusterData, group: list[Failure]) -> Cause:
     first, node = group[0], group[0].resource
     hosted_resources = [state.id for state in data.resources if state.node == node and state.failed]
-    error_events = [problem.events[0] for problem in daemon_problems(data) if problem.symptom.id.startswith("remote-")]
+    error_events = [problem.events[0] for problem in daemon_problems(data) if problem.symptom.file == _REMOTE_ROWS]
     message = error_events[0].text if error_events else first.reason
     words = bare_message(message)
     words, proof = cite(
