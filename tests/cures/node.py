@@ -81,7 +81,8 @@ def try_cure(trial, cure):
             return "does not help", f"{action}: status {result.status}: {result.errors[-200:]}"
     if shell(trial.check).status:
         return "starts wrongly", trial.check
-    if damage := _undeclared(trial, damage_left(*inventories)):
+    remaining = set(damage_left(healthy, broken, take_inventory(trial.ports)))  # the agent may have repaired some
+    if damage := _undeclared(trial, (each for each in damage_left(*inventories) if each in remaining)):
         return "falls short", damage
     return "cures", ""
 
