@@ -139,7 +139,7 @@ def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> 
         return Phrase("The cluster reports no problem now")
     if has_logs(data):
         return Phrase("The cluster recorded no failure in this period")
-    formats = (name for entry in data.inputs for name in (entry.format or "").split(", "))
+    formats = (name for entry in data.inputs if not entry.skipped for name in (entry.format or "").split(", "))
     if all(name and not is_log_format(name) for name in formats):
         return Phrase("No failure is listed, but no cluster log was read")
     return Phrase("No failure is listed, but the files have no cluster messages from this period")

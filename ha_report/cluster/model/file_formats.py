@@ -17,6 +17,8 @@ _NON_LOG_FORMATS = (
     "hosts",
     "system-",
     "firewall",
+    "disks",
+    "manifest",
 )
 
 
