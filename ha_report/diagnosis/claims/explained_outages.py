@@ -6,6 +6,7 @@ from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.common.times import microseconds
 from ha_report.diagnosis.claims.resolved import is_lifted_lock, is_outdated_attempt
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains
+from ha_report.diagnosis.reason_chain.origins import latest_answers
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.episodes import lasting_absence
@@ -14,7 +15,6 @@ from ha_report.history.remaining_effects import starts_under_way
 from ha_report.history.run_gaps import is_superseded
 from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.incidents.present_state import present_state
-from ha_report.placement.reasons.reason import Reason
 from ha_report.results.finding import Depth, Finding, Topic
 
 _NEEDS_FENCING = ("node-lost", "node-lost-for-good", "waits-for-fencing")
@@ -72,16 +72,18 @@ def _resources_by_blocker(data: ClusterData) -> dict[str | None, set[str]]:
     """Map each failed resource or lost node to the resources that are down because of it."""
     waiting: dict[str | None, set[str]] = {}
     for name, links in outage_chains(data).items():
+        for node in _unconnected_targets(data, name):
+            waiting.setdefault(node, set()).add(name)
         for link in links:
-            if link.kind in (*_NEEDS_FENCING, *_NEEDS_CONNECTION) or _awaits_connection(data, link):
+            if link.kind in (*_NEEDS_FENCING, *_NEEDS_CONNECTION):
                 waiting.setdefault(link.node, set()).add(name)
             elif is_after_failure(link):
                 waiting.setdefault(link.resource, set()).add(name)
     return waiting
 
 
-def _awaits_connection(data: ClusterData, reason: Reason) -> bool:
-    """Say whether a resource is to start on a remote node whose connection is down."""
-    if reason.kind != "starts" or reason.node is None or reason.node not in remote_nodes(data):
-        return False
-    return lasting_absence(data, reason.node) is not None
+def _unconnected_targets(data: ClusterData, resource: str) -> list[str]:
+    """Return the remote nodes on which a resource is about to start, but whose connection is down."""
+    answers = latest_answers(data, resource) if remote_nodes(data) else []
+    targets = (answer.node for answer in answers if any(reason.kind == "starts" for reason in answer.reasons))
+    return [node for node in targets if node in remote_nodes(data) and lasting_absence(data, node)]
