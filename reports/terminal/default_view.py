@@ -72,10 +72,11 @@ def _plan_below_blocks(report: Report) -> Iterator[Step]:
 
 
 def _steps_to_show(answer: Answer, plan: list[RemedyStep]) -> list[RemedyStep]:
-    """Return all steps, except those of a healthy cluster that only end what somebody has set on purpose."""
+    """Return the steps, without a last check of a repair.  A healthy cluster's only end what somebody has set on purpose."""
     if answer.headline.is_healthy and not any(step.rejoin for step in answer.plan):
         return [step for step in plan if step.purpose is Purpose.PROTECT]
-    return plan
+    has_repair = any(command.effect not in ("reads", "side effects") for step in plan for command in step.commands)
+    return [step for step in plan if not (step.is_check and has_repair)]
 
 
 def _state_lines(report: Report, terminal: Terminal, told: Sequence[StateLine] = ()) -> list[str]:
@@ -107,7 +108,9 @@ def _body_lines(
             shared_changes += changes
         else:
             yield from _event_lines(block, changes, report, terminal)
-        yield from plan_lines(own_steps, terminal, layout, spaced=not share_events)
+        if own_steps and not share_events:
+            yield ""
+        yield from plan_lines(own_steps, terminal, layout, spaced=False)
     if not steps.closing:
         yield from closing_lines(plan, terminal)
     if share_events:
@@ -116,7 +119,7 @@ def _body_lines(
     if others := list(_other_trouble_lines(answer, terminal)):
         yield from ("", *others)
     if steps.closing:
-        yield from (*plan_lines(steps.closing, terminal, layout), *closing_lines(plan, terminal))
+        yield from ("", *plan_lines(steps.closing, terminal, layout, spaced=False), *closing_lines(plan, terminal))
 
 
 def _without_changes(explanation: Explanation) -> tuple[Explanation, list[DatedChange]]:

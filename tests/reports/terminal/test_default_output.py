@@ -44,6 +44,12 @@ def test_a_long_remedy_keeps_all_its_steps():
     assert "stunnel4" in text
 
 
+def test_the_last_check_is_left_to_all_unless_no_step_changes_anything():
+    check = Step.run("Ping it:", Command("ping vip", "system"))
+    assert "ping vip" not in shown(FINDING._replace(checks=(check,)))
+    assert "ping vip" in shown(FINDING._replace(steps=(Step("Repair the cable."),), checks=(check,)))
+
+
 @pytest.mark.parametrize("warns_of_data", [False, True])
 def test_a_general_explanation_stays_only_if_it_warns_of_data(warns_of_data):
     lesson = Part(Aspect.CAUSE, Phrase("Importing a pool twice destroys it."), is_details=True)
