@@ -149,7 +149,8 @@ def test_an_edited_file_that_shows_neither_history_nor_state_is_named_only_in_th
     content = json.loads(manifest(**{"disks.txt": "ok", "crm_mon.txt": "ok"})["manifest.json"])
     [node] = content["nodes"]
     files = {"disks.txt": "tmpfs /run tmpfs rw 0 0\n", "crm_mon.txt": STATUS}
-    for item, text in zip(node["items"], (files["disks.txt"].replace("rw", "ro"), STATUS), strict=True):
+    for item in (item for item in node["items"] if item["name"] in files):
+        text = files[item["name"]].replace("tmpfs rw", "tmpfs ro")
         item |= {"bytes": len(text), "sha256": hashlib.sha256(text.encode()).hexdigest()}
     write(tmp_path, {f"{node['name']}/{name}": text for name, text in files.items()})
     write(tmp_path, {"manifest.json": json.dumps(content, indent=1)})

@@ -155,4 +155,4 @@ def test_a_changed_account_is_set_back_before_any_file_is_given_to_it(failed_aft
         (tmp_path / node / "accounts.txt").write_text("# ha-report: accounts\nclerk\tuid=7(clerk) gid=7(clerk)\n")
     step = failed_after({"user": "root"}, {"user": "clerk"}, "cannot write /srv/tally/a: Permission denied").steps[0]
     assert step.actions == (Action(Verb.SET_PARAMETER, "web", name="user", value="root"),)
-    assert step.alternatives[0].sentence.startswith("Only if the new values stay: Give clerk access to /srv/tally")
+    assert step.alternatives[0].sentence.startswith("If the new values are right: Give clerk access to /srv/tally")

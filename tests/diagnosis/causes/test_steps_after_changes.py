@@ -56,7 +56,7 @@ def test_a_locked_data_file_leads_to_the_job_that_names_its_directory(tmp_path, 
 def test_a_change_that_is_typical_of_an_error_is_named(tmp_path, directory, is_named):
     remount = sudo(300, "root", f"/usr/bin/mount -o remount,size=1G /{directory}")
     text = report(tmp_path, oracle([remount], "ORA-00845: MEMORY_TARGET not supported on this system"))
-    assert ("kim ran sudo mount" in text) is is_named
+    assert ("What changed kim ran sudo mount" in text) is is_named
 
 
 @pytest.mark.parametrize(("units", "is_blamed"), [(["tidy"], True), (["tidy", "sweep"], False)])
