@@ -211,7 +211,11 @@ newest_piece() {
 }
 
 # Like `newest_piece`, for a compressed file that takes too long to cut.
-uncut_piece() { is_uncut=yes first_at=0 newest_piece; }
+uncut_piece() {
+    local is_uncut first_at
+    is_uncut=yes first_at=0
+    newest_piece
+}
 
 # Sets name: the log's file name in the bundle.  If that is taken, the name is derived from the full path.
 # Also sets names.
