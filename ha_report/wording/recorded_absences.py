@@ -66,4 +66,4 @@ def no_stop_sentence(result: LastSuccess) -> Phrase:
 
 def only_cgroup_full_sentence(_kill: CgroupKill, node: str | None) -> Phrase:
     """Return that a process was killed at a limit of its own."""
-    return Phrase("It was killed at that limit, not for lack of memory on {node}.", node=node)
+    return Phrase("The limit was the reason, not a lack of memory on {node}.", node=node)

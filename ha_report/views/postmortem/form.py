@@ -244,7 +244,18 @@ def _still_open(review: Review) -> FormRow:
     elif texts:
         texts.append(_recommendation(review))
     label = Phrase("Open at {time|the end of the records}", time=review.end_time)
-    return FormRow(label, paragraph(texts or [Phrase("The records show nothing left over from this incident")]))
+    texts = texts or [Phrase("The records show nothing left over from this incident")]
+    return FormRow(label, paragraph(texts), _question_on_absent_nodes(review))
+
+
+def _question_on_absent_nodes(review: Review) -> str:
+    """Ask about the nodes that are down, unless the incident is about a lost node."""
+    is_explained = review.fault is not None and review.fault.claim.topic is Topic.LOST_NODE
+    was_fenced = any(link.kind is FactKind.FENCED for link in review.account)
+    down = [node.name for node in review.report.state.members.down]
+    if not (down and review.is_about_present) or is_explained or was_fenced:
+        return ""
+    return Phrase("Was the cluster stopped on purpose on {nodes}?", nodes=abbreviated_list(down))
 
 
 def _state_texts(review: Review) -> list[str]:

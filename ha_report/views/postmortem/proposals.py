@@ -34,15 +34,18 @@ def proposals_for(finding: Finding) -> Iterator[str]:
 
 
 def recommendations_in(steps: Sequence[Step]) -> Iterator[str]:
-    """Yield what is still to be done.  A search counts only if no other step deals with the cause."""
+    """Yield what is still to be done.  A search counts only if no task with the same purpose replaces it."""
     due = [step for step in steps if step.purpose not in (Purpose.PREVENT, Purpose.VERIFY) and not step.only_tidies]
-    tasks = [step for step in due if step.kind is not StepKind.SEARCH]
-    if len(tasks) < len(due) and all(step.is_clean_up or step.kind is not StepKind.TASK for step in tasks):
-        yield Phrase("Investigate and correct the cause")
-    if any(step.purpose is Purpose.RESTORE for step in tasks):  # a spare node can wait
-        tasks = [step for step in tasks if step.purpose is not Purpose.REJOIN or step.rejoin]
-    for step in tasks:
-        yield _summary_of(step.rejoin) if step.rejoin and step.kind is StepKind.TASK else _without_commands(step)
+    has_repair = {step.purpose for step in due if step.kind is StepKind.TASK and not step.is_clean_up}
+    restores = any(step.purpose is Purpose.RESTORE and step.kind is not StepKind.SEARCH for step in due)
+    for step in due:
+        if step.kind is StepKind.SEARCH:
+            if step.purpose not in has_repair:
+                yield Phrase("Investigate and correct the cause")
+        elif step.rejoin and step.kind is StepKind.TASK:
+            yield _summary_of(step.rejoin)
+        elif step.rejoin or not (restores and step.purpose is Purpose.REJOIN):  # a spare node can wait
+            yield _without_commands(step)
 
 
 def _summary_of(rejoin: Rejoin) -> str:

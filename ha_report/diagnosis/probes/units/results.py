@@ -68,7 +68,7 @@ def out_of_memory_fault(service: UnitInquiry) -> Fault | None:
     if setting:  # systemctl set-property writes bytes
         limit = f"{setting.name}={size}M" if size and setting.value == str(size * 2**20) else setting.text
     words = {"unit": owner, "limit": limit, "node": service.node}
-    title = Phrase("the kernel killed it at the memory limit of {unit} ({limit|MemoryMax=})", **words)
+    title = Phrase("the kernel killed the service at the memory limit of {unit} ({limit|MemoryMax=})", **words)
     parts = []
     if cgroup:
         why = only_cgroup_full_sentence(CgroupKill(cgroup.line.source), service.node)
