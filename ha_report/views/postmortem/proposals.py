@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.common.translation import Phrase, without_colon, without_lead_in
+from ha_report.knowledge.actions import Verb
 from ha_report.knowledge.error_classes import Error
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Rejoin, Step, StepKind
@@ -34,18 +35,23 @@ def proposals_for(finding: Finding) -> Iterator[str]:
 
 
 def recommendations_in(steps: Sequence[Step]) -> Iterator[str]:
-    """Yield what is still to be done.  A search counts only if no task with the same purpose replaces it."""
+    """Yield what is still to be done.  A search counts only if no other step deals with the cause."""
     due = [step for step in steps if step.purpose not in (Purpose.PREVENT, Purpose.VERIFY) and not step.only_tidies]
-    has_repair = {step.purpose for step in due if step.kind is StepKind.TASK and not step.is_clean_up}
+    has_repair = any(step.kind is StepKind.TASK and not _only_releases(step) for step in due)
     restores = any(step.purpose is Purpose.RESTORE and step.kind is not StepKind.SEARCH for step in due)
     for step in due:
         if step.kind is StepKind.SEARCH:
-            if step.purpose not in has_repair:
+            if not has_repair:
                 yield Phrase("Investigate and correct the cause")
         elif step.rejoin and step.kind is StepKind.TASK:
             yield _summary_of(step.rejoin)
         elif step.rejoin or not (restores and step.purpose is Purpose.REJOIN):  # a spare node can wait
             yield _without_commands(step)
+
+
+def _only_releases(step: Step) -> bool:
+    """Say whether a step only lets the cluster try again, by clearing failures or lifting a ban."""
+    return bool(step.actions) and all(action.verb in (Verb.CLEAR_FAILURES, Verb.CLEAR_BANS) for action in step.actions)
 
 
 def _summary_of(rejoin: Rejoin) -> str:

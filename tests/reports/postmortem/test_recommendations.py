@@ -2,7 +2,8 @@
 
 from dataclasses import replace
 
-from ha_report.knowledge.actions import Means
+from ha_report.knowledge.actions import Action, Means, Verb
+from ha_report.results.command import Command
 from ha_report.results.step import Purpose, Rejoin, Step, StepKind
 from ha_report.views.postmortem.proposals import recommendations_in
 
@@ -21,6 +22,11 @@ def test_a_search_counts_only_if_no_other_step_deals_with_the_cause():
     assert recommended(SEARCH) == ["Investigate and correct the cause"]
     assert recommended(SEARCH, workaround) == ["Investigate and correct the cause", REPAIR.sentence]
     assert recommended(workaround) == [REPAIR.sentence]
+
+
+def test_lifting_a_ban_does_not_deal_with_the_cause():
+    lift = Step("Lift the ban.", (Command("pcs resource clear web", "pcs", Action(Verb.CLEAR_BANS), "changes"),))
+    assert recommended(lift, SEARCH) == ["Lift the ban.", "Investigate and correct the cause"]
 
 
 def test_a_spare_node_waits_while_a_service_is_down():

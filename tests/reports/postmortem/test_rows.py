@@ -2,8 +2,6 @@
 
 import pytest
 
-from ha_report.results.step import Purpose, Step, StepKind
-from ha_report.views.postmortem.proposals import recommendations_in
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
 from tests.support.all_cases import each_case
@@ -177,9 +175,3 @@ def test_a_node_that_is_down_for_no_known_reason_is_a_gap(tmp_path, nodes, is_as
     (tmp_path / "crm_mon.txt").write_text(STATUS.format(nodes=nodes))
     text = postmortem_on(tmp_path, [result("10:00", "start", "node01", "error"), result("10:01", "stop", "node01")])
     assert ("Was the cluster stopped on purpose on node02?" in text) is is_asked
-
-
-@pytest.mark.parametrize(("purpose", "is_kept"), [(Purpose.RESTORE, True), (Purpose.REPAIR, False)])
-def test_a_way_around_the_cause_does_not_replace_the_search_for_it(purpose, is_kept):
-    steps = Step("Lift the ban.", purpose=purpose), Step("Read the log.", kind=StepKind.SEARCH)
-    assert ("Investigate and correct the cause" in [*recommendations_in(steps)]) is is_kept
