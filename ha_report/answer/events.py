@@ -26,6 +26,7 @@ from ha_report.incidents.account.model import (
     position_of,
 )
 from ha_report.incidents.account.of_lapses import client_service_name, lapse_links, services_named_by
+from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.cause_objects import objects_of_cause
 from ha_report.incidents.lapses import lapses_of
@@ -177,3 +178,5 @@ def _work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | Non
         yield link_of(LinkRole.TRIGGER, stops[0].begin, describe_start(stops, None), stops)
     if work.request and work.request.end != work.request.begin:
         yield end_link(LinkRole.TRIGGER, [work.request])
+    elif work.main_outage and (stop := work.main_outage.facts[0]).is_intended and (start := run_after(data, stop)):
+        yield link_of(LinkRole.RESPONSE, start.begin, describe_start([start], None), [start])

@@ -23,7 +23,9 @@ def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is
         return
     label = Phrase("Interrupted") if is_healthy else Phrase("Was down")
     yield from outage_lines_of(data, label, [incident for incident in incidents_of(data) if not incident.troubles])
-    yield from outage_lines_of(data, Phrase("Interrupted on request"), planned_work_of(data))
+    # Alone, the planned ones would pass for all the downtime.
+    if not any(incident.troubles and incident.outages for incident in incidents_of(data)):
+        yield from outage_lines_of(data, Phrase("Interrupted on request"), planned_work_of(data))
 
 
 def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iterator[StateLine]:

@@ -20,11 +20,19 @@ def elide_middle(message: str, max_length: int) -> str:
             lines = message[: end.start()].split("; ")  # of a tool's output; the one before a reason names its object
             return f"{'; '.join(lines[-2:])} …"
     half = max_length // 2 - 2
-    ends = f"{message[:half].rsplit(' ', 1)[0]} … {message[-half:].split(' ', 1)[-1]}"
+    ends = f"{message[:half].rsplit(' ', 1)[0]} … {_last_words(message, half)}"
     grade, position = clearest_words(message)
     if grade <= clearest_words(ends)[0]:
         return ends
     return _words_around(message, position, max_length - len("…  …"))
+
+
+def _last_words(message: str, length: int) -> str:
+    """Return the whole words at the end of a message, or the last parts of a path that is too long."""
+    end = message[-length:]
+    if " " in end or "/" not in end:
+        return end.split(" ", 1)[-1]
+    return end[end.index("/") :]
 
 
 def _words_around(message: str, position: int, length: int) -> str:

@@ -8,14 +8,14 @@ from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list, members_in, parents_of
-from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.event_lookups import logged_by, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import CHANGED, COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
 from ha_report.cluster.model.core import base_name, has_name
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.nodes.node_network import base_interface_name, network_at
 from ha_report.cluster.service_names import matches_program_name
-from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, RECENT_PAST, SLOW_COMMAND
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, RECENT_PAST, SLOW_COMMAND, STACK_START_OR_STOP
 from ha_report.common.phrases import format_date_time, format_time, listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
@@ -63,6 +63,11 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
         related = [change for change in related if change.kind != FILE or _START_STATE_FILE.fullmatch(change.subject)]
     if finding.claim.topic is Topic.NETWORK and not resources:
         related = [change for change in related if not _is_to_other_card(data, change)]
+    if trouble.kind in (TroubleKind.LOST_NODE, TroubleKind.DAEMON) or finding.claim.topic in (
+        Topic.NETWORK,
+        Topic.SPLIT,
+    ):
+        related = [change for change in related if not _has_done_no_harm(data, change, end_us)]
     related = _fitting(data, finding, trouble, related)
     if finding.resource and finding.claim.topic is not Topic.FAULT:  # nothing failed, so it has no evidence
         related += _stop_commands(data, finding, names[0], recent)
@@ -74,24 +79,24 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
         related = [change for change in related if told.isdisjoint(change.sources)]
     groups = grouped(related, attrgetter("kind", "effect", "subject", "name", "user", "command")).values()
     last = sorted(groups, key=lambda group: group[-1].time_us)[-_MAX_REPORTED:]
-    return finding._replace(parts=(*finding.parts, *_new_parts(data, finding, trouble, last, end_us)))
+    return finding._replace(parts=(*finding.parts, *_new_parts(data, finding, last, end_us)))
 
 
-def _new_parts(
-    data: ClusterData, finding: Finding, trouble: Trouble, groups: Sequence[Sequence[Change]], end_us: int
-) -> Iterator[Part]:
+def _new_parts(data: ClusterData, finding: Finding, groups: Sequence[Sequence[Change]], end_us: int) -> Iterator[Part]:
     in_headline = {part.proof for part in finding.parts if part.addition}
     for group in groups:
         part = _change_part(data, group, end_us)
-        is_idle = trouble.kind is TroubleKind.LOST_NODE and _was_merely_touched(group[-1], end_us)
         if part.proof not in in_headline:
-            yield part._replace(addition="") if is_idle else part
+            yield part
 
 
-def _was_merely_touched(change: Change, end_us: int) -> bool:
-    """Say whether only the inode of a file shows a change, and that was well before the trouble."""
-    is_of_inode = (change.kind, change.effect) == (FILE, CHANGED) and change.user is None
-    return is_of_inode and end_us - change.time_us > CAUSE_TO_EFFECT
+def _has_done_no_harm(data: ClusterData, change: Change, end_us: int) -> bool:
+    """Say whether only a file's time shows a change, and the cluster had been running with it for long."""
+    if change.kind != FILE or change.user is not None:
+        return False
+    if change.effect == CHANGED and end_us - change.time_us > CAUSE_TO_EFFECT:  # only its inode
+        return True
+    return bool(logged_by(data, change.node, change.time_us, end_us - STACK_START_OR_STOP, "stack-started"))
 
 
 def _can_follow_change(finding: Finding, trouble: Trouble) -> bool:

@@ -14,11 +14,12 @@ from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.membership_changes import node_names
 from ha_report.cluster.nodes.token_timeout import SECOND_MS
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import MILLISECOND
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.departures import Departure, leave_message
+from ha_report.history.time_bounds import last_of
 
 # A token rests on an idle ring for a fifth of its timeout, so it may have passed a node that much before the last one saw it.
 _TOKEN_HOLD_FACTOR = 1.25
@@ -45,9 +46,11 @@ def seen_as_member_us(data: ClusterData, departure: Departure) -> int | None:
     """Return until when its last sign of life shows a lost node as a member."""
     silent_us = silent_since(data, departure)
     seen = last_sign_of_life(data, departure.node, silent_us)
+    if leave_message(data, departure):  # it has only just sent that
+        return last_of(seen and seen.time_us, silent_us - NEW_MEMBERSHIP)
     if seen is None or seen.time_us is None:
         return None
-    if not coverage_of(data).has_log(departure.node) or leave_message(data, departure):
+    if not coverage_of(data).has_log(departure.node):
         return seen.time_us
     if not departure.since_us or in_ring_until(data, departure):
         return None

@@ -115,7 +115,8 @@ def _final_state(data: ClusterData, incident: Incident, resource: str, outages: 
     if any(fact.kind is FactKind.PROMOTED for fact in _ongoing_facts(data, resource)):
         promoted = [fact for fact in lasting if fact.kind is FactKind.PROMOTED]
         anew = [fact for fact in promoted if fact.was_started and fact.span[0] >= incident.span[0]]
-        yield from (fact for fact in anew or promoted if fact.begin not in arrivals)  # not its untouched peers
+        if arrivals.isdisjoint(fact.begin for fact in promoted):
+            yield from anew or promoted  # not its untouched peers
     elif replicas := {row.node for row in states_of(data, resource) if row.role in UNPROMOTED}:
         is_current = incident.lasts or incident.number == len(incidents_of(data))
         yield from (

@@ -2,7 +2,9 @@
 
 from collections.abc import Sequence
 
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.model import FactKind
+from ha_report.history.time_bounds import is_later
 from ha_report.incidents.account.fault import explanatory_findings
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
 from ha_report.results.finding import Basis, Depth, Finding
@@ -27,7 +29,9 @@ def _setback(account: IncidentAccount) -> AccountLink | None:
     failed = ((link, each) for link, each in later if (link.role, link.kind) == (LinkRole.OBSTACLE, FactKind.FAILED))
     candidates += ((link, each) for link, each in failed if fault is None or each.resource != fault.resource)
     blocking = [(link, each) for link, each in candidates if each.claim.outages]
-    return next((link for link, _ in blocking or candidates), None)
+    back_us = max((link.time.time_us or END_OF_TIME for link in account.links if link.brief), default=END_OF_TIME)
+    in_time = [(link, each) for link, each in candidates if not is_later(link.time.time_us, back_us)]
+    return next((link for link, _ in blocking or in_time), None)
 
 
 def _gives_reason(finding: Finding) -> bool:

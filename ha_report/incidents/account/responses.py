@@ -35,9 +35,16 @@ _SEPARATIONS = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.PI
 
 
 def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
-    """Yield the responses, in no particular order."""
+    """Yield the responses, not by time.  Arrivals are in the order of their lines, which decides within a second."""
     yield from _fencing_links(data, incident)
     yield from _quorum_links(incident)
+    yield from sorted(_arrival_links(data, incident), key=lambda link: link.statement.sources[:1])
+    yield from _return_links(data, incident)
+    yield from _boot_links(incident)
+    yield from _expired_ban_links(data, incident)
+
+
+def _arrival_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     main_service = incident.main_outage.service if incident.main_outage else None
     transfers = {fact.follows: fact for fact in incident.facts if fact.kind in TRANSFERS}
     for service, outages in grouped(incident.outages, lambda outage: outage.service).items():
@@ -48,9 +55,6 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
             if link := _arrival_link(data, outage, transfers):
                 is_outcome = service == main_service and outage is recovery
                 yield link if is_outcome else link._replace(brief=None)
-    yield from _return_links(data, incident)
-    yield from _boot_links(incident)
-    yield from _expired_ban_links(data, incident)
 
 
 def _recovery_among(outages: Sequence[ServiceOutage]) -> ServiceOutage:

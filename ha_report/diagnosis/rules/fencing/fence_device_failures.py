@@ -126,7 +126,9 @@ def _broken_device_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     elif first.rc is None and not (first.first.rc_text or first.first.status):
         result = Phrase("the reason is not known")
     else:
-        result = Phrase("its agent returned {answer}", answer=return_code_text(first))
+        result = Phrase(
+            "Pacemaker recorded the result {answer}", answer=return_code_text(first)
+        )  # not the agent's code
     words = first.reason or device_error(trouble)
     slow_disk = first.timed_out and first.agent is not None and "sbd" in first.agent
     risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
