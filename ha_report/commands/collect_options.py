@@ -163,7 +163,7 @@ _output = in_group(
 _limits = in_group(
     "Limits",
     click.option("--log-limit", default=200, show_default=True, type=click.IntRange(1), metavar="MB",
-                 help="Collect at most this much from the end of each log."),
+                 help="Collect at most this much from the end of each log and its rotated files."),
     click.option("--node-limit", default=4096, show_default=True, type=click.IntRange(1), metavar="MB",
                  help="Collect at most this much from each node, uncompressed."),
     click.option("--item-timeout", default=ITEM_TIMEOUT_S, show_default=True, type=click.IntRange(1, 3600), metavar="SECONDS",
