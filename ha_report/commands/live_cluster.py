@@ -1,5 +1,6 @@
 """Reads the running cluster for `why` and `list`, as `status` does."""
 
+import gc
 from collections.abc import Collection, Iterator
 from contextlib import ExitStack, contextmanager
 from datetime import tzinfo
@@ -50,6 +51,7 @@ def collected_logs(
                 return True
             read.cache_clear()
             open_files.close()
+            gc.collect()  # the data has cycles, and would otherwise stay in memory beside that of the whole scope
             return False
 
         manifest = collect(bundle, scope, cib, login, is_enough)
