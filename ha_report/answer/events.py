@@ -65,7 +65,8 @@ def with_lasting_stop(incident: Incident, events: tuple[AccountLink, ...]) -> tu
         return events
     told = {fact for link in events if link.time.time_us for fact in link.statement.facts}
     lasting = (fact for outage in incident.outages for fact in outage.facts if fact.lasts and fact.id not in told)
-    stops = [fact for fact in lasting if fact.kind is FactKind.DOWN and is_later(fact.time_us, turns[-1].time.time_us)]
+    back_us, _ = position_of(turns[-1])
+    stops = [fact for fact in lasting if fact.kind is FactKind.DOWN and is_later(fact.time_us, back_us)]
     if not stops:
         return events
     facts = group_similar(sorted(stops, key=order_of))[0]
