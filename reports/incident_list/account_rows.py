@@ -5,10 +5,9 @@ from collections.abc import Iterable, Sequence
 from datetime import date, tzinfo
 from typing import NamedTuple
 
-from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.common.times import TimeWord, instant
 from ha_report.common.translation import Phrase
-from ha_report.incidents.account.model import AccountLink
+from ha_report.incidents.account.model import AccountLink, position_of
 from ha_report.results.finding import DatedChange
 from ha_report.wording.times import TimeFormatter, is_vague, when_phrase
 from reports.summary.summary_data import Summary
@@ -46,7 +45,7 @@ def rows_with_changes(
     clock = _clock(summary.zone, common_day(summary.window))
     rows, waiting = [], deque(sorted(changes))
     for link in events:
-        while waiting and waiting[0].time_us <= (link.time.time_us or END_OF_TIME):
+        while waiting and waiting[0].time_us <= position_of(link)[0]:
             change = waiting.popleft()
             rows.append(AccountRow(clock(change.time_us), change.text))
         row = account_row(link, clock)
