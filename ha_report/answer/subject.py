@@ -187,7 +187,9 @@ class _Candidates:
             has_cost_replica = finding.severity == "error" and base_name(finding.resource or "") in without_replica
             if has_cost_replica or _harms_service(finding):
                 yield from self._of([finding])
-        yield from self._of(each for each in self._present() if _hides_locked_copy(each))
+        others = (each for each in self._present() if each.number in self._outside)
+        if not any(map(_is_understood_trouble, others)):  # it only outranks what is over
+            yield from self._of(each for each in self._present() if _hides_locked_copy(each))
 
     def past_interruptions(self) -> Iterator[Subject]:
         """The incidents that interrupted a service or lost a node."""

@@ -20,7 +20,7 @@ Down now: web, since 10:00:00
 2 of 3 resources running, as of 2026-05-04 10:05:00 UTC
 
 The port of web is in use on both nodes
-  messages:3: httpd[7]: error: cannot bind
+  “httpd[7]: error: cannot bind”  messages:3
   1. Free the port.
      $ ss -ltnp
 """
@@ -56,7 +56,7 @@ def test_each_exception_names_a_stored_bundle():
     ("old", "new", "kinds"),
     [
         ("", "", []),
-        ("messages:3:", "It said", ["raw"]),
+        ("  “httpd", "  It said “httpd", ["raw"]),
         ("in use", "…", ["cut"]),
         ("in use", "x" * 150, ["long"]),
         ("Free the port", "As the port of web is in use on red, free it", ["twice"]),
