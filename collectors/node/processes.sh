@@ -20,10 +20,10 @@ name_process() {
 # Prints the directories, or their files comm, of the processes that may have one of the names $@.  Among thousands, grep
 # finds them several times faster than the shell.
 processes_that_may_be() {
-    local wanted_names
-    wanted_names=$(printf '%s\n' "$@")
+    local wanted_name
+    for wanted_name; do shift; set -- "$@" -e "$wanted_name"; done
     if have grep && [ -e /proc/self/comm ]; then
-        grep -l -x -F -e "$wanted_names" /proc/[0-9]*/comm
+        grep -l -x -F "$@" /proc/[0-9]*/comm
         [ $? -gt 2 ] || return 0  # 2 only says that a process has ended meanwhile
     fi
     echo /proc/[0-9]*
