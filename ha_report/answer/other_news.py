@@ -34,6 +34,8 @@ def with_other_news(data: ClusterData, choice: Choice, answer: Answer, state: Se
     if last := _recent_outage(data, answer, state):
         label = Phrase("Recent outage (incident {number})", number=str(last.number))
         for line in outage_lines_of(data, label, [last]):
+            if any(line.facts == each.facts for each in answer.state_lines):
+                continue
             news.append(line._replace(is_of_other_incident=True))
             pointer = Phrase("Recent outage: {text} (--incident {number}).", text=line.text, number=str(last.number))
             answer = answer._replace(other_incidents=pointer)

@@ -17,15 +17,17 @@ from reports.text.formatting import list_text
 
 
 def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is_healthy: bool) -> Iterator[StateLine]:
-    """Yield the past outages of the headline's incident; without one, those in which nothing failed."""
+    """Yield the past outages of the headline's incident; without one, the planned ones and those without a failure."""
     if headline_incident:
         yield from outage_lines_of(data, Phrase("Was down"), [headline_incident])
         return
-    label = Phrase("Interrupted") if is_healthy else Phrase("Was down")
-    yield from outage_lines_of(data, label, [incident for incident in incidents_of(data) if not incident.troubles])
-    # Alone, the planned ones would pass for all the downtime.
-    if not any(incident.troubles and incident.outages for incident in incidents_of(data)):
-        yield from outage_lines_of(data, Phrase("Interrupted on request"), planned_work_of(data))
+    planned = list(outage_lines_of(data, Phrase("Interrupted on request"), planned_work_of(data)))
+    # Without those of the failures, the planned ones would pass for all the downtime.
+    incidents = [each for each in incidents_of(data) if each.outages and (planned or not each.troubles)]
+    has_failure = any(incident.troubles for incident in incidents)
+    label = Phrase("Interrupted") if is_healthy and not has_failure else Phrase("Was down")
+    yield from outage_lines_of(data, label, incidents)
+    yield from planned
 
 
 def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iterator[StateLine]:

@@ -89,7 +89,8 @@ class SymptomFile:
         rows = (
             {"file": self.name, "anchors": _anchors(row), **with_class_texts(row)} for row in rows_in(self._content)
         )
-        return tuple(symptom_from({key: row[key] for key in row.keys() & INDEXED_KEYS}, row) for row in rows)
+        defaults = {"warns_of_data": True}  # nothing else tells whether a site's cause does
+        return tuple(symptom_from(defaults | {key: row[key] for key in row.keys() & INDEXED_KEYS}, row) for row in rows)
 
     def mistakes(self) -> list[Remark]:
         """Return the mistakes that make the file unusable."""

@@ -36,5 +36,7 @@ def _matters(finding: Finding, answer: Answer) -> bool:
         return True
     if claim.scope.is_about_replicas or claim.at_end.lacks_redundancy or claim.topic is Topic.SPLIT:
         return True
+    if finding.gist.warns_of_data:
+        return True
     is_clue = not fault.basis.names_cause and finding.severity == "error"
     return is_clue or (finding.severity != "notice" and bool(finding.steps))

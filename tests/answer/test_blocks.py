@@ -180,3 +180,10 @@ def test_a_file_that_was_touched_long_before_a_loss_is_left_to_the_details(case)
 @each_case(["field/machines/pgsql-socketdir"])
 def test_the_state_is_as_late_as_an_outage_that_only_the_cib_shows(case):
     assert "as of 2026-12-26 17:52:47" in screen(case)
+
+
+@each_case(["field/week/08-switchover"])
+def test_planned_downtime_is_told_beside_that_of_a_failure(case):
+    text = screen(case)
+    assert "Interrupted on request: pgsql-clone" in text
+    assert "Was down: " in text

@@ -37,6 +37,9 @@ _AFFECTS_STACK = lazy_compile(
 )
 _ADDRESS_COMMAND = lazy_compile(r"ip (?:-\S+ )*a(?:ddr(?:ess)?)? .*\bdev (?P<card>[\w.-]+)")
 _START_STATE_FILE = lazy_compile(r"/etc/(?:default|sysconfig)/pacemaker")  # it can make a node join in standby
+_STACK_SETTINGS = lazy_compile(
+    r"/etc/(?:corosync/corosync\.conf|(?:ha\.d|heartbeat)/ha\.cf|(?:default|sysconfig)/(?:sbd|pacemaker|corosync))"
+)
 _STOP_COMMAND = lazy_compile(r"(?:systemctl|service) .*\bstop\b|(?:pkill|killall) ")
 _FENCING_PROPERTY = lazy_compile(r"property (?:stonith|fencing|priority-fencing|startup-fencing|no-quorum)")
 
@@ -63,11 +66,6 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
         related = [change for change in related if change.kind != FILE or _START_STATE_FILE.fullmatch(change.subject)]
     if finding.claim.topic is Topic.NETWORK and not resources:
         related = [change for change in related if not _is_to_other_card(data, change)]
-    if trouble.kind in (TroubleKind.LOST_NODE, TroubleKind.DAEMON) or finding.claim.topic in (
-        Topic.NETWORK,
-        Topic.SPLIT,
-    ):
-        related = [change for change in related if not _has_done_no_harm(data, change, end_us)]
     related = _fitting(data, finding, trouble, related)
     if finding.resource and finding.claim.topic is not Topic.FAULT:  # nothing failed, so it has no evidence
         related += _stop_commands(data, finding, names[0], recent)
@@ -79,15 +77,20 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
         related = [change for change in related if told.isdisjoint(change.sources)]
     groups = grouped(related, attrgetter("kind", "effect", "subject", "name", "user", "command")).values()
     last = sorted(groups, key=lambda group: group[-1].time_us)[-_MAX_REPORTED:]
-    return finding._replace(parts=(*finding.parts, *_new_parts(data, finding, last, end_us)))
+    return finding._replace(parts=(*finding.parts, *_new_parts(data, finding, trouble, last, end_us)))
 
 
-def _new_parts(data: ClusterData, finding: Finding, groups: Sequence[Sequence[Change]], end_us: int) -> Iterator[Part]:
+def _new_parts(
+    data: ClusterData, finding: Finding, trouble: Trouble, groups: Sequence[Sequence[Change]], end_us: int
+) -> Iterator[Part]:
+    is_of_node = trouble.kind in (TroubleKind.LOST_NODE, TroubleKind.DAEMON)
+    is_of_stack = is_of_node or finding.claim.topic in (Topic.NETWORK, Topic.SPLIT)
     in_headline = {part.proof for part in finding.parts if part.addition}
     for group in groups:
         part = _change_part(data, group, end_us)
         if part.proof not in in_headline:
-            yield part
+            is_idle = is_of_stack and _has_done_no_harm(data, group[-1], end_us)
+            yield part._replace(addition="") if is_idle else part
 
 
 def _has_done_no_harm(data: ClusterData, change: Change, end_us: int) -> bool:
@@ -96,6 +99,8 @@ def _has_done_no_harm(data: ClusterData, change: Change, end_us: int) -> bool:
         return False
     if change.effect == CHANGED and end_us - change.time_us > CAUSE_TO_EFFECT:  # only its inode
         return True
+    if _STACK_SETTINGS.fullmatch(change.subject):  # they take effect with the start, and can do harm much later
+        return False
     return bool(logged_by(data, change.node, change.time_us, end_us - STACK_START_OR_STOP, "stack-started"))
 
 

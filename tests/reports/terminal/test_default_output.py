@@ -12,6 +12,7 @@ from reports.terminal import default_view
 from reports.terminal.style import Terminal
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none
 from tests.support.finding_numbers import with_numbers
+from tests.support.outputs import printed
 
 WORDS = "could not bind the socket"
 LINE = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 shop[7]: {WORDS}")
@@ -83,3 +84,34 @@ def test_what_was_not_read_is_named_unless_nothing_is_lost():
 def test_a_missing_log_is_named_below_the_finding():
     gap = NO_ROUTE._replace(title="node02 has no log", severity="notice", claim=Claim(Topic.MISSING_DATA))
     assert "! node02 has no log" in shown(FINDING, gap)
+
+
+@pytest.mark.parametrize("warns_of_data", [False, True])
+def test_a_further_trouble_without_steps_is_named_if_it_warns_of_data(warns_of_data):
+    gist = Gist(warns_of_data=warns_of_data)
+    other = NO_ROUTE._replace(title="the mirror is stale", steps=(), claim=Claim(), gist=gist)
+    assert ("the mirror is stale" in shown(FINDING, other)) is warns_of_data
+
+
+SITE_ROW = """\
+[[symptom]]
+id = "mirrord-peer-lost"
+programs = ["mirrord"]
+regex = 'giving up on peer'
+down = "fault"
+confidence = "certain"
+title = "mirrord on {node} no longer copies orders"
+cause = "A failover would lose the latest orders."
+remedy = ["Look at its peer:", { command = "mirrorctl peers", effect = "reads" }]
+examples = ["Nov 23 02:01:35 node01 mirrord[412]: giving up on peer node02"]
+"""
+
+
+@pytest.mark.parametrize(("key", "is_kept"), [("", True), ("warns_of_data = false", False)])
+def test_the_cause_of_a_site_stays_unless_it_is_said_to_warn_of_nothing(tmp_path, key, is_kept):
+    (tmp_path / "site").mkdir()
+    (tmp_path / "site/mirrord.toml").write_text(SITE_ROW + key)
+    (tmp_path / "messages").write_text("Nov 23 02:01:35 node01 mirrord[412]: giving up on peer node02\n")
+    text = printed("show", "--knowledge", tmp_path / "site", tmp_path / "messages")
+    assert "no longer copies orders" in text
+    assert ("would lose the latest orders" in text) is is_kept
