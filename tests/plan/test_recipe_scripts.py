@@ -1,6 +1,7 @@
 """The scripts of recipes can be read, need no other file, and take no code from a bundle.  tests/plan/layouts runs them."""
 
 import subprocess
+from importlib.resources import files
 
 import pytest
 
@@ -125,6 +126,26 @@ def test_a_script_that_lacks_its_directory_stops_at_once(tmp_path):
         [_, script, _] = map(script_of, commands_in(filled_recipe(data, recipe_for("pgsql"), Means.COPY, values)))
     done = subprocess.run(["sh", "-c", script.content], capture_output=True, text=True, check=False)
     assert (done.returncode, done.stderr) == (1, "Replace DIRECTORY below, and delete this line.\n")
+
+
+@pytest.mark.parametrize(
+    ("options", "password", "left"),
+    [
+        ("password=a$b=c", "a$b=c", []),
+        ("sslmode=require password = word keepalives=1", "word", ["sslmode=require", "keepalives=1"]),
+        ("sslpassword=word", "", ["sslpassword=word"]),
+        ("password='two words'", "", ["password='two", "words'"]),
+        (r"password=two\ words", "", ["password=two\\", "words"]),
+    ],
+)
+def test_a_plain_password_moves_from_the_options_to_the_environment(options, password, left):
+    functions = files("ha_report.knowledge") / "data/recipes/functions/postgresql.sh"
+    script = '. "$1"; source_options=$2; hide_password; printf "%s\\n" "$source_options"; printenv PGPASSWORD'
+    done = subprocess.run(
+        ["sh", "-c", script, "sh", str(functions), options], capture_output=True, text=True, check=False
+    )
+    rest, _, exported = done.stdout.partition("\n")
+    assert (exported.strip(), rest.split()) == (password, left)
 
 
 def test_a_password_among_the_options_of_the_connection_is_masked(tmp_path):

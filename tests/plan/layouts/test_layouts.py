@@ -213,6 +213,17 @@ def test_the_copy_logs_in_with_the_options_of_the_resource(staged):
 
 
 @pytest.mark.sweeps
+def test_the_copy_logs_in_with_a_password_that_is_on_no_command_line(staged):
+    node = staged(REBUILD, parameters="repuser=copier primary_conninfo_opt=password=Zq8xv41k")
+    printed = node.do("""sql 127.0.0.2 "CREATE ROLE copier LOGIN REPLICATION PASSWORD 'Zq8xv41k'"
+        sed -i '1i host replication copier 127.0.0.0/8 md5' /mnt/primary/data/pg_hba.conf
+        sql 127.0.0.2 'SELECT pg_reload_conf()'; sh /mnt/script 2>&1""")
+    assert "user=copier" in printed
+    assert "Zq8xv41k" not in printed
+    assert_rebuilt(node)
+
+
+@pytest.mark.sweeps
 @pytest.mark.parametrize("server", SERVERS["rebuild-redis"])
 def test_saving_the_data_of_redis_fails_without_its_password(staged, server):
     node = staged("rebuild-redis", server, "password")

@@ -93,6 +93,15 @@ check_link() {
     refuse_if_found "is a link." "$target" -type l
 }
 
+# Moves a password to the environment, which only its owner can read.  One with quotes or backslashes stays.
+hide_password() {
+    option='^(.*\s)?password\s*=\s*([^[:space:]\'"'"']+)(\s.*)?$'
+    password=$(printf '%s\n' "$source_options" | sed -nE "s/$option/\\2/p")
+    [ -n "$password" ] || return 0
+    export PGPASSWORD="$password"
+    source_options=$(printf '%s\n' "$source_options" | sed -E "s/$option/\\1\\3/")
+}
+
 accepts_replication() {
     as_owner timeout 10 "$psql" -XAtw -d "$source $source_options replication=true" -c IDENTIFY_SYSTEM
 }

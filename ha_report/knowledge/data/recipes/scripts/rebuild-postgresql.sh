@@ -24,6 +24,7 @@ main() {
     # Nothing changes until all of these hold.
     check_node
     find_files
+    hide_password
     await "$resource to stop on $node" is_stopped
     check_layout
     await "$primary to be promoted" is_promoted
