@@ -10,7 +10,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.constraints import add_colocation
 from ha_report.diagnosis.advice.fixed_commands import networking
-from ha_report.diagnosis.advice.interfaces import bring_up
+from ha_report.diagnosis.advice.interfaces import step_to_bring_up
 from ha_report.diagnosis.advice.open_port import steps_to_open_port
 from ha_report.diagnosis.advice.resources import restart, set_parameter
 from ha_report.history.client_path.model import Check, Path
@@ -26,7 +26,7 @@ def link_step(data: ClusterData, path: Path) -> Step:
     nic = base_interface_name(path.interface.name) if path.interface else Blank("INTERFACE")
     words = {"nic": nic, "node": path.node}
     if path.interface and path.interface.up is False:
-        step = Step.run(Phrase("Bring {nic} up on {node}:", **words), *bring_up(data, path.node, nic))
+        step = step_to_bring_up(data, path.node, nic)
     else:
         step = Step.run(
             Phrase("Restore the link of {nic} on {node}. Check its cable and switch port:", **words),

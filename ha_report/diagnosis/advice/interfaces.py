@@ -7,15 +7,40 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.model.configuration import Address
 from ha_report.cluster.nodes.node_lookups import sysctl_of
-from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, network_at, network_of
+from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, last_networks, network_at, network_of
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.fixed_commands import networking
+from ha_report.history.client_path.model import Verdict
 from ha_report.history.client_path.network import check_route
 from ha_report.results.command import Command
+from ha_report.results.step import Step
 
 _ANY_IPV4_ADDRESS = "192.0.2.1"
 
 
-def bring_up(data: ClusterData, node: str, nic: str) -> tuple[Command, ...]:
+def step_to_bring_up(data: ClusterData, node: str, *nics: str) -> Step:
+    """Return the step that brings interfaces up.  That restores their connected routes, but none through a gateway."""
+    words = {"nic": listed(nics), "node": node}
+    sentence = Phrase("Bring {nic} up on {node}, also for the next boot:", **words)
+    if _may_have_lost_default_route(data, node):
+        sentence = Phrase(
+            "Bring {nic} up on {node}, also for the next boot. {node} has no default route: if that went with the link,"
+            " restore it too, as this does not:",
+            **words,
+        )
+    return Step.run(sentence, *(command for nic in nics for command in _bring_up(data, node, nic))).by_default_on(node)
+
+
+def _may_have_lost_default_route(data: ClusterData, node: str) -> bool:
+    """Say whether a node has no default route, and no other node shows whether it should."""
+    routed = [network for network in last_networks(data) if network.routes]
+    if [network.node for network in routed] != [node] or not routed[0].is_whole:
+        return False
+    return check_route(data, routed[0], _ANY_IPV4_ADDRESS, ()).verdict is not Verdict.HOLDS
+
+
+def _bring_up(data: ClusterData, node: str, nic: str) -> tuple[Command, ...]:
     """Return the commands that bring an interface up, with the default route that it lost and the other nodes have."""
     set_up = networking.SET_UP.fill(nic=nic)
     network = network_at(data, node, None)

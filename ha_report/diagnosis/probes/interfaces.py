@@ -25,7 +25,7 @@ from ha_report.cluster.nodes.node_network import (
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import delete_parameter, networking
-from ha_report.diagnosis.advice.interfaces import bring_up
+from ha_report.diagnosis.advice.interfaces import step_to_bring_up
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.history.client_path.node_look import resources_on
 from ha_report.knowledge.confidence import LIKELY
@@ -132,12 +132,7 @@ def _interface_down_fault(inquiry: Inquiry, network: NodeNetwork, address: str) 
             interfaces=Phrase("{names} of {node}", names=words["nic"], node=inquiry.node),
         )
     )
-    fix = inquiry.on_node(
-        Step.run(
-            Phrase("Bring {nic} up on {node}, also for the next boot:", **words),
-            *(command for nic in down for command in bring_up(inquiry.data, inquiry.node, nic)),
-        )
-    )
+    fix = (step_to_bring_up(inquiry.data, inquiry.node, *down),)
     title = Phrase("{interfaces} in {segment} is down", interfaces=words["nic"], segment=words["segment"])
     return Fault(
         LIKELY,

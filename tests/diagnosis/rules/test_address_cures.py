@@ -133,6 +133,19 @@ def test_an_interface_comes_up_with_the_default_route_that_it_lost(diagnosed, ga
 
 
 @pytest.mark.parametrize(
+    ("own", "has_peer", "is_told"),
+    [("", False, True), ("default via 10.0.0.254 dev eth0\n", False, False), ("", True, False)],
+    ids=["no peer", "it has one", "the peer has none either"],
+)
+def test_a_default_route_that_no_peer_shows_is_left_to_the_reader(diagnosed, own, has_peer, is_told):
+    files = node(link("eth1", "192.0.2.1/24", flags="MULTICAST"), routes=f"10.0.0.0/24 dev eth0 scope link\n{own}")
+    peer = node(link("eth1", "192.0.2.2/24"), routes=ROUTE, name="blue") if has_peer else {}
+    finding, first = diagnosed(V4, files | peer)
+    assert first[0] == "ip link set eth1 up"
+    assert ("has no default route" in finding.remedy[0]) is is_told
+
+
+@pytest.mark.parametrize(
     ("removed", "promotes", "programs"),
     [("192.0.2.50", 0, ["sysctl", "ip"]), ("192.0.2.50", 1, ["ip"]), ("192.0.2.1", 0, ["ip"]), ("10.0.0.1", 0, ["ip"])],
 )

@@ -15,7 +15,7 @@ from ha_report.cluster.nodes.node_lookups import sysctl_of
 from ha_report.cluster.nodes.node_network import Ip, NodeNetwork, base_interface_name, ip_of, network_contains
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking
-from ha_report.diagnosis.advice.interfaces import bring_up
+from ha_report.diagnosis.advice.interfaces import step_to_bring_up
 from ha_report.diagnosis.causes.address_attempts import Attempt
 from ha_report.diagnosis.probes.interfaces import LEAST_IPV6_MTU, step_to_raise_mtu
 from ha_report.results.command import Blank, Guess
@@ -88,8 +88,7 @@ def _examined(data: ClusterData, network: NodeNetwork, interface: Interface, ip:
             flaw = Phrase("the MTU of {nic}, {mtu}, is too small for IPv6", nic=name, mtu=str(interface.mtu))
             return Suspect(Guess(name), flaw, interface.source, (step_to_raise_mtu(node, name),))
     if interface.up is False and (is_known or _has_address(network, name)):
-        sentence = Phrase("Bring {nic} up on {node}, also for the next boot:", nic=name, node=node)
-        repair = Step.run(sentence, *bring_up(data, node, nic)).by_default_on(node)
+        repair = step_to_bring_up(data, node, nic)
         return Suspect(Guess(name), Phrase("{nic} is down", nic=name), interface.source, (repair,))
     if interface.carrier is False:
         sentence = Phrase("Restore the link of {nic} on {node}. Check its cable and switch port:", nic=name, node=node)
