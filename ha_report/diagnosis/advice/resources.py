@@ -264,7 +264,8 @@ def set_default(data: ClusterData, name: str, value: str) -> tuple[Command, ...]
     has_update = accepts(data, Form.PCS_DEFAULTS_UPDATE)
     pcs = f"pcs resource defaults update {setting}" if has_update else f"pcs resource defaults {setting}"
     action = Action(Verb.CHANGE_CLUSTER, name=name, value=value)
-    return for_each_shell(data, action, f"crm configure rsc_defaults {setting}", pcs)
+    neutral = f"crm_attribute --type rsc_defaults --name {quote(name)} --update {quote(value)}"
+    return for_each_shell(data, action, f"crm configure rsc_defaults {setting}", pcs, neutral=neutral)
 
 
 def start(data: ClusterData, resource: str) -> tuple[Command, ...]:

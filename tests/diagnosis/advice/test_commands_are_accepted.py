@@ -175,6 +175,7 @@ class TestTheInstalledTools:
             (advice.set_meta(data, "r_app", "priority", "5"), 'name="priority" value="5"', True),
             (advice.manage(data, "r_app"), 'name="is-managed" value="true"', True),
             (advice.set_property(data, "maintenance-mode", "false"), 'name="maintenance-mode" value="false"', True),
+            (advice.set_default(data, "priority", "7"), 'name="priority" value="7"', True),
         ]
         for commands, pair, is_set in changes:
             assert run(shlex.split(commands[0].neutral_text)) is None
