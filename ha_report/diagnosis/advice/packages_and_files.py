@@ -10,7 +10,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.nodes.access_results import need_tests_on
 from ha_report.cluster.nodes.node_lookups import packages_of
-from ha_report.cluster.nodes.node_paths import is_below, is_system_directory
+from ha_report.cluster.nodes.node_paths import is_below
+from ha_report.cluster.nodes.path_claims import may_clear_place
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.fixed_commands import repairs, system, units
 from ha_report.diagnosis.advice.tools_and_versions import package_manager
@@ -65,13 +66,16 @@ def _usual_packages() -> Table:
     return read_data_file("packages.toml")
 
 
-def move_aside(_data: ClusterData, path: str) -> tuple[Command, ...]:
-    """Return the command that frees a path and keeps what is there; none for a directory that the system shares.
+def move_aside(data: ClusterData, path: str) -> tuple[Command, ...]:
+    """Return the command that frees the place of a resource's mount or link, if what is there is the service's alone."""
+    path = posixpath.normpath(path)
+    return (command_to_move_aside(path),) if path.startswith("/") and may_clear_place(data, path) else ()
+
+
+def command_to_move_aside(path: str) -> Command:
+    """Return the command that frees a path and keeps what is there.
 
     Configuration leaves /etc, where a wildcard could still include it.  Data stays on its file system.
     """
-    path = posixpath.normpath(path)
-    if not path.startswith("/") or is_system_directory(path):
-        return ()
     target = f"/var/tmp/{posixpath.basename(path)}" if is_below(path, "/etc") else f"{path}.aside"  # noqa: S108 - on the node
-    return (repairs.MOVE_ASIDE.fill(path=path, target=target),)
+    return repairs.MOVE_ASIDE.fill(path=path, target=target)

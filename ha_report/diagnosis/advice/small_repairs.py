@@ -5,10 +5,10 @@ import posixpath
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, is_log_path, is_system_directory
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.path_claims import is_named_after_any, is_shared, paths_of_others, service_at
 from ha_report.diagnosis.advice.fixed_commands import repairs, system
 from ha_report.results.command import Command
 
-_KERNEL_MOUNTS = ("/boot", "/dev", "/proc", "/run", "/sys")
 # The usual directives of the modules that a new installation has not enabled.  Source: httpd's index of directives.
 _DIRECTIVES_BY_MODULE = {
     "expires": ("ExpiresActive", "ExpiresByType", "ExpiresDefault"),
@@ -28,13 +28,17 @@ def enable_httpd_module(_data: ClusterData, config: str, directive: str) -> tupl
 def unmount_below(data: ClusterData, node: str, directory: str) -> tuple[Command, ...]:
     """Return the commands that unmount what is below a directory, the deepest first.
 
-    There are none if the cluster or the system mounts any of it, or the directory has been mounted since.
+    Each mount must be named after the service that the directory is for, and be of no use to another.  There are no
+    commands if the cluster mounts any of it, or the directory has been mounted since.
     """
     mounted = [mount.directory for mount in system_of(data, node).mounts]
     below = sorted({path for path in mounted if path.startswith(f"{directory.rstrip('/')}/")}, reverse=True)
     if directory == "/" or directory.rstrip("/") in mounted or not cluster_mounts(data).isdisjoint(below):
         return ()
-    if any(is_below(path, *_KERNEL_MOUNTS) or is_system_directory(path) for path in below):
+    service = service_at(data, directory.rstrip("/"))
+    if not all(is_named_after_any(path, service) and not is_shared(data, node, path, None) for path in below):
+        return ()
+    if any(is_below(used, *below) for used in paths_of_others(data, node, *(each.id for each in service))):
         return ()
     return tuple(system.UNMOUNT.fill(directory=path) for path in below)
 

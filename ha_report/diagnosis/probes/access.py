@@ -18,6 +18,7 @@ from ha_report.cluster.nodes.node_paths import (
     statuses_of,
 )
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.path_claims import belongs_to_other_account, is_other_account
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
 from ha_report.common.safe_regex import lazy_compile
@@ -40,10 +41,10 @@ from ha_report.diagnosis.probes.inquiry import (
     sound,
 )
 from ha_report.diagnosis.probes.own_paths import (
-    belongs_to_other_account,
     has_only_files_of_owner,
     is_services_alone,
     may_restore_from,
+    may_take_entries,
     mount_only_on,
 )
 from ha_report.diagnosis.probes.owned_trees import tree_to_give_back
@@ -207,14 +208,29 @@ def _step_to_grant(inquiry: Inquiry, account: Account, status: PathStatus, lette
     is_alone = is_services_alone(inquiry, status, account.name)
     if letter == "x" and status.kind == "file":
         is_readable = has_permission(account, status, READ)  # an interpreter has to read a script
-        if is_alone or (is_readable and not belongs_to_other_account(status, account.name)):
-            command = repairs.SET_MODE.fill(mode="a+x" if is_readable else "a+rx", path=status.path)
-            grant = Step.run(Phrase("Make {path} executable on {node}:", **words), command)
+        may_change = is_alone or (is_readable and not belongs_to_other_account(status, account.name))
+        if may_change and (commands := _commands_to_execute(account, status)):
+            grant = Step.run(Phrase("Make {path} executable on {node}:", **words), *commands)
     elif is_alone or (status.owner == account.name and not is_system_directory(status.path)):
         sentence = Phrase("Give {account} access to {path} on {node}:", **words)
         grant = Step.run(sentence, *_commands_to_grant(inquiry, account, status, letter))
     correction = _step_to_correct_account(inquiry, account.name, status)
     return correction.or_else(grant) if correction else grant
+
+
+def _commands_to_execute(account: Account, status: PathStatus) -> tuple[Command, ...]:
+    """Return the commands that let an account run a program.  Nobody else gets to read it, as it may hold a password."""
+    if has_permission(account, status, READ):
+        return (repairs.SET_MODE.fill(mode="a+x", path=status.path),)
+    if status.owner == account.name:
+        return (repairs.SET_MODE.fill(mode="u+rx", path=status.path),)
+    has_own_group = account.name in account.groups
+    if not has_own_group or status.group not in ("root", account.name):
+        return ()
+    return (
+        repairs.SET_OWNER.fill(owner=status.owner, group=account.name, path=status.path),
+        repairs.SET_MODE.fill(mode="g=rx", path=status.path),
+    )
 
 
 def _commands_to_grant(inquiry: Inquiry, account: Account, status: PathStatus, letter: str) -> Iterator[Command]:
@@ -300,7 +316,7 @@ def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:
         return None
     paths = [path for message in inquiry.messages for path in message.paths]
     entry_groups = system_of(inquiry.data, inquiry.node).folder_entries  # one for each owner and mode
-    for entry_group in entry_groups:
+    for entry_group in sorted(entry_groups, key=lambda entries: is_other_account(entries.owner, account.name)):
         folder = status_of(inquiry.data, inquiry.node, entry_group.folder)
         is_relevant = any(is_below(path, entry_group.folder) for path in paths) or not paths
         if (
@@ -330,8 +346,10 @@ def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:
                 return uid_fault._replace(parts=(part, *uid_fault.parts))
             title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
             instruction = Phrase("Make {account} the owner of the files in {path} on {node}:", **words)
-            fix = inquiry.on_node(Step.run(instruction, repairs.GIVE_ALL_TO.fill(**words)))
-            return Fault(LIKELY, entry_group.folder, title, (part,), fix)
+            step = Step.run(instruction, repairs.GIVE_ALL_TO.fill(**words))
+            if not may_take_entries(inquiry, entry_group.folder, entry_group.owner, account.name):
+                step = _step_without_change(inquiry, entry_group.folder, account.name)
+            return Fault(LIKELY, entry_group.folder, title, (part,), inquiry.on_node(step))
     return None
 
 

@@ -24,13 +24,14 @@ from ha_report.common.phrases import format_time
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import erased_primary
-from ha_report.diagnosis.advice import install_package, move_aside, repairs, system
+from ha_report.diagnosis.advice import install_package, repairs, system
+from ha_report.diagnosis.advice.packages_and_files import command_to_move_aside
 from ha_report.diagnosis.advice.repair_by_hand import steps_after_erasure
 from ha_report.diagnosis.probes.file_repairs import step_to_replace_file
 from ha_report.diagnosis.probes.file_systems import probe_mount, step_to_mount_as_on
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.diagnosis.probes.missing_paths import is_output, step_to_create_at_boot, steps_for_missing_path
-from ha_report.diagnosis.probes.own_paths import may_copy_from, mount_only_on
+from ha_report.diagnosis.probes.own_paths import is_services_alone, may_be_nodes_own, may_copy_from, mount_only_on
 from ha_report.files.needed_paths import PATH_KINDS
 from ha_report.knowledge.confidence import POSSIBLE
 from ha_report.logs.lines.collected_sections import collected_sections
@@ -119,6 +120,10 @@ def _steps_to_provide(inquiry: Inquiry, path: str, peer: str, status: PathStatus
         )
         if tests.row("library", posixpath.basename(path)):
             yield Step.run(Phrase("Update the loader's cache on {node}:", **words), repairs.UPDATE_LIBRARY_CACHE)
+    elif may_be_nodes_own(inquiry, status, peer):
+        yield Step(
+            Phrase("Restore {path} on {node}. Copy it from {peer} only if all nodes are to have the same one.", **words)
+        )
     elif is_output(path) and status.kind == "directory" and status.mode is not None:
         yield Step.run(
             Phrase("Create {path} on {node}, with the owner and mode of the other node:", **words),
@@ -141,9 +146,10 @@ def _dangling_link_fault(inquiry: Inquiry, path: str) -> Fault | None:
     words = {"path": path, "target": target, "node": inquiry.node}
     fact = Phrase("On {node}, {path} is a link to {target}, which does not exist.", **words)
     step = Step(Phrase("On {node}, restore {target}, or point {path} to what has replaced it.", **words))
-    if posixpath.dirname(path).endswith(("-enabled", ".d")):  # a wildcard includes whatever is there
+    is_included = posixpath.dirname(path).endswith(("-enabled", ".d"))  # a wildcard includes whatever is there
+    if is_included and is_services_alone(inquiry, PathStatus(path, exists=False, source=source), None):
         sentence = Phrase("If {target} is no longer needed, move the link aside on {node}:", **words)
-        step = step.or_else(Step.run(sentence, *move_aside(inquiry.data, path)).by_default_on(inquiry.node))
+        step = step.or_else(Step.run(sentence, command_to_move_aside(path)).by_default_on(inquiry.node))
     title = Phrase("the target of the link {path} is missing", **words)
     return Fault(POSSIBLE, path, title, (inquiry.fact(fact, source),), (step,), kind="no-path")
 

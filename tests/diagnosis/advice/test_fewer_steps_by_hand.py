@@ -6,6 +6,7 @@ import pytest
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.absent_nodes import corosync_stop_steps, previous_boot_steps, stall_steps
+from ha_report.diagnosis.advice.packages_and_files import command_to_move_aside
 from ha_report.history.operations.folded_failures import failures
 from ha_report.results.step import commands_in
 from tests.diagnosis.advice.clusters import data_with
@@ -45,18 +46,13 @@ def test_a_package_is_installed_only_if_the_node_lacks_it(tmp_path, more, comman
 
 def test_what_is_moved_aside_twice_is_kept_twice(tmp_path):
     folder = tmp_path / "it's $HOME"
-    [command] = advice.move_aside(None, str(folder))
+    command = command_to_move_aside(str(folder))
     for name in ("first", "second"):
         folder.mkdir()
         (folder / name).touch()
         subprocess.run(["sh", "-c", command.text], check=True)
     assert not folder.exists()
     assert sorted(path.name for path in tmp_path.glob("*/*")) == ["first", "second"]
-
-
-@pytest.mark.parametrize("path", ["/", "/etc/", "/var/lib", "-rf"])
-def test_a_directory_of_the_system_is_never_moved(path):
-    assert advice.move_aside(None, path) == ()
 
 
 @pytest.mark.long

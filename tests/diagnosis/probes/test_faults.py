@@ -31,10 +31,10 @@ def first_command(finding):
 
 FAULTS = {
     "missing file": (
-        "cannot open /etc/tally/seal.key: No such file or directory",
-        {"paths": (paths("/etc/tally/seal.key -rw------- root"), paths("/etc/tally/seal.key"))},
-        "/etc/tally/seal.key is missing",
-        "ssh node01 tar -C / -cf - ./etc/tally/seal.key | tar -C / -xpf -",
+        "cannot open /usr/share/tally/rates: No such file or directory",
+        {"paths": (paths("/usr/share/tally/rates -rw------- root"), paths("/usr/share/tally/rates"))},
+        "/usr/share/tally/rates is missing",
+        "ssh node01 tar -C / -cf - ./usr/share/tally/rates | tar -C / -xpf -",
     ),
     "missing folder of a log": (
         "cannot open /var/log/tally/a.log: No such file or directory",
@@ -99,16 +99,16 @@ def test_no_repair_is_advised_if_both_nodes_are_healthy(examine, said, files, ti
 
 def test_with_an_unknown_message_the_same_difference_is_only_likely(examine):
     _, files, title, _ = FAULTS["missing file"]
-    finding = examine(UNKNOWN_WORDS.format("/etc/tally/seal.key"), **files)
+    finding = examine(UNKNOWN_WORDS.format("/usr/share/tally/rates"), **files)
     assert (finding.title.endswith(title), finding.confidence) == (True, "likely")
 
 
 def test_a_difference_that_no_message_names_is_shown_but_not_blamed(examine):
     _, files, title, _ = FAULTS["missing file"]
-    finding = examine("start aborted", "key=/etc/tally/seal.key", **files)
+    finding = examine("start aborted", "key=/usr/share/tally/rates", **files)
     assert title not in finding.title
-    assert "/etc/tally/seal.key" in examine.differs
-    assert "seal.key" not in " ".join(finding.remedy)
+    assert "/usr/share/tally/rates" in examine.differs
+    assert "tally/rates" not in " ".join(finding.remedy)
 
 
 def test_a_difference_is_shown_but_not_blamed_for_another_kind_of_error(examine):

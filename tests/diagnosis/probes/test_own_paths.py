@@ -1,90 +1,110 @@
-"""A repair changes an owner or mode, or copies a file, only where the files show that this is safe."""
+"""A path is changed, copied, moved or unmounted only if the files show that nobody else relies on it."""
 
 import pytest
 
-from ha_report.results.step import commands_in
 from tests.diagnosis.causes.two_nodes import examiner, mounts, paths
+from tests.diagnosis.probes.test_repairs_without_peer import CLERK, changes, failure
 
-CLERK = "# ha-report: accounts\nclerk\tuid=731(clerk) gid=731(clerk)\n"
-NOT_MOUNTED = mounts("rw").replace("/dev/sda2 /opt ext4 rw 0 0\n", "")
-MOUNTED = NOT_MOUNTED + "nas:/books /data nfs4 rw 0 0\n"
-
-
-def changes(finding):
-    return [each.text for each in commands_in(finding.steps) if not (each.action.only_reads or each.action.resumes)]
+BOOKS = paths("/srv/books drwxr-xr-x clerk")
 
 
-def denied(tmp_path, folder, own, on_peer=None, **more):
-    """Return the finding on a file that clerk cannot create in a folder with some rights."""
-    listing = [paths(f"{folder} {rights}", f"{folder}/a") if rights else paths() for rights in (on_peer, own)]
-    said = f"cannot write {folder}/a: Permission denied"
-    finding = examiner(tmp_path)(said, "user=clerk", paths=listing, accounts=(CLERK, CLERK), **more)
-    assert folder in finding.title
-    return finding
-
-
-@pytest.mark.parametrize("folder", ["/srv/tally", "/srv/books/spool", "/home/clerk"])
-def test_a_folder_that_is_named_after_the_service_is_given_to_it(tmp_path, folder):
-    assert changes(denied(tmp_path, folder, "drwx------ root")) == [f"chown clerk {folder}"]
+def entries(*owners):
+    rows = "".join(f"6\t-rw-------\tuid=9({owner})\tgid=9({owner})\n" for owner in owners)
+    return f"# ha-report: data-folders\n==> /srv/books\n{rows}\n"
 
 
 @pytest.mark.parametrize(
-    ("folder", "owner"),
-    [("/root", "root"), ("/home/tally", "root"), ("/etc/pki/tls", "root"), ("/data", "root"), ("/srv/tally", "alice")],
-)
-def test_any_other_folder_is_only_looked_at(tmp_path, folder, owner):
-    finding = denied(tmp_path, folder, f"drwx------ {owner}")
-    assert f"clerk needs access to {folder}" in finding.remedy[0]
-    assert changes(finding) == []
-
-
-def test_a_folder_that_another_resource_uses_is_not_taken(tmp_path):
-    other = "primitive backup ocf:shop:saver params source=/srv/tally/old\n"
-    assert changes(denied(tmp_path, "/srv/tally", "drwx------ root", others=other)) == []
-
-
-@pytest.mark.parametrize(("folder", "commands"), [("/data", ["chmod 777 /data"]), ("/root", []), ("/home/alice", [])])
-def test_a_working_node_shows_the_right_mode_except_of_a_home(tmp_path, folder, commands):
-    assert changes(denied(tmp_path, folder, "drwx------ root", "drwxrwxrwx root")) == commands
-
-
-def test_a_mount_point_does_not_get_the_owner_of_the_peers_mount(tmp_path):
-    finding = denied(tmp_path, "/data", "drwxr-xr-x root", "drwxr-xr-x clerk", disks=(MOUNTED, NOT_MOUNTED))
-    assert "nas:/books mounted on /data" in finding.remedy[0]
-    assert changes(finding) == []
-
-
-def missing(tmp_path, path, on_peer, **more):
-    listing = on_peer, paths(on_peer.split()[-1])
-    return examiner(tmp_path)(f"cannot open {path}: No such file or directory", paths=listing, **more)
-
-
-@pytest.mark.parametrize(
-    ("path", "on_peer"),
+    ("own", "on_peer", "others", "taken_from"),
     [
-        ("/etc/tally/a.conf", paths("/etc/tally drwxr-xr-x root")),
-        ("/etc/tally/a.map", paths("/etc/tally/a.map -rw-r--r-- root").replace("\t5\t", "\t900000000\t")),
-        ("/data/orders", paths("/data/orders -rw-r--r-- clerk")),
+        (["root"], [], "", ["root"]),
+        (["backup"], [], "", []),
+        (["backup", "root"], [], "", ["root"]),
+        (["backup"], ["clerk"], "", ["backup"]),
+        (["backup"], ["clerk", "backup"], "", []),
+        (["root"], [], "primitive dump ocf:shop:dump params into=/srv/books/dumps\n", []),
     ],
-    ids=["a directory", "a large file", "what may be data"],
 )
-def test_only_a_small_file_of_software_or_settings_is_copied(tmp_path, path, on_peer):
-    finding = missing(tmp_path, path, on_peer)
-    assert finding.remedy[0].startswith("Restore or create")
+def test_entries_are_taken_from_another_account_only_if_a_peer_shows_it(tmp_path, own, on_peer, others, taken_from):
+    files = {"paths": (BOOKS, BOOKS), "accounts": (CLERK, CLERK), "data_folders": (entries(*on_peer), entries(*own))}
+    finding = examiner(tmp_path)("open failed: Permission denied", "user=clerk", others=others, **files)
+    assert "files in /srv/books belong to" in finding.title
+    assert changes(finding) == [f"chown -R -h --from={owner} clerk /srv/books" for owner in taken_from]
+
+
+@pytest.mark.parametrize(
+    ("rights", "group", "commands"),
+    [
+        ("-rwx------ root", "clerk", ["chown root:clerk", "chmod g=rx"]),
+        ("-rwx------ root", "users", []),
+        ("-rw-r--r-- root", "users", ["chmod a+x"]),
+        ("--w------- clerk", "users", ["chmod u+rx"]),
+    ],
+)
+def test_a_closed_program_is_opened_to_the_services_account_alone(tmp_path, rights, group, commands):
+    files = {
+        "paths": paths(f"/opt/till/run {rights}"),
+        "accounts": CLERK.replace("9(clerk) groups=9(clerk)", f"9({group}) groups=9({group})"),
+    }
+    finding = failure(tmp_path, "anything binfile=/opt/till/run user=clerk", "it could not be started", files)
+    assert "is not executable" in finding.title
+    assert changes(finding) == [f"{command} /opt/till/run" for command in commands]
+
+
+@pytest.mark.parametrize(
+    ("path", "parameters", "is_copied"),
+    [
+        ("/etc/tally/tally.conf", "config=/etc/tally/tally.conf", True),
+        ("/etc/iscsi/initiatorname.iscsi", "config=/etc/tally/tally.conf", False),
+        ("/etc/tally/node.key", "key=/etc/tally/node.key", False),
+        ("/usr/local/tally/tally.keytab", "color=red", False),
+    ],
+)
+def test_what_may_identify_a_node_is_not_copied_from_it(tmp_path, path, parameters, is_copied):
+    listings = paths(f"{path} -rw------- root"), paths(path)
+    finding = examiner(tmp_path)(f"cannot open {path}: No such file or directory", parameters, paths=listings)
+    assert any("tar -C /" in text for text in changes(finding)) is is_copied
+    assert ("only if all nodes are to have the same one" in finding.remedy[0]) is not is_copied
+
+
+@pytest.mark.parametrize(
+    ("link", "rights", "is_moved"),
+    [
+        ("/etc/cron.d/night", "-rw-r--r-- root", True),
+        ("/var/lib/web", "drwxr-xr-x clerk", True),
+        ("/etc/cron.d", "drwxr-xr-x root", False),
+        ("/var/lib", "drwxr-xr-x root", False),
+        ("/home/web", "drwxr-xr-x ana", False),
+        ("/srv/notes", "-rw-r--r-- ana", False),
+        ("/etc/ssh", None, False),
+    ],
+)
+def test_only_what_is_the_services_is_moved_out_of_the_way(tmp_path, link, rights, is_moved):
+    files = {"paths": paths(f"{link} {rights}")} if rights else {}
+    said = f"{link} exists but is not a symbolic link!"
+    finding = failure(tmp_path, f"symlink link={link} target=/mnt/a", said, files)
+    assert finding.symptom == "symlink-file-in-the-way"
+    assert any(text.startswith("mv ") for text in changes(finding)) is is_moved
+
+
+def test_a_dangling_link_of_another_program_is_not_moved(tmp_path):
+    link = "/etc/sudoers.d/a"
+    files = {"paths": paths(link), "culprits": f"# ha-report: culprits\n==> links\n{link}\t/srv/a\n"}
+    finding = failure(tmp_path, "nginx a=b", f"cannot open {link}: No such file or directory", files)
+    assert "the target of the link" in finding.title
     assert changes(finding) == []
 
 
-def test_what_a_peer_has_mounted_is_not_copied(tmp_path):
-    program = "/data/bin/tally"
-    finding = missing(tmp_path, program, paths(f"{program} -rwxr-xr-x root"), disks=(MOUNTED, NOT_MOUNTED))
-    assert "nas:/books mounted on /data" in finding.remedy[0]
-    assert changes(finding) == []
-
-
-def test_a_mount_point_of_fstab_gets_its_mount_and_no_other_owner(tmp_path):
-    for node in ("node01", "node02"):
-        (tmp_path / node).mkdir()
-        (tmp_path / node / "fstab").write_text("# ha-report: fstab\nnas:/books /srv/tally nfs4 defaults 0 0\n")
-    finding = denied(tmp_path, "/srv/tally", "drwxr-xr-x root", disks=(NOT_MOUNTED, NOT_MOUNTED))
-    assert finding.remedy[0] == "Mount /srv/tally on node02."
-    assert changes(finding) == []
+@pytest.mark.parametrize(
+    ("mount", "others", "is_unmounted"),
+    [
+        ("/srv/web", "", True),
+        ("/srv/backup", "", False),
+        ("/srv/web", "\nprimitive db ocf:heartbeat:mysql params datadir=/srv/web/db", False),
+        ("/srv/mysql", "\nprimitive db ocf:heartbeat:mysql params datadir=/srv/mysql\ngroup shop web db", True),
+    ],
+)
+def test_only_a_mount_of_the_same_service_is_unmounted(tmp_path, mount, others, is_unmounted):
+    said, files = "There is one or more mounts mounted under /srv.", {"disks": mounts("rw").replace("/opt", mount)}
+    finding = failure(tmp_path, f"Filesystem directory=/srv{others}", said, files)
+    assert finding.symptom == "filesystem-mount-below"
+    assert (f"umount {mount}" in changes(finding)) is is_unmounted
