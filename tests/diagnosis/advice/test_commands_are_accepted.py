@@ -175,11 +175,16 @@ class TestTheInstalledTools:
             (advice.set_meta(data, "r_app", "priority", "5"), 'name="priority" value="5"', True),
             (advice.manage(data, "r_app"), 'name="is-managed" value="true"', True),
             (advice.set_property(data, "maintenance-mode", "false"), 'name="maintenance-mode" value="false"', True),
-            (advice.set_default(data, "priority", "7"), 'name="priority" value="7"', True),
         ]
         for commands, pair, is_set in changes:
             assert run(shlex.split(commands[0].neutral_text)) is None
             assert (pair in cib.read_text()) is is_set
+
+    def test_set_a_default_with_pacemakers_own_tool(self, run, cib):
+        """crm_attribute looks up the local node even for this section, and this machine is not in the CIB."""
+        command, *_ = advice.set_default(data_with(INSTALLED, None), "priority", "7")
+        assert run([*shlex.split(command.neutral_text), "--node", "node01"]) is None
+        assert 'name="priority" value="7"' in cib.read_text().partition("<rsc_defaults>")[2]
 
     def test_set_and_end_the_standby_of_a_node_that_cannot_be_reached(self, run, cib):
         for verb in ("standby", "unstandby"):
