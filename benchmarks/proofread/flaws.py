@@ -3,6 +3,7 @@
 from benchmarks.proofread.times import time_flaws
 from benchmarks.proofread.wording import wording_flaws
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from reports.content.report_data import Report
 from reports.terminal import default_view
 from reports.terminal.style import Terminal
@@ -17,4 +18,10 @@ def flaws_of(data: ClusterData, report: Report) -> dict[str, str]:
     lines = screen.partition("\n\n")[2].splitlines()
     causes = (one_line(block.headline.text) for block in report.in_local_time.answer.blocks)
     headlines = [lines[0], *(next((line.strip() for line in lines if cause in line), cause) for cause in causes)]
-    return wording_flaws(screen, headlines, is_bundle=bool(data.manifests)) | time_flaws(data, report)
+    return wording_flaws(screen, headlines, has_service_logs=_has_service_logs(data)) | time_flaws(data, report)
+
+
+def _has_service_logs(data: ClusterData) -> bool:
+    """Say whether `collect` looked for the services' own logs.  Trimmed bundles lack them."""
+    nodes = (node for manifest in data.manifests.values() for node in manifest.nodes)
+    return any(item.name == SERVICE_LOGS_FILE for node in nodes for item in node.items)

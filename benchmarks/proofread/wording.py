@@ -15,7 +15,7 @@ _CHORE = re.compile(r"Read what .{0,40} wrote.*|\$ (tail|less|journalctl) .*")
 _TWO_CONDITIONS = re.compile(r"(Only if|If|Unless) [^:.]*: (If|Unless|Only if) .{0,30}")
 
 
-def wording_flaws(screen: str, headlines: Sequence[str], *, is_bundle: bool) -> dict[str, str]:
+def wording_flaws(screen: str, headlines: Sequence[str], *, has_service_logs: bool) -> dict[str, str]:
     """Return an example of each kind of flaw.  `headlines` are the lines of the screen that state a cause."""
     prose = [_LABEL.sub("", line) for line in screen.splitlines() if not _ABOUT_COMMAND.match(line)]
     examples = {
@@ -24,7 +24,7 @@ def wording_flaws(screen: str, headlines: Sequence[str], *, is_bundle: bool) -> 
         "long": next((line for line in headlines if len(line) > LONGEST_HEADLINE), None),
         "twice": _repeated_words(prose),
         "clash": _contradiction(screen.partition("\n\n")[0]),
-        "chore": _first_match(_CHORE, screen) if is_bundle else None,
+        "chore": _first_match(_CHORE, screen) if has_service_logs else None,
         "tangle": _first_match(_TWO_CONDITIONS, screen),
     }
     return {kind: example for kind, example in examples.items() if example}

@@ -68,7 +68,7 @@ def test_each_exception_names_a_stored_bundle():
 )
 def test_each_flaw_of_wording_is_found(old, new, kinds):
     screen = SCREEN.replace(old, new)
-    assert list(wording_flaws(screen, screen.splitlines()[3:4], is_bundle=True)) == kinds
+    assert list(wording_flaws(screen, screen.splitlines()[3:4], has_service_logs=True)) == kinds
 
 
 def with_spans(report, change):
