@@ -2,7 +2,9 @@
 
 import math
 from collections.abc import Callable
+from itertools import groupby
 
+from ha_report.cluster.config.durations import parse_duration_ms
 from tests.lab.truth import tolerances
 from tests.lab.truth.plan import MEMBERS, SERVICES
 from tests.lab.truth.recording import Action, Recording, View
@@ -158,6 +160,7 @@ class World:
             is_banned = self.recording.last_fail_count(service, node) >= limit
             return self.harmed(service, node) | (Timeline(at_the_end, at_the_end) if is_banned else Timeline())
         counted = self.agreed(lambda view: view["fail_counts"].get(service, {}).get(node, 0) >= limit)
+        counted &= self.unexpired(service, node)
         # The count is written a moment after the failure, and may be erased before the next look.
         calls = (c for c in self.recording.agent_calls if (c.subject, c.node) == (service, node) and c.status)
         fresh = Timeline.perhaps(Moment(call.begin, (call.end or call.begin) + tolerances.RESULT_S) for call in calls)
@@ -169,6 +172,17 @@ class World:
         return (counted & ~gone | counted.doubted(tolerances.RESULT_S) | fresh) & (
             self.harmed(service, node) | counted | gone
         )
+
+    def unexpired(self, service: str, node: str) -> Timeline:
+        """After the failure-timeout, the scheduler ignores a fail count, although that stays until it next runs."""
+        timeout = self.recording.chosen[service]["failure-timeout"]
+        own = (call for call in self.recording.agent_calls if (call.subject, call.node) == (service, node))
+        changes = (next(run) for _, run in groupby(own, key=lambda call: (call.action, call.status)))
+        calls = [call for call in changes if call.status]  # a monitor's unchanged result is not counted again
+        if not (timeout and calls):
+            return ~Timeline()
+        recent = (Moment(call.begin, call.begin + parse_duration_ms(timeout) / 1000) for call in calls)
+        return any_of(Timeline((each,), (each,)) for each in recent) | UNKNOWN
 
     def constrained(self, constraint: str) -> Timeline:
         if self.recording.views:
