@@ -92,6 +92,8 @@ class CauseObjects:
         if self._culprit:
             return self._culprit if self._culprit.startswith("/") else None
         names = _FILE_NAME.findall(self._values)
+        if self._finding.claim.reasoning.defect is Error.SYNTAX:  # then the message says which file it is
+            names += _FILE_NAME.findall(" ".join(map(posixpath.basename, self._message.paths)))
         paths = {
             *Message(self._values).paths,
             *(path for path in self._message.paths if posixpath.basename(path) in names),

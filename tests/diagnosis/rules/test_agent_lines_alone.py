@@ -46,7 +46,7 @@ def test_a_shortened_message_keeps_the_reason_in_its_middle(reason, length):
         ("VirtualDomain", "Unable to determine domain name.", "put the machine's name into"),
         ("podman", "failed to pull image example.org/app:7", "pull example.org/app:7"),
         ("IPaddr2", "IP 192.0.2.5 available, but device has status down", "restore the link"),
-        ("IPaddr2", "Interface label [enp129s0f1.400:db] exceeds maximum character limit of 15", "delete iflabel"),
+        ("IPaddr2", "Interface label [enp129s0f1.400:db] exceeds maximum character limit of 15", "parameter iflabel"),
         ("nfsserver", "Failed to unmount a bind mount", "fuser -vm /var/lib/nfs"),
     ],
 )
