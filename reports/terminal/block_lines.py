@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect, Part
 from reports.findings.block_order import block_heading
 from reports.findings.block_parts import Explanation, Quote, needed_quotation, related_headline
@@ -44,6 +45,9 @@ def lines_below_headline(block: Block, explanation: Explanation, report: Summary
         _with_quote(explanation.first, explanation.quote), key=lambda each: each.aspect not in _FACT_ASPECTS
     ):
         yield from _group_lines(group, terminal)
+    finding = block.headline.finding
+    if finding and finding.claim.over_us and finding.outcome and not report.answer.events:  # they would tell its end
+        yield from terminal.wrapped(Phrase("Outcome: {outcome}.", outcome=finding.outcome), _INDENT)
 
 
 def _with_quote(groups: Sequence[LabelledParts], quote: Quote | None) -> list[LabelledParts]:
