@@ -59,8 +59,10 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     from ha_report.plan.planner import plan_of  # noqa: PLC0415 - a plugin needs no planner
 
     answer, subject = _causes_in_order(data, choice, findings, state), choice.subject
+    is_excerpt = choice.has_old_failures or _has_unread_periods(data)
     answer = answer._replace(
-        other_incidents=_other_incidents_sentence(data, choice, findings, answer),
+        is_of_excerpt=is_excerpt,
+        other_incidents=None if is_excerpt else _other_incidents_sentence(data, findings, answer),
         data_warnings=double_promotion_warnings(data),
         gaps=tuple(gaps_for(answer, subject.incident, findings)),
         alike=tuple(alike_troubles(answer)),
@@ -87,6 +89,10 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     answer = _with_most_urgent_first(data, choice, answer)
     answer = with_other_news(data, choice, with_blocks(data, choice, answer, state), state)
     return answer._replace(maintenance=maintenance_sentence(data, answer))
+
+
+def _has_unread_periods(data: ClusterData) -> bool:
+    return any(manifest.not_examined and manifest.not_examined.periods for manifest in data.manifests.values())
 
 
 def _with_most_urgent_first(data: ClusterData, choice: Choice, answer: Answer) -> Answer:
@@ -189,13 +195,9 @@ def _findings_with_steps(answer: Answer, subject: Subject) -> list[Finding]:
     return list({finding.number: finding for finding in findings if finding}.values())
 
 
-def _other_incidents_sentence(
-    data: ClusterData, choice: Choice, findings: Sequence[Finding], answer: Answer
-) -> str | None:
+def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], answer: Answer) -> str | None:
     """Return the headline of the only other incident, unless the answer has that."""
-    others = [
-        each for each in incidents_of(data) if each.number != answer.incident and each not in choice.old_incidents
-    ]
+    others = [each for each in incidents_of(data) if each.number != answer.incident]
     if len(others) != 1 or others[0].lasts:  # the state lines have one that lasts
         return None
     if (time_us := others[0].begin.time_us) is None:

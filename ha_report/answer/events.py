@@ -25,7 +25,7 @@ from ha_report.incidents.account.model import (
     main_links,
     position_of,
 )
-from ha_report.incidents.account.of_lapses import client_service_name, lapse_links, services_named_by
+from ha_report.incidents.account.of_lapses import client_service_name, lapse_links, rests_on, services_named_by
 from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.cause_objects import objects_of_cause
@@ -134,15 +134,13 @@ def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Colle
 
 def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
     """Return the events of a finding's outage that the cluster has not noticed, if they add to the headline."""
-    if finding is None or not finding.claim.outages:
+    if finding is None:
         return ()
-    services = services_named_by(data, finding)
-    lasting = (
-        lapse
-        for lapse in lapses_of(data)
-        if lapse.end is None and client_service_name(data, lapse.resource) in services
-    )
-    links = next((lapse_links(data, lapse) for lapse in lasting), ())
+    services = services_named_by(data, finding) if finding.claim.outages else set()
+    lapses = lapses_of(data)
+    lasting = [each for each in lapses if each.end is None and client_service_name(data, each.resource) in services]
+    own = lasting[:1] or [each for each in lapses if rests_on(finding, each.sources)][-1:]
+    links = lapse_links(data, own[0]) if own else ()
     return tuple(main_links(links, MAX_EVENTS)) if len(links) > 1 else ()
 
 

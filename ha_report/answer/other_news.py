@@ -31,7 +31,7 @@ def with_other_news(data: ClusterData, choice: Choice, answer: Answer, state: Se
     if choice.is_chosen or not state.has_status:
         return answer
     news = [*_ban_lines(data, answer)]
-    if last := _recent_outage(data, answer, state):
+    if not answer.is_of_excerpt and (last := _recent_outage(data, answer, state)):
         label = Phrase("Recent outage (incident {number})", number=str(last.number))
         for line in outage_lines_of(data, label, [last]):
             if any(line.facts == each.facts for each in answer.state_lines):

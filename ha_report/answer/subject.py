@@ -60,7 +60,7 @@ class Choice(NamedTuple):
     considered: Sequence[Finding] = ()  # all findings that were in question
     is_about_present: bool = False  # nobody asked what happened before
     is_chosen: bool = False  # the user has named the incident
-    old_incidents: Sequence[Incident] = ()  # they consist of the question's old failures, and are not mentioned
+    has_old_failures: bool = False  # the logs may not reach back to them
 
     def with_each_finding(self, replaced: Callable[[Finding], Finding]) -> "Choice":
         """Return the same choice with other versions of its findings, such as those that carry their evidence."""
@@ -131,7 +131,7 @@ def _most_urgent(
         besides,
         candidates.findings,
         is_about_present=question.asked_us is not None,
-        old_incidents=candidates.old_incidents,
+        has_old_failures=bool(question.old_failures),
     )
 
 

@@ -130,6 +130,7 @@ class Answer(NamedTuple):
     blocks: tuple[Block, ...] = ()  # the first has the headline, the events and the notes
     maintenance: str | None = None  # stands for the headline, above the state, if that is all that is wrong
     omits_outages: bool = False  # other services are down than those of the chosen incident
+    is_of_excerpt: bool = False  # the whole logs may give other incidents other numbers and lengths
 
     @property
     def news(self) -> list[StateLine]:

@@ -176,7 +176,7 @@ def _footer(report: Report, terminal: Terminal, plan: Sequence[RemedyStep], show
     rest = Phrase.counted("{count} more step", "{count} more steps", steps_left) if steps_left else Phrase("the rest")
     if answer.omits_outages:
         pointer = Phrase("Add --all for {rest}. Omit --incident for all that is down now.", rest=rest)
-    elif report.incident_count > 1 and not answer.other_incidents:
+    elif report.incident_count > 1 and not (answer.other_incidents or answer.is_of_excerpt):
         count = f"{report.incident_count:,}"
         pointer = Phrase("Add --all for {rest}, or --incident N for one of {count} incidents.", rest=rest, count=count)
     else:

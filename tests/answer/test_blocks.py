@@ -6,6 +6,7 @@ import pytest
 
 from ha_report.common.sentence_case import capitalised
 from ha_report.common.translation import Phrase, translated
+from ha_report.incidents.account.model import LinkRole
 from ha_report.results.finding import Aspect, Part
 from ha_report.results.step import Purpose, Step
 from reports.findings.block_order import divided_plan
@@ -187,3 +188,8 @@ def test_planned_downtime_is_told_beside_that_of_a_failure(case):
     text = screen(case)
     assert "Interrupted on request: pgsql-clone" in text
     assert "Was down: " in text
+
+
+@each_case(["field/week/10-hba-reload"])
+def test_refused_clients_get_the_events_of_their_own_outage(case):
+    assert LinkRole.FAULT in [link.role for link in case.report.answer.events]

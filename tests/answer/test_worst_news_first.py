@@ -1,11 +1,15 @@
 """Every output begins with the worst news, and the headline's story hides no other."""
 
+import json
+
 import pytest
 
+from ha_report.common.times import instant
+from ha_report.files.bundle_format import Manifest, NotExamined, period_text
 from reports.html.page import render
 from tests.reports.html.page_text import of_class, text_lines, tree_of
 from tests.support.all_cases import each_case
-from tests.support.excerpts import result, row, scheduler, start, status, stop
+from tests.support.excerpts import at, result, row, scheduler, start, status, stop
 from tests.support.outputs import printed, screen_lines, ticket, unwrapped
 
 
@@ -36,6 +40,17 @@ def test_another_outage_is_told_if_it_has_just_ended(tmp_path, db_failed_s, is_t
     text = unwrapped(printed("show", two_stories(tmp_path, db_failed_s)))
     assert text.startswith("Down now: web")
     assert ("Recent outage: db" in text) == is_told
+
+
+@pytest.mark.parametrize("is_whole", [True, False])
+def test_other_incidents_are_numbered_only_if_the_whole_period_was_read(tmp_path, is_whole):
+    begin, left, taken_up, end = (instant(at(second)) for second in (0, 100, 3000, 3600))
+    unread = NotExamined(periods=[] if is_whole else [period_text(left, taken_up)])
+    manifest = Manifest("1", None, begin, end, end, not_examined=unread)
+    (tmp_path / "manifest.json").write_text(json.dumps(manifest.as_json()))
+    text = unwrapped(printed("show", two_stories(tmp_path, 3400)))
+    assert text.startswith("Down now: web")
+    assert ("--incident" in text) is is_whole
 
 
 def test_a_ban_of_another_incident_is_told_unless_one_incident_was_asked_for(tmp_path):
