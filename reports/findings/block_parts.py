@@ -10,7 +10,7 @@ from typing import NamedTuple
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase, values_in, words_in
 from ha_report.incidents.account.model import AccountLink
-from ha_report.results.finding import Aspect, Basis, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Basis, DatedChange, Finding, Part, Topic
 from ha_report.results.step import Purpose
 from reports.findings.evidence_parts import with_clues
 from reports.findings.further_troubles import related_worth_listing
@@ -76,6 +76,13 @@ def explanation_of(
     shown = {part for group in first for part in group.parts}
     first = [group._replace(parts=tuple(map(_below_headline, group.parts))) for group in first]
     return Explanation(_untold_failure(block, events), quote, first, without_parts(whole, shown.__contains__))
+
+
+def without_changes(explanation: Explanation) -> tuple[Explanation, list[DatedChange]]:
+    """Take from an explanation the changes that can be rows among the events."""
+    changes = dict.fromkeys(part.change for group in explanation.first for part in group.parts if part.change)
+    first = without_parts(explanation.first, lambda part: part.change is not None)
+    return explanation._replace(first=first), list(changes)
 
 
 def _without_lessons(groups: list[LabelledParts], block: Block) -> tuple[list[LabelledParts], list[LabelledParts]]:

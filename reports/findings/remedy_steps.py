@@ -64,7 +64,12 @@ class StepCommand(NamedTuple):
     @property
     def labels(self) -> tuple[str, ...]:
         """What to fill in, where to run it and what it does, as far as that is known."""
-        return tuple(filter(None, (*self._blank_labels, self.machine, EFFECTS.get(self.effect, self.side_effect))))
+        return tuple(filter(None, (*self._blank_labels, self.machine, self.effect_label)))
+
+    @property
+    def effect_label(self) -> str | None:
+        """What it does, or whom it interrupts."""
+        return self.interruption or EFFECTS.get(self.effect, self.side_effect)
 
     @property
     def inline_labels(self) -> tuple[str, ...]:
@@ -103,17 +108,10 @@ class StepCommand(NamedTuple):
         return "\n".join(f"# {line}" for line in self.text.splitlines()) if self.blanks else self.text
 
 
-class StepAlternative(NamedTuple):
-    """Another way to do a step."""
+class StepChoice(NamedTuple):
+    """One way to do a step."""
 
     sentence: str
-    commands: tuple[StepCommand, ...]
-
-
-class StepChoice(NamedTuple):
-    """One way to do a step, for a layout that letters them and puts the labels behind the sentence."""
-
-    sentence: str  # with the warnings that no label stands for
     commands: tuple[StepCommand, ...]
 
 
@@ -125,10 +123,10 @@ class RemedyStep(NamedTuple):
     purpose: Purpose
     number: int
     heading: str
-    alternatives: tuple[StepAlternative, ...] = ()  # each sentence begins with "Or: "
+    alternatives: tuple[StepChoice, ...] = ()  # for a step without a number: each sentence begins with "Or: "
     outcome: str | None = None  # of its first choice
     restores: tuple[str, ...] = ()
-    choices: tuple[StepChoice, ...] = ()  # the first choice and the alternatives
+    choices: tuple[StepChoice, ...] = ()  # all of them, with the warnings that no label stands for
 
     @property
     def is_urgent(self) -> bool:
@@ -159,7 +157,7 @@ def numbered(steps: Iterable[Step]) -> list[RemedyStep]:
             number=number,
             heading=_CLEAN_UP_HEADING if number in apart else _heading_of(step, headings),
             alternatives=tuple(
-                StepAlternative(other.as_alternative, labelled_commands(other)) for other in step.alternatives
+                StepChoice(other.as_alternative, labelled_commands(other)) for other in step.alternatives
             ),
             outcome=step.outcome.sentence if step.outcome else None,
             restores=step.restores,

@@ -1,4 +1,4 @@
-"""Steps as the terminal and the ticket lay them out: lettered choices, and one label for commands that are alike."""
+"""Steps as the terminal, the page and the ticket lay them out: lettered choices, and one label for commands that are alike."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import groupby
@@ -7,7 +7,7 @@ from typing import NamedTuple, get_args
 
 from ha_report.common.translation import Phrase, with_full_stop, without_colon
 from ha_report.knowledge.actions import SHELLS, Effect, Place
-from reports.findings.remedy_steps import EFFECTS, PLACES, RemedyStep, StepChoice, StepCommand
+from reports.findings.remedy_steps import PLACES, RemedyStep, StepChoice, StepCommand
 
 _MANY_CHOICES = 3
 _MILDEST_FIRST = get_args(Effect)
@@ -29,6 +29,11 @@ class StepItem(NamedTuple):
     runs: tuple[CommandRun, ...] = ()
     outcome: str | None = None
 
+    @property
+    def commands(self) -> list[StepCommand]:
+        """The commands of all its runs."""
+        return [command for run in self.runs for command in run.commands]
+
 
 def step_items(step: RemedyStep) -> list[StepItem]:
     """Return a step as one item, or as a lead-in and its choices."""
@@ -42,7 +47,7 @@ def first_screen_items(step: RemedyStep, absent_nodes: Collection[str]) -> list[
     """Return a step with one tool, and without the commands of open choices."""
     if has_open_choices(step):
         worst = max(step.all_commands, key=lambda each: (_MILDEST_FIRST.index(each.effect), bool(each.interruption)))
-        run = CommandRun(_effect_label(worst) or "", worst.effect, ())
+        run = CommandRun(worst.effect_label or "", worst.effect, ())
         lead_in = StepItem("", Phrase("Do one of these. --all has the commands"), (run,))
         return [lead_in, *(StepItem(letter, with_full_stop(each.sentence)) for letter, each in _lettered(step))]
     choices = (
@@ -97,7 +102,7 @@ def _runs(commands: Sequence[StepCommand]) -> tuple[CommandRun, ...]:
     first_shell = next((command.shell for command in commands if command.shell), None)
     runs = []
     previous: tuple[str, ...] = ()
-    for (shell, *_), alike in groupby(commands, lambda each: (each.shell, each.machine, _effect_label(each))):
+    for (shell, *_), alike in groupby(commands, lambda each: (each.shell, each.machine, each.effect_label)):
         own = tuple(alike)
         labels = _labels_of(own)
         is_other_spelling = shell not in (None, first_shell) and labels == previous
@@ -110,11 +115,7 @@ def _runs(commands: Sequence[StepCommand]) -> tuple[CommandRun, ...]:
 def _labels_of(commands: Iterable[StepCommand]) -> tuple[str, ...]:
     first, *others = commands
     blanks = dict.fromkeys(blank for command in (first, *others) for blank in command.blanks)
-    return first._replace(blanks=tuple(blanks)).labels_with(_effect_label(first))
-
-
-def _effect_label(command: StepCommand) -> str | None:
-    return command.interruption or EFFECTS.get(command.effect, command.side_effect)
+    return first._replace(blanks=tuple(blanks)).labels_with(first.effect_label)
 
 
 def shell_label(shell: str | None, first_shell: str | None) -> str:

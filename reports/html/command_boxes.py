@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from itertools import groupby
 from typing import NamedTuple, get_args
 
+from ha_report.common.translation import Phrase
 from ha_report.knowledge.actions import Effect
 from reports.findings.remedy_steps import StepCommand
 
@@ -21,7 +22,12 @@ class CommandBox(NamedTuple):
         """All of them as one command, with the worst of their effects."""
         worst = max(self.commands, key=lambda command: _MILDEST_FIRST.index(command.effect))
         blanks = dict.fromkeys(blank for command in self.commands for blank in command.blanks)
-        return worst._replace(text="\n".join(command.text for command in self.commands), blanks=tuple(blanks))
+        interruptions = dict.fromkeys(filter(None, (command.interruption for command in self.commands)))
+        return worst._replace(
+            text="\n".join(command.text for command in self.commands),
+            blanks=tuple(blanks),
+            interruption=Phrase.joined(interruptions, ", ") or None,
+        )
 
 
 def command_boxes(commands: Sequence[StepCommand]) -> list[CommandBox]:

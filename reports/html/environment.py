@@ -15,6 +15,7 @@ from jinja2.bccache import Bucket
 from markupsafe import Markup, escape
 
 from ha_report import __version__
+from reports.findings.step_layout import step_items
 from reports.html.command_boxes import command_boxes
 from reports.html.compiled_templates import bare_environment, compiled_path
 from reports.html.markup import breakable, phrase, prose, unbroken
@@ -75,7 +76,7 @@ def environment(templates: Path = TEMPLATES, say: Language = ENGLISH) -> jinja2.
     jinja = bare_environment(templates, finalize=partial(printable, say=say))
     jinja.bytecode_cache = TemplateCache(templates)
     jinja.filters |= {"thousands": "{:,}".format, "listed": list_text, "breakable": breakable, "unbroken": unbroken}
-    jinja.filters |= {"boxes": command_boxes}
+    jinja.filters |= {"boxes": command_boxes, "step_items": step_items}
     jinja.filters |= {"prose": partial(prose, say=say), "phrase": partial(phrase, say=say)}
     jinja.globals |= _gettext_functions(say) | {"language": say.code}
     jinja.globals["cached"] = lru_cache(maxsize=None, typed=True)  # typed: a Phrase is equal to its English text

@@ -88,7 +88,6 @@ LONGEST_STORY = 14  # steps that are shown without unfolding, unless the account
 MAX_ROWS = 1_000  # of a plain table
 MAX_FINDINGS = 60  # with a card of their own
 MAX_UNFOLDED_EVENTS = 12  # events: a table as short as this needs no folding
-MAX_TROUBLES = 3  # below a headline
 MAX_CARDS = 12  # of nodes, that are shown without unfolding
 
 
@@ -204,7 +203,6 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "most_cards": MAX_CARDS,
         "service_rows": partial(service_rows, report),
         "files": file_list(report),
-        "most_troubles": MAX_TROUBLES,
     }
     return jinja
 

@@ -9,9 +9,11 @@ from typing import NamedTuple
 from ha_report.common.phrases import abbreviated_list
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact
-from ha_report.results.finding import Aspect
+from ha_report.results.finding import Aspect, DatedChange, Finding
 from reports.content.report_data import Report, Timeline
-from reports.findings.block_parts import Explanation, Quote, explanation_of, quote_of
+from reports.findings.block_parts import Explanation, Quote, explanation_of, quote_of, without_changes
+from reports.findings.further_troubles import related_worth_listing, worth_listing
+from reports.findings.labelled_parts import without_parts
 from reports.html.event_lines import EventLine, event_lines
 from reports.incident_list.entry_texts import compact_length_text
 from reports.incident_list.model import IncidentEntry
@@ -28,18 +30,22 @@ class Panel(NamedTuple):
     entry: IncidentEntry | None
     is_down: bool
     owns_finding: bool  # links to its finding lead here
+    headline: str
     reason: str | None  # the sentences below the headline
     explanation: Explanation  # without those
     events: list[EventLine]
     chart: IncidentChart | None
     steps_before: str | None  # says which steps of other panels its own may rely on
     alike: list[AlikeTroubles]
+    related_troubles: list[RelatedTrouble]  # those that matter
+    other_troubles: list[Finding]  # likewise, from outside the incident
+    omitted_count: int  # of the troubles that matter, too
 
     @property
     def untold_troubles(self) -> list[RelatedTrouble]:
         """The related troubles that no event tells."""
         told = {id(event.related) for event in self.events}
-        return [related for related in self.block.related_troubles if id(related) not in told]
+        return [related for related in self.related_troubles if id(related) not in told]
 
     @property
     def so_far(self) -> str:
@@ -60,8 +66,9 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
     for view, block in _blocks(report):
         number, finding = block.incident or 0, block.headline.finding
         counts[number] += 1
-        reason, explanation = _split_off_reason(explanation_of(block, view))
-        explanation = _with_clues_to_fault(explanation, block, view)._replace(quote=_quote(block, view))
+        reason, explanation, changes = _explained(block, view)
+        related, omitted_related = related_worth_listing(block, view.answer)
+        others, omitted_others = worth_listing([] if panels else view.answer.remaining_troubles, view.answer)
         answer = report.answer if len(panels) < len(report.answer.blocks) else view.answer
         panel = Panel(
             key=f"{number}-{counts[number]}" if counts[number] > 1 else str(number),
@@ -70,12 +77,16 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
             entry=entries.get(number),
             is_down=bool(block.services) and len(panels) < len(report.answer.blocks),
             owns_finding=finding is not None and finding.number not in anchored,
+            headline=view.answer.maintenance or block.headline.text,
             reason=reason,
             explanation=explanation,
-            events=list(event_lines(view, block)),
+            events=list(event_lines(view, block, changes)),
             chart=None,
             steps_before=_steps_before(block, answer),
             alike=[alike for alike in answer.alike if _block_of(alike, answer) is block],
+            related_troubles=related,
+            other_troubles=others,
+            omitted_count=omitted_related + omitted_others,
         )
         if finding:
             anchored.add(finding.number)
@@ -111,6 +122,18 @@ def _steps_before(block: Block, answer: Answer) -> str | None:
 
 def _block_of(alike: AlikeTroubles, answer: Answer) -> Block:
     return next((block for block in answer.blocks if block.headline.finding is alike.first), answer.blocks[0])
+
+
+def _explained(block: Block, view: Report) -> tuple[str | None, Explanation, list[DatedChange]]:
+    """Return the sentences below a headline, the evidence, and the changes for the events, whose proof is folded."""
+    whole = explanation_of(block, view)
+    if view.answer.maintenance:  # its sentence says it all
+        return None, Explanation(None, None, [], whole.first + whole.rest), without_changes(whole)[1]
+    reason, whole = _split_off_reason(whole)
+    whole = _with_clues_to_fault(whole, block, view)
+    explanation, changes = without_changes(whole)
+    rest = without_parts(whole.first, lambda part: part.change is None) + whole.rest
+    return reason, explanation._replace(quote=_quote(block, view), rest=rest), changes
 
 
 def _split_off_reason(explanation: Explanation) -> tuple[str | None, Explanation]:

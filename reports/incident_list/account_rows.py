@@ -1,7 +1,7 @@
 """An account as the rows that the terminal, the ticket and the postmortem print."""
 
 from collections import deque
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, tzinfo
 from typing import NamedTuple
 
@@ -43,15 +43,27 @@ def rows_with_changes(
 ) -> list[AccountRow]:
     """Return events with changes between them.  A state at the end of the files has "now" for its time."""
     clock = _clock(summary.zone, common_day(summary.window))
-    rows, waiting = [], deque(sorted(changes))
+    return [_row_of(each, clock) for each in merged_by_time(events, changes)]
+
+
+def merged_by_time(
+    events: Sequence[AccountLink], changes: Iterable[DatedChange]
+) -> Iterator[AccountLink | DatedChange]:
+    """Yield events in their order, each after the changes up to its time."""
+    waiting = deque(sorted(changes))
     for link in events:
         while waiting and waiting[0].time_us <= position_of(link)[0]:
-            change = waiting.popleft()
-            rows.append(AccountRow(clock(change.time_us), change.text))
-        row = account_row(link, clock)
-        time = row.time or (Phrase("now") if link.holds or link.states_time else "")
-        rows.append(row._replace(time=time, text=link.title or row.text))
-    return [*rows, *(AccountRow(clock(change.time_us), change.text) for change in waiting)]
+            yield waiting.popleft()
+        yield link
+    yield from waiting
+
+
+def _row_of(event: AccountLink | DatedChange, clock: TimeFormatter) -> AccountRow:
+    if isinstance(event, DatedChange):
+        return AccountRow(clock(event.time_us), event.text)
+    row = account_row(event, clock)
+    time = row.time or (Phrase("now") if event.holds or event.states_time else "")
+    return AccountRow(time, event.title or row.text)
 
 
 def _clock(zone: tzinfo, day: date | None) -> TimeFormatter:

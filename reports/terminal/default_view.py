@@ -15,9 +15,9 @@ from ha_report.results.finding import DatedChange
 from ha_report.results.step import Purpose, Step
 from reports.content.report_data import Report
 from reports.findings.block_order import divided_plan, has_one_incident, state_above_blocks
-from reports.findings.block_parts import Explanation, explanation_of, shown_messages
+from reports.findings.block_parts import explanation_of, shown_messages, without_changes
 from reports.findings.further_troubles import worth_listing
-from reports.findings.labelled_parts import row_title, without_parts
+from reports.findings.labelled_parts import row_title
 from reports.findings.remedy_steps import RemedyStep, numbered
 from reports.findings.step_layout import first_screen_items, has_open_choices, step_items
 from reports.incident_list.account_rows import rows_with_changes
@@ -101,7 +101,7 @@ def _body_lines(
     share_events = len(answer.blocks) > 1 and has_one_incident(answer)
     shared_changes: list[DatedChange] = []
     for block, own_steps in zip(answer.blocks, steps.by_block, strict=True):
-        explanation, changes = _without_changes(explanation_of(block, report, MOST_CLUES))
+        explanation, changes = without_changes(explanation_of(block, report, MOST_CLUES))
         if not answer.maintenance:
             yield from block_lines(block, explanation, report, terminal)
         if share_events:
@@ -120,13 +120,6 @@ def _body_lines(
         yield from ("", *others)
     if steps.closing:
         yield from ("", *plan_lines(steps.closing, terminal, layout, spaced=False), *closing_lines(plan, terminal))
-
-
-def _without_changes(explanation: Explanation) -> tuple[Explanation, list[DatedChange]]:
-    """Take from an explanation the changes that can be rows among the events."""
-    changes = dict.fromkeys(part.change for group in explanation.first for part in group.parts if part.change)
-    first = without_parts(explanation.first, lambda part: part.change is not None)
-    return explanation._replace(first=first), list(changes)
 
 
 def _event_lines(block: Block, changes: Sequence[DatedChange], report: Report, terminal: Terminal) -> Iterator[str]:

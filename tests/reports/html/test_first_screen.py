@@ -8,6 +8,8 @@ from ha_report import demo
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import LinkRole, Tie
+from ha_report.results.finding import Aspect, Claim, DatedChange, Part
+from ha_report.results.step import Step
 from reports.html.page import render
 from reports.html.panels import panels_of
 from reports.html.top_bar import top_bar
@@ -69,7 +71,8 @@ def test_a_warning_on_data_leads_and_nothing_is_ticked_off(case):
 @each_case([OBSTRUCTED])
 def test_each_event_of_the_answer_has_a_sentence_and_a_pin(case):
     verdict, rows = verdict_of(with_answer(case.report, related_troubles=())), event_rows(case.report)
-    assert texts_in(verdict, "what") == [row.text for row in rows]
+    numbered = [each for each in verdict.iter("li") if each.get("data-event")]
+    assert [text for each in numbered for text in texts_in(each, "what")] == [row.text for row in rows]
     assert {pin.get("data-event") for pin in of_class(verdict, "pin")} == set(texts_in(verdict, "event-number"))
 
 
@@ -101,8 +104,10 @@ def test_one_box_has_the_steps_on_the_fault_and_on_the_obstacle(case):
 
 
 @each_case([OBSTRUCTED])
-def test_three_further_troubles_are_named_and_the_rest_are_counted(case):
-    copies = [case.report.headline.finding._replace(title=f"trouble {number}") for number in range(5)]
+def test_the_further_troubles_of_the_screen_are_named_and_the_rest_are_counted(case):
+    error = case.report.headline.finding._replace(claim=Claim(), severity="error", steps=(Step("Repair it."),))
+    copies = [error._replace(title=f"trouble {number}") for number in range(7)]
+    copies[1] = copies[1]._replace(severity="notice")
     troubles = with_numbers(copies, first=1000)
     report = with_answer(
         case.report,
@@ -112,7 +117,7 @@ def test_three_further_troubles_are_named_and_the_rest_are_counted(case):
     )
     [listed] = of_class(verdict_of(report), "related-troubles")
     *named, rest = text_lines(listed, left_out={"tag", "soft"})
-    assert named == ["Then: trouble 0", "Also found: trouble 1", "Also found: trouble 2"]
+    assert named == ["Then: trouble 0", *(f"Also found: trouble {number}" for number in (2, 3, 4))]
     assert rest == "2 more findings"
 
 
@@ -192,3 +197,32 @@ def test_a_report_on_a_past_outage_still_says_that_the_service_is_down_now(outag
 @each_case(["field/night/04-wrong-key"])
 def test_a_remark_on_another_node_follows_the_sentence_that_it_refers_to(case):
     assert "different public keys. The same is true of node01." in "".join(verdict_of(case.report).itertext())
+
+
+@each_case(["field/night/12-maintenance"])
+def test_a_maintenance_has_the_sentence_of_the_screen(case):
+    [lead] = of_class(verdict_of(case.report), "lead")
+    assert "(mira): nothing is monitored or recovered" in "".join(lead.find(".//h1").itertext())
+    assert of_class(lead, "reason") == []
+
+
+@each_case([OBSTRUCTED])
+def test_the_choices_of_a_step_are_lettered(case):
+    step = Step("If it is a typo, correct it.").or_else(Step("If it is right, connect the node."))
+    report = with_answer(case.report, plan=(step,))
+    report = replace(report, answer=report.answer._replace(blocks=(report.answer.blocks[0]._replace(steps=(step,)),)))
+    choices = texts_in(verdict_of(report), "alternative")
+    assert choices == ["a. If it is a typo, correct it.", "b. If it is right, connect the node."]
+
+
+@each_case([OBSTRUCTED])
+def test_a_change_is_a_row_among_the_events_and_takes_no_number(case):
+    headline, first = case.report.answer.headline, case.report.answer.events[0]
+    change = DatedChange(first.time.time_us - 1, "stunnel4 was installed")
+    part = Part(Aspect.CHANGED, "stunnel4 was installed before.", change=change)
+    block = case.report.answer.blocks[0]._replace(
+        headline=headline._replace(finding=headline.finding._replace(parts=(part,)))
+    )
+    report = replace(case.report, answer=case.report.answer._replace(blocks=(block,)), tabs=())
+    assert [event.number for event in first_panel(report).events][:2] == [None, 1]
+    assert texts_in(verdict_of(report), "what")[0] == change.text
