@@ -140,8 +140,11 @@ def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[Accoun
     lapses = lapses_of(data)
     lasting = [each for each in lapses if each.end is None and client_service_name(data, each.resource) in services]
     own = lasting[:1] or [each for each in lapses if rests_on(finding, each.sources)][-1:]
-    links = lapse_links(data, own[0]) if own else ()
-    return tuple(main_links(links, MAX_EVENTS)) if len(links) > 1 else ()
+    if not own:
+        return ()
+    links = lapse_links(data, own[0])
+    is_told_by_state = bool(lasting) and len(links) == 1
+    return () if is_told_by_state else tuple(main_links(links, MAX_EVENTS))
 
 
 def planned_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:

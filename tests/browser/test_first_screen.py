@@ -48,7 +48,7 @@ def bottom_of(element):
 def test_without_scripts_the_pins_run_from_left_to_right_and_do_not_overlap(no_scripts, addresses, width):
     screen(no_scripts, width, 768)
     no_scripts.get(addresses["morning"])
-    sentences = texts(no_scripts, "#incident-1 .links .what")
+    sentences = texts(no_scripts, "#incident-1 .links [data-event] .what")
     pins = [pin.rect for pin in seen(no_scripts, "#incident-1 .pin .head")]
     assert sentences[1] == "node01 was fenced by node02"
     assert len(pins) == len(sentences)
@@ -117,7 +117,7 @@ def test_markup_in_an_event_stays_text(browser, tmp_path):
     events = tuple(link._replace(title=None, statement=link.statement._replace(text=markup)) for link in answer.events)
     report = replace(contents.report, answer=answer._replace(events=events))
     opened(browser, write_report(contents._replace(report=report), tmp_path / "page").as_uri())
-    assert set(texts(browser, ".links .what")) == {markup.replace("\u202e", "\\u202e")}
+    assert set(texts(browser, ".links [data-event] .what")) == {markup.replace("\u202e", "\\u202e")}
     assert found(browser, "img") == []
 
 

@@ -20,7 +20,7 @@ def test_the_settings_of_the_cluster_stay_a_clue_after_its_start(tmp_path, path,
         assert _has_done_no_harm(data, Change(at(10), FILE, "modified", path, node="red"), at(3000)) is not is_clue
 
 
-@each_case(["field/outlasted/control-maintenance-edit"])
+@each_case(["field/outlasted/eight-tests"])
 def test_another_file_leaves_the_first_screen_but_not_the_finding(case):
-    assert "fence_dummy" not in screen(case)
-    assert any("fence_dummy" in part.sentence for finding in case.report.findings for part in finding.parts)
+    assert "dummy was modified" not in screen(case)
+    assert any("dummy" in part.sentence for finding in case.report.findings for part in finding.parts if part.change)
