@@ -5,7 +5,7 @@ from ha_report.common.translation import SUBJECT_FORMS, Phrase, with_template
 # A clause may also begin with the name of a program or a parameter, which keeps its case.
 _ORDINARY_WORDS = frozenset(
     "a all an another both each every neither no none not nothing one only several some somebody something the there this"
-    " too two as fencing live replication".split()
+    " too two as from day fencing live replication".split()
 )
 _PRONOUNS = ("it", "its")
 

@@ -259,7 +259,7 @@ def _repair_heading(steps: Sequence[Step]) -> Phrase:
     if not kinds:
         return _CLEAN_UP_HEADING
     if all(_ends_maintenance(step) for step in steps if step.purpose is Purpose.REPAIR):
-        return Phrase("When the work is done")
+        return Phrase("To end the maintenance")
     return Phrase("To find the cause") if kinds == {StepKind.SEARCH} else HEADINGS[Purpose.REPAIR]
 
 

@@ -56,6 +56,19 @@ def first_screen_items(step: RemedyStep, absent_nodes: Collection[str]) -> list[
     return step_items(step._replace(choices=tuple(choices)))
 
 
+def without_repeated_sentences(plan: Iterable[RemedyStep]) -> Iterator[RemedyStep]:
+    """Let successive steps that differ only in their commands point to the first.  A risky one keeps its warnings."""
+    for _, (first, *repeats) in groupby(plan, _repeat_key):
+        yield first
+        pointer = Phrase("As in step {number}:", number=str(first.number))
+        yield from (step._replace(choices=(StepChoice(pointer, step.commands),)) for step in repeats)
+
+
+def _repeat_key(step: RemedyStep) -> str | int:
+    is_mild = all(command.effect in ("reads", "changes") for command in step.commands)
+    return step.sentence if step.sentence and step.commands and is_mild and len(step.choices) == 1 else step.number
+
+
 def has_open_choices(step: RemedyStep) -> bool:
     """Say whether a step has many choices, and the files give the values for none of their commands."""
     with_commands = [choice for choice in step.choices if choice.commands]

@@ -32,6 +32,7 @@ from reports.findings.remedy_steps import (
     numbered,
     numbered_steps,
 )
+from reports.findings.step_layout import without_repeated_sentences
 from reports.html.embedded_data import report_blocks
 from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
@@ -188,7 +189,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "hatchings": HATCHINGS,
         "finding_markdown": partial(finding_markdown, report=report, say=say),
         "sections_of": lambda finding: group_under_headings(numbered_steps(finding)),
-        "sections_of_plan": lambda plan: group_under_headings(numbered(plan)),
+        "sections_of_plan": lambda plan: group_under_headings([*without_repeated_sentences(numbered(plan))]),
         "is_listed": lambda finding: finding.number in listed,
         "numbered": numbered,
         "closing_line": closing_line,

@@ -19,7 +19,7 @@ from reports.findings.block_parts import explanation_of, shown_messages, without
 from reports.findings.further_troubles import worth_listing
 from reports.findings.labelled_parts import row_title
 from reports.findings.remedy_steps import RemedyStep, numbered
-from reports.findings.step_layout import first_screen_items, has_open_choices, step_items
+from reports.findings.step_layout import first_screen_items, has_open_choices, step_items, without_repeated_sentences
 from reports.incident_list.account_rows import rows_with_changes
 from reports.summary.answer_data import Answer, Block, StateLine
 from reports.summary.told_state import without_told_state
@@ -110,7 +110,7 @@ def _body_lines(
             yield from _event_lines(block, changes, report, terminal)
         if own_steps and not share_events:
             yield ""
-        yield from plan_lines(own_steps, terminal, layout, spaced=False)
+        yield from plan_lines(without_repeated_sentences(own_steps), terminal, layout, spaced=False)
     if not steps.closing:
         yield from closing_lines(plan, terminal)
     if share_events:
@@ -119,7 +119,8 @@ def _body_lines(
     if others := list(_other_trouble_lines(answer, terminal)):
         yield from ("", *others)
     if steps.closing:
-        yield from ("", *plan_lines(steps.closing, terminal, layout, spaced=False), *closing_lines(plan, terminal))
+        closing = plan_lines(without_repeated_sentences(steps.closing), terminal, layout, spaced=False)
+        yield from ("", *closing, *closing_lines(plan, terminal))
 
 
 def _event_lines(block: Block, changes: Sequence[DatedChange], report: Report, terminal: Terminal) -> Iterator[str]:

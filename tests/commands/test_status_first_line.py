@@ -75,7 +75,7 @@ def test_the_answer_only_adds_to_the_first_line(status, options):
     first, rest = status(*options, red=[FAILED])
     assert (first + rest).count("Down now") == (first + rest).count("nodes online") == 1
     assert rest.startswith("\nHow long: since ")
-    assert "as of " in rest
+    assert "as of " in rest.lower()
 
 
 def test_a_state_without_a_time_is_not_repeated_and_leaves_no_empty_line(status):

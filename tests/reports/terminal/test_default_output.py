@@ -1,5 +1,7 @@
 """What `show` prints by default: the deciding line once, all steps, and a word on what was not read."""
 
+import re
+
 import pytest
 
 from ha_report.cluster.model.core import Evidence, InputFile
@@ -8,11 +10,14 @@ from ha_report.results.command import Command
 from ha_report.results.finding import Aspect, Claim, Gist, Part, Topic
 from ha_report.results.step import Step
 from ha_report.views.build_report import build_without_timeline
+from reports.findings.remedy_steps import StepCommand, numbered
+from reports.findings.step_layout import without_repeated_sentences
 from reports.terminal import default_view
 from reports.terminal.style import Terminal
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none
+from tests.support.all_cases import each_case
 from tests.support.finding_numbers import with_numbers
-from tests.support.outputs import printed
+from tests.support.outputs import printed, screen
 
 WORDS = "could not bind the socket"
 LINE = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 shop[7]: {WORDS}")
@@ -115,3 +120,29 @@ def test_the_cause_of_a_site_stays_unless_it_is_said_to_warn_of_nothing(tmp_path
     text = printed("show", "--knowledge", tmp_path / "site", tmp_path / "messages")
     assert "no longer copies orders" in text
     assert ("would lose the latest orders" in text) is is_kept
+
+
+@pytest.mark.parametrize(("effect", "count"), [("changes", 1), ("destroys", 3)])
+def test_successive_steps_have_their_sentence_once_unless_they_are_risky(effect, count):
+    commands = [StepCommand(f"reset {node}", effect, None, None) for node in "abc"]
+    [step] = numbered([Step("Reset it:")])
+    plan = [step._replace(number=number, commands=(each,)) for number, each in enumerate(commands, 1)]
+    sentences = [each.choices[0].sentence for each in without_repeated_sentences(plan)]
+    assert sentences == ["Reset it:"] * count + ["As in step 1:"] * (3 - count)
+
+
+@each_case(["field/lingering/health-stays-red"])
+def test_the_same_repair_for_three_nodes_is_explained_once(case):
+    text = screen(case)
+    assert (text.count("Fix what sysinfo reported"), text.count("attrd_updater --delete")) == (1, 3)
+
+
+@each_case(["field/small/before-and-after-merged"])
+def test_a_time_without_counts_continues_the_all_clear(case):
+    assert screen(case).startswith("Nothing is down, as of 2026-06-09 10:04:00. Client access")
+
+
+def test_the_source_of_a_paste_and_its_caveat_are_sentences_that_stand_together(tmp_path):
+    line = "Nov 23 02:01:35 red pacemaker-controld[9]:  notice: Result of start operation for web on red: error\n"
+    (tmp_path / "messages").write_text(line)
+    assert re.search(r"\nFrom logs up to .*\nThe year is a guess\n", printed("show", tmp_path / "messages"))
