@@ -137,13 +137,13 @@ def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[Accoun
     if finding is None:
         return ()
     services = services_named_by(data, finding) if finding.claim.outages else set()
-    lapses = lapses_of(data)
-    lasting = [each for each in lapses if each.end is None and client_service_name(data, each.resource) in services]
-    own = lasting[:1] or [each for each in lapses if rests_on(finding, each.sources)][-1:]
+    lasting = [each for each in lapses_of(data) if each.end is None]
+    stated = [each for each in lasting if client_service_name(data, each.resource) in services]
+    own = stated or [each for each in lasting if rests_on(finding, each.sources)]
     if not own:
         return ()
     links = lapse_links(data, own[0])
-    is_told_by_state = bool(lasting) and len(links) == 1
+    is_told_by_state = bool(stated) and len(links) == 1
     return () if is_told_by_state else tuple(main_links(links, MAX_EVENTS))
 
 
