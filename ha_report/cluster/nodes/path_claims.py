@@ -8,7 +8,7 @@ from ha_report.cluster.config.lookups import agent_type, configured_resources, k
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.node_system import PathStatus
 from ha_report.cluster.nodes.access_results import need_tests_on
-from ha_report.cluster.nodes.node_paths import is_system_directory, path_ancestors
+from ha_report.cluster.nodes.node_paths import is_system_directory, path_ancestors, status_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.service_names import matches_program_name, programs_of
@@ -75,9 +75,14 @@ def may_clear_place(data: ClusterData, place: str) -> bool:
     """Say whether what is in the place of a resource's mount or link is that service's alone.
 
     It must be named after the service, or be no more than one file of root's, or a link without a target.
+    If the target of the resource's link exists nowhere, it may be the only copy.
     """
     service, nodes = service_at(data, place), known_nodes(data)
     if not service or any(is_shared(data, node, place, None) for node in nodes):
+        return False
+    targets = [each.parameters.get("target", "") for each in service if each.parameters.get("link") == place]
+    found = [status for node in nodes for target in targets if target and (status := status_of(data, node, target))]
+    if found and not any(status.exists for status in found):
         return False
     if is_named_after_any(place, service):
         return True

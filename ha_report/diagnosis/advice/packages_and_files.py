@@ -75,7 +75,8 @@ def move_aside(data: ClusterData, path: str) -> tuple[Command, ...]:
 def command_to_move_aside(path: str) -> Command:
     """Return the command that frees a path and keeps what is there.
 
-    Configuration leaves /etc, where a wildcard could still include it.  Data stays on its file system.
+    Configuration leaves /etc, where a wildcard could still include it, for a private place: its folder may have been
+    all that protected it.  Data stays on its file system.
     """
-    target = f"/var/tmp/{posixpath.basename(path)}" if is_below(path, "/etc") else f"{path}.aside"  # noqa: S108 - on the node
+    target = f"/root/{posixpath.basename(path)}.aside" if is_below(path, "/etc") else f"{path}.aside"
     return repairs.MOVE_ASIDE.fill(path=path, target=target)

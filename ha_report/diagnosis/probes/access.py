@@ -229,7 +229,7 @@ def _commands_to_execute(account: Account, status: PathStatus) -> tuple[Command,
         return ()
     return (
         repairs.SET_OWNER.fill(owner=status.owner, group=account.name, path=status.path),
-        repairs.SET_MODE.fill(mode="g=rx", path=status.path),
+        repairs.SET_MODE.fill(mode="u+x,g=rx", path=status.path),
     )
 
 

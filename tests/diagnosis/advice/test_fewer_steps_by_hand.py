@@ -59,7 +59,7 @@ def test_what_is_moved_aside_twice_is_kept_twice(tmp_path):
 @each_case(["busy_night/13-cron-file-in-way"])
 def test_a_file_in_the_way_is_also_moved_where_no_start_was_tried(case):
     command = next(commands_in(case.report.answer.plan))
-    assert command.text == "mv -T --backup=numbered /etc/cron.d/cache /var/tmp/cache"
+    assert command.text == "mv -T --backup=numbered /etc/cron.d/cache /root/cache.aside"
     assert sorted(command.nodes) == ["node01", "node02"]
 
 

@@ -34,7 +34,7 @@ def test_entries_are_taken_from_another_account_only_if_a_peer_shows_it(tmp_path
 @pytest.mark.parametrize(
     ("rights", "group", "commands"),
     [
-        ("-rwx------ root", "clerk", ["chown root:clerk", "chmod g=rx"]),
+        ("-rwx------ root", "clerk", ["chown root:clerk", "chmod u+x,g=rx"]),
         ("-rwx------ root", "users", []),
         ("-rw-r--r-- root", "users", ["chmod a+x"]),
         ("--w------- clerk", "users", ["chmod u+rx"]),
@@ -84,6 +84,14 @@ def test_only_what_is_the_services_is_moved_out_of_the_way(tmp_path, link, right
     finding = failure(tmp_path, f"symlink link={link} target=/mnt/a", said, files)
     assert finding.symptom == "symlink-file-in-the-way"
     assert any(text.startswith("mv ") for text in changes(finding)) is is_moved
+
+
+@pytest.mark.parametrize(("target", "is_moved"), [("/mnt/a -rw-r--r-- root", True), ("/mnt/a", False)])
+def test_the_only_copy_is_not_moved_for_a_link_to_nothing(tmp_path, target, is_moved):
+    files = {"paths": paths("/etc/web.conf -rw-r--r-- root", target)}
+    said = "/etc/web.conf exists but is not a symbolic link!"
+    finding = failure(tmp_path, "symlink link=/etc/web.conf target=/mnt/a", said, files)
+    assert ("mv -T --backup=numbered /etc/web.conf /root/web.conf.aside" in changes(finding)) is is_moved
 
 
 def test_a_dangling_link_of_another_program_is_not_moved(tmp_path):
