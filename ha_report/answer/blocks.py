@@ -205,7 +205,8 @@ def _is_bare_node_trouble(finding: Finding) -> bool:
 def _block(data: ClusterData, choice: Choice, answer: Answer, draft: _Draft) -> Block:
     states = outage_lines(data, [outage for service in draft.services for outage in service.outages])
     is_later_trouble = answer.first_fault is not None and answer.data_loss is None  # it did not cause that outage
-    if not (draft.services or is_later_trouble) and choice.subject.incident:
+    has_own_subject = draft.services or is_later_trouble
+    if not has_own_subject and choice.subject.incident:
         states = recovered_lines(data, choice.subject.incident, is_healthy=False)
     return Block(
         incident=draft.incident,

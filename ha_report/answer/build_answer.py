@@ -205,7 +205,9 @@ def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], an
     number = others[0].number
     headline = headline_of(data, Subject(others[0], findings_by_number(data, findings).get(number, ())))
     told = {each.number for finding in answer.findings for each in (finding, *finding.claim.links.repeats)}
-    if headline is None or (headline.finding and headline.finding.number in told):
+    if headline is None:
+        return None
+    if headline.finding and headline.finding.number in told:
         return None
     return Phrase(
         "Another incident, at {time}: {title} (--incident {number}).",

@@ -60,7 +60,8 @@ def events_of(
 
 def with_lasting_stop(incident: Incident, events: tuple[AccountLink, ...]) -> tuple[AccountLink, ...]:
     """Add the stop that lasts, if the events would otherwise end with its service running."""
-    turns = [link for link in events if link.time.time_us and (link.kind in _RETURNS or link.role is LinkRole.FAULT)]
+    dated = (link for link in events if link.time.time_us)
+    turns = [link for link in dated if link.kind in _RETURNS or link.role is LinkRole.FAULT]
     if not turns or turns[-1].kind not in _RETURNS:
         return events
     told = {fact for link in events if link.time.time_us for fact in link.statement.facts}
@@ -180,5 +181,7 @@ def _work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | Non
         yield link_of(LinkRole.TRIGGER, stops[0].begin, describe_start(stops, None), stops)
     if work.request and work.request.end != work.request.begin:
         yield end_link(LinkRole.TRIGGER, [work.request])
-    elif work.main_outage and (stop := work.main_outage.facts[0]).is_intended and (start := run_after(data, stop)):
-        yield link_of(LinkRole.RESPONSE, start.begin, describe_start([start], None), [start])
+    elif work.main_outage:
+        stop = work.main_outage.facts[0]
+        if stop.is_intended and (start := run_after(data, stop)):
+            yield link_of(LinkRole.RESPONSE, start.begin, describe_start([start], None), [start])

@@ -17,9 +17,9 @@ def gaps_for(answer: Answer, incident: Incident | None, findings: Sequence[Findi
     shown = {finding.number for finding in answer.findings}
     for gap in (each for each in findings if each.claim.topic is Topic.MISSING_DATA):
         is_told = gap.number in shown or gap.claim.scope.repeats_caveat
-        if not (is_told or _is_beside_the_point(gap, answer)) and bears_on(
-            gap, filter(None, [incident]), answer.findings
-        ):
+        if is_told or _is_beside_the_point(gap, answer):
+            continue
+        if bears_on(gap, filter(None, [incident]), answer.findings):
             yield gap.title
 
 

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
+from pathlib import PurePosixPath
 
 from ha_report.answer.unread_failures import unread_failures
 from ha_report.cluster.cluster_data import ClusterData
@@ -139,7 +140,9 @@ def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> 
         return Phrase("The cluster reports no problem now")
     if has_logs(data):
         return Phrase("The cluster recorded no failure in this period")
-    formats = (name for entry in data.inputs if not entry.skipped for name in (entry.format or "").split(", "))
+    folders = {str(folder) for entry in data.inputs for folder in PurePosixPath(entry.path).parents}  # archives, too
+    files = (entry for entry in data.inputs if entry.path not in folders)
+    formats = (name for entry in files for name in (entry.format or "").split(", "))
     if all(name and not is_log_format(name) for name in formats):
         return Phrase("No failure is listed, but no cluster log was read")
     return Phrase("No failure is listed, but the files have no cluster messages from this period")

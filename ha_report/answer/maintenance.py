@@ -14,14 +14,16 @@ from reports.summary.answer_data import Answer
 def maintenance_sentence(data: ClusterData, answer: Answer) -> str | None:
     """Return since when and by whom, if the headline is on the maintenance of the whole cluster."""
     finding = answer.headline.finding
-    if finding is None or finding.claim.topic is not Topic.HELD_BACK or finding.severity == "error":
+    if finding is None or finding.claim.topic is not Topic.HELD_BACK:
         return None
-    if answer.related_troubles or len(answer.blocks) > 1 or any(line.kind in ("bad", "data") for line in answer.news):
+    if finding.severity == "error" or _has_other_trouble(answer):
         return None
     facts = [fact_with_id(data, each) for each in (*finding.claim.facts, *finding.claim.stated)]
-    if len(facts) != 1 or facts[0].kind is not FactKind.MAINTENANCE or facts[0].resource or facts[0].node:
+    if [fact.kind for fact in facts] != [FactKind.MAINTENANCE]:
         return None
     [maintenance] = facts
+    if maintenance.resource or maintenance.node:
+        return None
     state = Phrase("The cluster is in maintenance")
     if maintenance.begin.earliest_us:
         since = since_phrase(maintenance.begin, time_formatter(data))
@@ -37,3 +39,9 @@ def _request_for(data: ClusterData, maintenance: Fact, answer: Answer) -> Change
     ids = (each for link in links if link.time == maintenance.begin for each in link.statement.facts)
     changes = (fact for each in ids if (fact := fact_with_id(data, each)).kind is FactKind.CHANGED)
     return next((change_of(data, fact) for fact in changes), None)
+
+
+def _has_other_trouble(answer: Answer) -> bool:
+    """Say whether the answer has more to tell than its headline, so that maintenance must not lead."""
+    has_bad_news = any(line.kind in ("bad", "data") for line in answer.news)
+    return bool(answer.related_troubles or len(answer.blocks) > 1 or has_bad_news)

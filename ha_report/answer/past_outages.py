@@ -23,7 +23,8 @@ def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is
         return
     planned = list(outage_lines_of(data, Phrase("Interrupted on request"), planned_work_of(data)))
     # Without those of the failures, the planned ones would pass for all the downtime.
-    incidents = [each for each in incidents_of(data) if each.outages and (planned or not each.troubles)]
+    told = (each for each in incidents_of(data) if planned or not each.troubles)
+    incidents = [each for each in told if each.outages]
     has_failure = any(incident.troubles for incident in incidents)
     label = Phrase("Interrupted") if is_healthy and not has_failure else Phrase("Was down")
     yield from outage_lines_of(data, label, incidents)

@@ -152,10 +152,12 @@ def _had_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
 def _is_the_news(answer: Answer, obstacle: Finding) -> bool:
     """Say whether the first fault is certain and lasts, while the obstacle below it only describes the cluster's state."""
     fault = answer.headline.finding
-    if fault is None or not fault.is_cause_certain or fault.claim.over_us is not None:
+    if fault is None or fault.resource is not None:
         return False
+    is_certain_and_lasts = fault.is_cause_certain and fault.claim.over_us is None
     is_listed = any(each.finding is obstacle for each in answer.related_troubles)
-    return is_listed and fault.resource is None and obstacle.claim.topic is Topic.HELD_BACK
+    only_describes = is_listed and obstacle.claim.topic is Topic.HELD_BACK
+    return is_certain_and_lasts and only_describes
 
 
 def led_by_obstacle(data: ClusterData, choice: Choice, answer: Answer) -> Answer:

@@ -74,7 +74,9 @@ def _build_proof(
     deciding, words = next(iter(candidates), ((like_first_line or informative)[0], ""))
     source = Source(deciding.file, deciding.line)
     event = events.get(source)
-    is_result = not words and (source in results or (event is not None and event.kind.startswith(_RESULT_KINDS)))
+    logs_result = event is not None and event.kind.startswith(_RESULT_KINDS)
+    has_result = source in results or logs_result
+    is_result = has_result and not words
     marked = _fragments_in_line(words, deciding)
     if not marked and event:
         marked = _fragments_in_line(_SUBSYSTEM.sub("", message_text(event.text)), deciding)
@@ -88,7 +90,8 @@ def _build_proof(
     if len(evidence) <= FIRST_LINES:
         first = tuple(dict.fromkeys((*first, *evidence)))
     rest = tuple(line for line in evidence if line not in first)
-    return Proof(first, rest, marked, states_claim=bool(words or event or is_result), is_result=is_result)
+    states_claim = bool(words or event or is_result)  # any other line only shows that something happened
+    return Proof(first, rest, marked, states_claim=states_claim, is_result=is_result)
 
 
 def _equivalence_key(line: Evidence, events: Mapping[Source, Event]) -> str:

@@ -47,7 +47,9 @@ def remaining_risk_lines(
 
 def spare_node_lines(finding: Finding | None) -> Iterator[StateLine]:
     """Yield the resource of a finding, if it runs on the only node that has not failed to start it."""
-    if finding and finding.resource and any(part.lacks_spare for part in finding.parts):
+    if finding is None or not finding.resource:
+        return
+    if any(part.lacks_spare for part in finding.parts):
         clause = Phrase("{resource} has no node left to fail over to", resource=finding.resource)
         yield StateLine("doubtful", Phrase("No node left to fail over to"), finding.resource, clause=clause)
 

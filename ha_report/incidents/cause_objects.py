@@ -119,7 +119,8 @@ class CauseObjects:
         return not self._message.words or self._is_named_in(clue.text)
 
     def _lies_in(self, subsystem: Subsystem | None) -> bool:
-        if subsystem is Subsystem.STORAGE and (self._has_file or _STORAGE.search(self._culprit)):
+        is_of_storage = self._has_file or _STORAGE.search(self._culprit)
+        if subsystem is Subsystem.STORAGE and is_of_storage:
             return True
         return subsystem is not None and subsystem.value == self._culprit
 
@@ -190,7 +191,8 @@ class CauseObjects:
     def _is_on_network(self, text: str, clue: Clue) -> bool:
         if clue.is_minor and not clue.is_by_person:
             return False
-        return self._is_of_network and (clue.subsystem is Subsystem.NETWORK or concerns_network(text))
+        is_network_clue = clue.subsystem is Subsystem.NETWORK or concerns_network(text)
+        return self._is_of_network and is_network_clue
 
     def _is_in_package(self, package: str) -> bool:
         named = " ".join((self._message.words, *self._paths, *self._words, *self._own_names)).lower()

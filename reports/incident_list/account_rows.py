@@ -1,5 +1,6 @@
 """An account as the rows that the terminal, the ticket and the postmortem print."""
 
+import math
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, tzinfo
@@ -7,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.common.times import TimeWord, instant
 from ha_report.common.translation import Phrase
-from ha_report.incidents.account.model import AccountLink, position_of
+from ha_report.incidents.account.model import AccountLink
 from ha_report.results.finding import DatedChange
 from ha_report.wording.times import TimeFormatter, is_vague, when_phrase
 from reports.summary.summary_data import Summary
@@ -52,7 +53,7 @@ def merged_by_time(
     """Yield events in their order, each after the changes up to its time."""
     waiting = deque(sorted(changes))
     for link in events:
-        while waiting and waiting[0].time_us <= position_of(link)[0]:
+        while waiting and waiting[0].time_us <= (link.time.time_us or math.inf):
             yield waiting.popleft()
         yield link
     yield from waiting
