@@ -6,7 +6,9 @@ import re
 import pytest
 
 from ha_report.cluster.config.lookups import primitives_in
+from ha_report.common.translation import without_colon
 from ha_report.incidents.present_state import present_state
+from ha_report.knowledge.actions import SHELLS
 from ha_report.results.step import Purpose, StepKind, lines_of
 from reports.exports import verdict_json
 from reports.findings.block_parts import full_headline
@@ -98,8 +100,17 @@ def is_on_screen(step, screen):
         above, pointer, _ = screen.rpartition(without_marks(step.below({step.quoted.words}).sentence))
         if pointer and without_marks(one_line(step.quoted.words)).lower() in above.lower():
             return True
-    texts = [command.text for command in step.commands] or [step.sentence]
-    return all(without_marks(one_line(text)) in screen for text in texts)
+    if step.alternatives and without_marks("--all has the commands") in screen:
+        return is_printed(without_colon(step.sentence), screen)
+    if not step.commands:
+        return is_printed(step.sentence, screen)
+    in_pacemaker_s_form = [each.neutral_text if each.tool in SHELLS else each.text for each in step.commands]
+    spellings = [command.text for command in step.commands], in_pacemaker_s_form
+    return any(all(text and is_printed(text, screen) for text in texts) for texts in spellings)
+
+
+def is_printed(text, screen):
+    return without_marks(one_line(text)) in screen
 
 
 def is_done_by(step, plan):
