@@ -217,13 +217,18 @@ account_names() {
 }
 
 accounts() {
-    local account_wanted account_output
+    local account_wanted account_output account_sources
     account_names | sort -u | head -n 40 | while read -r account_wanted; do
         case $account_wanted in '' | -* | *[!A-Za-z0-9._@-]*) continue ;; esac
         account_output=$(id "$account_wanted" 2>&1)
         case $account_output in
         uid=*) printf '%s\t%s\n' "$account_wanted" "$account_output" ;;
         *[Nn]'o such user'* | *'unknown user'*) printf '%s\tmissing\n' "$account_wanted" ;;
+        esac
+    done
+    lines_with '^passwd:' /etc/nsswitch.conf 2>/dev/null | while read -r account_sources; do
+        case ${account_sources%%#*} in
+        passwd:*sss* | passwd:*ldap* | passwd:*winbind* | passwd:*nis*) echo directory-service ;;
         esac
     done
 }

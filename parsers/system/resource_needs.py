@@ -29,13 +29,22 @@ _Element = tuple[str, dict[str, str]]  # its tag and attributes
 def accounts(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the accounts, each with its primary group first."""
     parsed_accounts = []
+    may_be_remote = "directory-service" in lines
     for number, line in enumerate(lines, start=1):
         if row := _ID.fullmatch(line[:_MAX_LENGTH]):
             name, uid_text, group_list, gid_text = row.groups(default="")
             groups = tuple(dict.fromkeys(_GROUP.findall(group_list)))
             uid, gid = (int(text) if text else None for text in (uid_text, gid_text))
             parsed_accounts.append(
-                Account(name=name, exists=bool(uid_text), source=Source(file, number), uid=uid, groups=groups, gid=gid)
+                Account(
+                    name=name,
+                    exists=bool(uid_text),
+                    source=Source(file, number),
+                    uid=uid,
+                    groups=groups,
+                    gid=gid,
+                    may_be_remote=may_be_remote,
+                )
             )
     return SystemFacts(accounts=tuple(parsed_accounts))
 

@@ -34,6 +34,7 @@ class Account(NamedTuple):
     uid: int | None = None
     groups: tuple[str, ...] = ()
     gid: int | None = None
+    may_be_remote: bool = False  # its node also looks accounts up in a directory service
 
 
 class HostEntry(NamedTuple):

@@ -236,11 +236,21 @@ def _commands_to_execute(account: Account, status: PathStatus) -> tuple[Command,
 def _commands_to_grant(inquiry: Inquiry, account: Account, status: PathStatus, letter: str) -> Iterator[Command]:
     if status.owner != account.name and has_only_files_of_owner(inquiry, status):
         yield repairs.GIVE_ALL_TO.fill(owner=status.owner, account=account.name, path=status.path)
+    elif letter == "w" and _is_shared_through_group(inquiry, account, status):
+        yield repairs.SET_MODE.fill(mode="g+w", path=status.path)
+        return
     elif status.owner != account.name:
         yield repairs.GIVE_TO.fill(owner=account.name, path=status.path)
     owned, wanted = status._replace(owner=account.name), letter + wanted_access(inquiry, status.path)
     if lacking := [name for name, bit in _BITS.items() if name in wanted and not has_permission(account, owned, bit)]:
         yield repairs.SET_MODE.fill(mode=f"u+{''.join(lacking)}", path=status.path)
+
+
+def _is_shared_through_group(inquiry: Inquiry, account: Account, status: PathStatus) -> bool:
+    """Say whether another owner's directory is open to the account's own group.  A server must own its data, though."""
+    has_data = any(entry.folder == status.path for entry in system_of(inquiry.data, inquiry.node).folder_entries)
+    is_shared = status.kind == "directory" and status.owner != account.name and status.group == account.name
+    return is_shared and not has_data and bool(has_permission(account, status, READ | EXECUTE))
 
 
 def _step_to_correct_account(inquiry: Inquiry, account: str, status: PathStatus) -> Step | None:

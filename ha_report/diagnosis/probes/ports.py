@@ -1,7 +1,6 @@
 """The probe of ports: who holds one that a service needs, and why a connection to one was refused."""
 
-import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
 from ha_report.cluster.config.lookups import configurations
@@ -12,12 +11,12 @@ from ha_report.cluster.nodes.node_network import network_at
 from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of, resource_pids
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
-from ha_report.cluster.service_names import matches_program_name, programs_of, service_names
+from ha_report.cluster.service_names import matches_program_name, service_names
 from ha_report.cluster.time_tolerances import ONE_TRANSITION
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import networking, repairs, system
+from ha_report.diagnosis.advice import networking, system
 from ha_report.diagnosis.advice.constraints import add_order
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
@@ -144,28 +143,9 @@ def _steps_to_free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -
             **words,
         )
         return inquiry.on_node(Step.run(instruction, system.UNIT.fill(unit=str(holder.pid))))
-    if holder.pid and holder.process and holder.protocol == "tcp" and _is_stray_copy(inquiry, holder):
-        return inquiry.on_node(*_steps_to_end_listener(holder, holder.process, words))
     instruction = Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words)
     command = system.PROCESS.fill(pid=str(holder.pid)) if holder.pid else networking.LISTENERS
     return inquiry.on_node(Step.run(instruction, command))
-
-
-def _is_stray_copy(inquiry: Inquiry, holder: ListeningPort) -> bool:
-    """Say whether the holder is the service's own program, alone on that port, and of no other resource."""
-    is_alone = all(each.pid == holder.pid for each in listeners_on(inquiry.data, inquiry.node, holder.port))
-    is_own_program = _has_process_named(holder, frozenset(programs_of(inquiry.trouble.agent)))
-    return is_alone and is_own_program and not _possible_owning_resources(inquiry, holder)
-
-
-def _steps_to_end_listener(holder: ListeningPort, program: str, words: Mapping[str, str]) -> Iterator[Step]:
-    """Yield the steps for a copy of the service that neither the cluster nor systemd has started."""
-    yield Step.search(Phrase("Identify {process} on {node}:", **words), system.PROCESS.fill(pid=str(holder.pid)))
-    ending = repairs.END_LISTENER.fill(port=str(holder.port), pattern=rf'"{re.escape(program)}",(pid=)?\K\d+')
-    moving = Step(Phrase("Give {process} on {node} another port.", **words))
-    yield Step.run(
-        Phrase("If {process} is not needed on {node}, stop it. This interrupts its clients:", **words), ending
-    ).or_else(moving)
 
 
 def _is_left_over(inquiry: Inquiry, holder: ListeningPort) -> bool:

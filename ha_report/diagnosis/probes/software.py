@@ -210,7 +210,7 @@ def _steps_for_unknown_account(inquiry: Inquiry, name: str) -> Steps:
         return (
             Step.run(sentence, *commands).or_else(Step(Phrase("Create the account {account} on {node}.", **words))),
         )
-    if owner.isdecimal():
+    if owner.isdecimal() and not _uses_directory_service(inquiry):
         sentence = Phrase("Create {account} on {node}, with the UID that owns its files:", **words)
         creation = Step.run(sentence, repairs.ADD_ACCOUNT.fill(uid=owner, name=name))
     else:
@@ -225,6 +225,11 @@ def _steps_for_unknown_account(inquiry: Inquiry, name: str) -> Steps:
         *(correct_parameter(data, resource, parameter, Blank("NAME")) if parameter else ()),
     )
     return inquiry.on_node(*without_void([creation.or_else(correction)]))
+
+
+def _uses_directory_service(inquiry: Inquiry) -> bool:
+    """Say whether a missing account may be one of LDAP or the like, which a local account would hide."""
+    return any(account.may_be_remote for account in system_of(inquiry.data, inquiry.node).accounts)
 
 
 def _steps_to_create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -> Steps:
@@ -243,6 +248,13 @@ def _steps_to_create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -
             )
         )
         return (step,)
+    if _uses_directory_service(inquiry):
+        sentence = Phrase(
+            "If {account} comes from a directory service such as LDAP, repair that on {node}. Otherwise create it there,"
+            " with the same IDs as on {peer}.",
+            **words,
+        )
+        return (Step(sentence),)
     instruction = Phrase("Create {account} on {node}, with the same UID as on {peer}:", **words)
     return inquiry.on_node(Step.run(instruction, repairs.ADD_ACCOUNT.fill(uid=str(uid), name=name)))
 

@@ -97,6 +97,13 @@ def test_no_repair_is_advised_if_both_nodes_are_healthy(examine, said, files, ti
     assert examine.differences == []
 
 
+def test_the_account_of_a_peer_is_not_created_on_a_node_with_a_directory_service(examine):
+    said, files, _, _ = FAULTS["account"]
+    remedy = "\n".join(examine(said, accounts=[text + "directory-service\n" for text in files["accounts"]]).remedy)
+    assert "If clerk comes from a directory service" in remedy
+    assert "useradd" not in remedy
+
+
 def test_with_an_unknown_message_the_same_difference_is_only_likely(examine):
     _, files, title, _ = FAULTS["missing file"]
     finding = examine(UNKNOWN_WORDS.format("/usr/share/tally/rates"), **files)

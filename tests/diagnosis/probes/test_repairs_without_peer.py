@@ -20,6 +20,8 @@ BAD_OPTION = "mount: /srv/a: wrong fs type, bad option, bad superblock on /dev/s
 NO_MODULE = (
     "Syntax error on line 1 of /etc/apache2/a.conf: Invalid command '{}', perhaps misspelled or defined by a module"
 )
+PORT_IN_USE = "nginx a=b", "bind() to 0.0.0.0:7420 failed (98: Address already in use)"
+NO_SYSTEMD = {"versions": "pacemaker 1.0.13\nheartbeat 3.0.5\n"}
 ALL_OF_ROOT = "# ha-report: data-folders\n==> /srv/pg\n6\t-rw-------\tuid=0(root)\tgid=0(root)\n\n"
 
 
@@ -67,11 +69,12 @@ REPAIRS = {
     "apt-get install socat": ("anything binfile=/usr/bin/socat", "it could not be started", {"paths": paths("/usr/bin/socat"), "versions": DEBIAN}),
     "chown root:clerk /opt/till/run": ("anything binfile=/opt/till/run user=clerk", "it could not be started", {"paths": paths("/opt/till/run -rwx------ root"), "accounts": CLERK}),
     "chown -R -h --from=root clerk /srv/pg": ("pgsql pgdata=/srv/pg pgdba=clerk", "Directory /srv/pg is not writable by clerk", {"paths": paths("/srv/pg drwx------ root"), "accounts": CLERK, "data_folders": ALL_OF_ROOT}),
-    "chmod 700 /srv/pg": ("pgsql pgdata=/srv/pg", 'FATAL:  data directory "/srv/pg" has invalid permissions', {}),
+    "chmod 700 /srv/pg": ("pgsql pgdata=/srv/pg", 'FATAL:  data directory "/srv/pg" has group or world access', {}),
+    "chmod g-w,o= /srv/pg": ("pgsql pgdata=/srv/pg", 'FATAL:  data directory "/srv/pg" has invalid permissions', {}),
+    "chmod g-wx,o= /etc/a.key": ("pgsql pgdata=/srv/pg", 'FATAL:  private key file "/etc/a.key" has group or world access', {}),
     "mv -T --backup=numbered /etc/nginx/sites-enabled/a": ("nginx a=b", NO_FILE.format("/etc/nginx/sites-enabled/a"), {"paths": paths("/etc/nginx/sites-enabled/a"), "culprits": "# ha-report: culprits\n==> links\n/etc/nginx/sites-enabled/a\t/srv/a\n"}),
     "pgdba clerk": ("pgsql pgdba=clerc", "User clerc doesn't exist", {"accounts": NO_CLERC}),
     "useradd --system --uid 9 teller": ("pgsql pgdba=teller pgdata=/srv/pg", "User teller doesn't exist", {"accounts": NO_TELLER, "paths": paths("/srv/pg drwx------ UNKNOWN")}),
-    "ss -ltnp sport = :7420": ("nginx a=b", "bind() to 0.0.0.0:7420 failed (98: Address already in use)", {"sockets": SOCKETS.replace("relay", "nginx"), "versions": "pacemaker 1.0.13\nheartbeat 3.0.5\n"}),
     "fstype ext4": ("Filesystem fstype=etx4", "Couldn't find filesystem etx4 in /proc/filesystems", {}),
     "options rw,noatime": ("Filesystem fstype=ext4 options=rw,noatme", BAD_OPTION, {}),
     "device DEVICE": ("Filesystem device=/dev/sdb2", "Couldn't find device [/dev/sdb2]. Expected /dev/??? to exist", {}),
@@ -145,22 +148,27 @@ def test_a_misspelt_directive_enables_no_module(tmp_path):
 
 
 def test_a_listener_without_a_name_is_only_looked_for(tmp_path):
-    kind, said, files = REPAIRS["ss -ltnp sport = :7420"]
-    finding = failure(tmp_path, kind, said, {**files, "sockets": SOCKETS.partition(" users")[0] + "\n"})
+    finding = failure(tmp_path, *PORT_IN_USE, {**NO_SYSTEMD, "sockets": SOCKETS.partition(" users")[0] + "\n"})
     assert "To identify it" in finding.remedy[0]
     assert changes(finding) == []
 
 
 @pytest.mark.parametrize(
     "sockets",
-    [SOCKETS, SOCKETS.replace("relay", "nginx") + 'tcp LISTEN 0 5 [::1]:7420 [::]:* users:(("nginx",pid=78,fd=3))\n'],
-    ids=["a stranger", "one of two instances"],
+    [SOCKETS, SOCKETS.replace("relay", "nginx")],
+    ids=["a stranger", "the same program"],
 )
-def test_only_a_stray_copy_is_killed_for_its_port(tmp_path, sockets):
-    kind, said, files = REPAIRS["ss -ltnp sport = :7420"]
-    finding = failure(tmp_path, kind, said, {**files, "sockets": sockets})
+def test_the_holder_of_a_port_is_named_and_not_killed(tmp_path, sockets):
+    finding = failure(tmp_path, *PORT_IN_USE, {**NO_SYSTEMD, "sockets": sockets})
     assert "(pid 77)" in finding.remedy[0]
     assert changes(finding) == []
+
+
+def test_no_local_account_hides_one_of_a_directory_service(tmp_path):
+    kind, said, files = REPAIRS["useradd --system --uid 9 teller"]
+    finding = failure(tmp_path, kind, said, {**files, "accounts": NO_TELLER + "directory-service\n"})
+    assert "directory service" in finding.remedy[0]
+    assert not any("useradd" in text for text in changes(finding))
 
 
 def test_an_account_whose_uid_is_unknown_is_not_created(tmp_path):
