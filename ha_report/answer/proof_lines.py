@@ -43,6 +43,7 @@ def proofs_of(data: ClusterData, findings: Sequence[Finding], headline: Headline
     if ids:
         symptoms_by_id = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids}
     results = {source for failed in failures for source in failed.sources}
+    rulesets = {entry.path for entry in data.inputs if entry.format == "firewall"}  # the rule that drops is the proof
     exit_reasons = _exit_reason_candidates(headline.evidence, reasons)
     proofs = {headline.evidence: _build_proof(headline.evidence, exit_reasons, events, results)}
     for finding in reversed(findings):
@@ -53,6 +54,7 @@ def proofs_of(data: ClusterData, findings: Sequence[Finding], headline: Headline
             *_exit_reason_candidates(finding.evidence, reasons),
             *((line, match[0]) for line in finding.evidence if (match := _DECISIVE_MESSAGE.search(line.text))),
             *_setting_candidates(finding, events),
+            *((line, line.text.strip()) for line in finding.evidence[:1] if line.file in rulesets),
         )
         proofs[finding.evidence] = _build_proof(finding.evidence, candidates, events, results)
     return proofs

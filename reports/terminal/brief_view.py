@@ -154,10 +154,13 @@ def _fitting_steps(plan: list[RemedyStep], terminal: Terminal, hard_limit: int, 
 def _truncations(step: RemedyStep) -> Iterator[RemedyStep]:
     """Yield a step, then its first choice with fewer and fewer commands."""
     yield step
-    first_choice = step._replace(alternatives=())
+    choice = step.choices[0]
+    first_choice = step._replace(alternatives=(), choices=(choice,))
     yield first_choice
     counts = range(min(len(step.commands), ROWS) - 1, 0, -1)
-    yield from (first_choice._replace(commands=step.commands[:count]) for count in counts)
+    for count in counts:
+        shorter = choice._replace(commands=choice.commands[:count])
+        yield first_choice._replace(commands=step.commands[:count], choices=(shorter,))
 
 
 def _step_block(shown: Iterable[RemedyStep], terminal: Terminal) -> list[str]:
