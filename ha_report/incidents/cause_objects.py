@@ -119,7 +119,8 @@ class CauseObjects:
         return not self._message.words or self._is_named_in(clue.text)
 
     def _lies_in(self, subsystem: Subsystem | None) -> bool:
-        is_of_storage = self._has_file or _STORAGE.search(self._culprit)
+        is_of_file = self._has_file or self._culprit.startswith("/")
+        is_of_storage = is_of_file or _STORAGE.search(self._culprit)
         if subsystem is Subsystem.STORAGE and is_of_storage:
             return True
         return subsystem is not None and subsystem.value == self._culprit
