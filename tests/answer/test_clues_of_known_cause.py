@@ -6,7 +6,6 @@ import pytest
 
 from ha_report.answer.events import planned_events
 from ha_report.common.times import SECOND
-from ha_report.incidents.account.model import LinkRole
 from ha_report.results.finding import Basis
 from tests.history.changes.logged_changes import sudo
 from tests.support import outputs

@@ -5,13 +5,13 @@ import os
 import time
 
 import pytest
-from tests.support.outputs import printed
 
 from ha_report.diagnosis import advice
 from ha_report.results.step import commands_in
 from tests.diagnosis.advice.clusters import data_with
 from tests.lab.live import Lab
 from tests.support.cluster_data import data_of
+from tests.support.outputs import printed
 
 pytestmark = [pytest.mark.cluster, pytest.mark.sweeps]
 

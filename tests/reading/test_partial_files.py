@@ -12,8 +12,8 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.site import site_files
 from ha_report.knowledge.toml_files import parse_toml
 from tests.reading.sources import manifest, shown, write
-from tests.support.outputs import printed
 from tests.support.cluster_data import data_of
+from tests.support.outputs import printed
 
 pytestmark = pytest.mark.bulk
 

@@ -218,9 +218,7 @@ def test_a_node_that_has_lost_its_address_costs_the_others_neither_their_hosts_f
     pair = {"crm_mon.txt": status(["elm", "ash"], ["oak"], quorum=True, web="Started elm")}
     lost = {"ip_addr.txt": "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536\n    inet 127.0.0.1/8 scope host lo\n"}
     text = screen(write(tmp_path, tuple(ADDRESSES), elm=pair, ash=pair, oak=lost))
-    assert in_order(text, "1. Give oak the address 192.0.2.1", "Stop the cluster on oak", "Start it again on oak"), (
-        text
-    )
+    assert in_order(text, "1. Give oak the address 192.0.2.1", "Stop the cluster on oak", "Start it again on oak"), text
     assert "sed " not in text
 
 
