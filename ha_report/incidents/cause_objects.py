@@ -119,7 +119,7 @@ class CauseObjects:
         return not self._message.words or self._is_named_in(clue.text)
 
     def _lies_in(self, subsystem: Subsystem | None) -> bool:
-        is_of_file = self._has_file or self._culprit.startswith("/")
+        is_of_file = self._has_file or "/" in self._values.split()  # the root is too short to be found as a path
         is_of_storage = is_of_file or _STORAGE.search(self._culprit)
         if subsystem is Subsystem.STORAGE and is_of_storage:
             return True
