@@ -32,6 +32,8 @@ def differences_from_unnoticed(report):
         return
     impact = report.postmortem.form[0].contents
     rows = [row for row in report.overview.unnoticed if row.account[-1].node == finding.node]
+    if finding.claim.over_us is None:  # an outage that is over is another trouble
+        rows = [row for row in rows if row.end is None]
     figures = [rf"{re.escape(row.service)} [a-z ]+ down ?{re.escape(for_how_long(row.elapsed))}" for row in rows]
     if rows and not any(re.match(figure, impact) for figure in figures):
         yield f"the list has {[row.sentence for row in rows]}, the postmortem {impact!r}"
