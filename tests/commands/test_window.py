@@ -74,7 +74,7 @@ def test_an_empty_window_is_named_with_the_period_of_the_logs_and_the_status_sta
     (tmp_path / "ha-log").write_text(log_of(TIMES))
     done = CliRunner().invoke(main, ["show", "--check", *options.split(), str(tmp_path / "ha-log")])
     assert (done.exit_code, done.stderr) == (0, "")
-    said = f"no events {window}; the logs cover 2020-03-01 22:00:00 to 2020-03-02 00:20:00"
+    said = f"No events {window}; the logs cover 2020-03-01 22:00:00 to 2020-03-02 00:20:00"
     assert said in " ".join(done.stdout.split())
 
 

@@ -17,6 +17,7 @@ from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import total_length
 from ha_report.incidents.their_findings import incidents_about
+from ha_report.results.finding import Topic
 from ha_report.wording.times import for_how_long
 from tests.reports.postmortem.form_law import differences_from_list
 from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases
@@ -130,7 +131,9 @@ def present(case):
     )
     facts = [fact_with_id(case.data, each) for each in leading.claim.facts] if leading else []
     is_blocked = any(fact.kind is FactKind.HELD and fact.lasts for fact in facts)
-    if obstacles and answer.keeps_down is not leading and not (is_their_cause or is_blocked):
+    is_certain = leading and leading.is_cause_certain and not leading.claim.over_us and not leading.resource
+    is_the_news = is_certain and all(each.claim.topic is Topic.HELD_BACK for each in obstacles)  # they only describe
+    if obstacles and answer.keeps_down is not leading and not (is_their_cause or is_blocked or is_the_news):
         yield f"{answer.headline.sentence!r} leads, although {obstacles[0].title!r}"
 
 

@@ -95,7 +95,7 @@ check_link() {
 
 # Moves a password to the environment, which only its owner can read.  One with quotes or backslashes stays.
 hide_password() {
-    option='^(.*\s)?password\s*=\s*([^[:space:]\'"'"']+)(\s.*)?$'
+    option='^(.*\s)?password\s*=\s*([^\[:space:]'"'"']+)(\s.*)?$'
     password=$(printf '%s\n' "$source_options" | sed -nE "s/$option/\\2/p")
     [ -n "$password" ] || return 0
     export PGPASSWORD="$password"
