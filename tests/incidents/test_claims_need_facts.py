@@ -68,7 +68,7 @@ def test_a_node_that_could_not_be_collected_is_named(command):
 @pytest.mark.parametrize("command", ["list", "show"])
 def test_missing_files_are_mentioned_once(command):
     text = unwrapped(printed(command, folder_of("wrong-node-powered-off")))
-    assert text.count("the files of node01 are missing") == 1
+    assert text.count("files of node01 are missing") == 1
     assert "No logs from node01" not in text
     assert "no cluster messages from node02" in unwrapped(printed(command, folder_of("read-only-disk-no-spare")))
 

@@ -48,7 +48,7 @@ def test_the_report_is_on_the_cluster_with_the_trouble(tmp_path, lines):
 
 def test_the_answer_says_that_there_is_another_cluster_and_a_note_names_it(central):
     text = " ".join(run("show", central).output.split())
-    assert "only the cluster of shop1 and shop2, one of 2 in these files" in text
+    assert "Only the cluster of shop1 and shop2, one of 2 in these files" in text
     assert "The cluster of mail1 and mail2 is not covered here; --cluster mail1 reports on it." in text
     assert "to mail" not in text
 

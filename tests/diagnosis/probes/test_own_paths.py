@@ -3,7 +3,7 @@
 import pytest
 
 from tests.diagnosis.causes.two_nodes import examiner, mounts, paths
-from tests.diagnosis.probes.test_repairs_without_peer import CLERK, changes, failure
+from tests.diagnosis.probes.lone_node import CLERK, changes, failure
 
 BOOKS = paths("/srv/books drwxr-xr-x clerk")
 
