@@ -295,6 +295,13 @@ def test_a_difference_is_told_and_nothing_is_down(name, tmp_path):
     assert "interrupts a service" not in screen
 
 
+def test_notes_beyond_the_limit_are_only_counted(tmp_path, monkeypatch):
+    monkeypatch.setattr("ha_report.answer.address_checks._MAX_NOTES", 0)
+    _, screen = shown(tmp_path, *SERVED, listening(ADMIN))
+    assert "`ha-report audit` lists 1 more" in screen
+    assert "7500" not in screen
+
+
 @pytest.mark.parametrize("name", NOTES)
 def test_a_port_that_may_be_meant_so_gets_one_neutral_line_and_no_step(name, tmp_path):
     changes, said = NOTES[name]
