@@ -36,7 +36,7 @@ free_space() {
     run_installed 'df -h'
     [ $? = 124 ] || { run_installed 'df -i'; return; }
     name_hung_mounts
-    run_installed 'df -h -l -x gfs2 -x ocfs2' 'df -i -l -x gfs2 -x ocfs2'
+    run_installed 'df -h -x gfs2 -x ocfs2 -l' 'df -i -x gfs2 -x ocfs2 -l'
 }
 
 # Asks all network and cluster mounts at once, and notes those that do not answer; bundle_format.py knows the words.

@@ -76,7 +76,8 @@ def test_the_option_and_the_failures_decide_whose_files_are_collected(node, stat
 def test_a_failure_that_was_cleaned_up_counts_within_the_window(node, seconds, is_collected):
     with_config(node, "a", status="")
     line = "node01 pacemaker-attrd[5] notice: Setting fail-count-r#start_0[node01]: (unset) -> INFINITY"
-    node.write("var/log/pacemaker/pacemaker.log", f"{ago(seconds, '%b %d %H:%M:%S')} {line}\n")
+    last = f"{ago(0, '%b %d %H:%M:%S')} node01 pacemaker-based[4] info: idle\n"  # it agrees with the file's mtime
+    node.write("var/log/pacemaker/pacemaker.log", f"{ago(seconds, '%b %d %H:%M:%S')} {line}\n{last}")
     assert bool(node.files()) == is_collected
 
 
