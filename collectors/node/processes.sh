@@ -17,18 +17,6 @@ name_process() {
     process_name=${process_name#*\(} process_name=${process_name%\)*}
 } 2>/dev/null
 
-# Prints the directories, or their files comm, of the processes that may have one of the names $@.  Among thousands, grep
-# finds them several times faster than the shell.
-processes_that_may_be() {
-    local wanted_name
-    for wanted_name; do shift; set -- "$@" -e "$wanted_name"; done
-    if have grep && [ -e /proc/self/comm ]; then
-        grep -l -x -F "$@" /proc/[0-9]*/comm
-        [ $? -gt 2 ] || return 0  # 2 only says that a process has ended meanwhile
-    fi
-    echo /proc/[0-9]*
-} 2>/dev/null
-
 # Succeeds if the process whose directory is $1 is alive, does more than print its version, and is not in a container.
 # The shell drops the NULs between the words of a command line; NSpid, since Linux 4.1, has an ID for each namespace.
 is_daemon_here() {
