@@ -89,7 +89,7 @@ class SymptomFile:
         rows = (
             {"file": self.name, "anchors": _anchors(row), **with_class_texts(row)} for row in rows_in(self._content)
         )
-        defaults = {"warns_of_data": True}  # nothing else tells whether a site's cause does
+        defaults = {"warns_of_data": not self.is_built_in}  # nothing else tells whether a site's cause does
         return tuple(symptom_from(defaults | {key: row[key] for key in row.keys() & INDEXED_KEYS}, row) for row in rows)
 
     def mistakes(self) -> list[Remark]:
