@@ -23,7 +23,7 @@ def test_standard_input_is_a_source():
     done = shown("-", input=RESULT)
     assert done.returncode == 0, done.stderr
     assert "r_ip could not start on node02: " in done.stdout
-    assert "stdin:1: " in done.stdout
+    assert "  stdin:1\n" in done.stdout
 
 
 @pytest.mark.parametrize("name", ["-", "/dev/stdin"])
@@ -31,7 +31,7 @@ def test_an_archive_may_come_through_a_pipe(tmp_path, name):
     (tmp_path / "ha-log").write_text(RESULT)
     packed = subprocess.run(["tar", "-cz", "ha-log"], cwd=tmp_path, capture_output=True, check=True).stdout
     done = subprocess.run([*PROGRAM, name], input=packed, capture_output=True, check=True)
-    assert b"  ha-log:1: " in done.stdout
+    assert b"  ha-log:1\n" in done.stdout
 
 
 def test_process_substitution_works_as_a_source():
@@ -40,7 +40,7 @@ def test_process_substitution_works_as_a_source():
     os.close(tell)
     done = shown(f"/dev/fd/{hear}", pass_fds=[hear])
     os.close(hear)
-    assert f"/dev/fd/{hear}:1: " in done.stdout
+    assert f"  /dev/fd/{hear}:1\n" in done.stdout
 
 
 def test_closed_standard_input_is_reported():

@@ -292,11 +292,11 @@ def test_a_refused_takeover_does_not_pass_for_the_reason_why_the_primary_was_los
     files["crm_mon.txt"] = [status.replace("DC: node01", "DC: node02")]
     with data_of(write(tmp_path, files)) as data:
         text = render(build_report(data, findings_of(data), version="1"))
-    summary, _, rest = text.partition("## Impact")
-    assert "lost contact with node01" in summary
-    assert "What exactly happened to node01?" in summary
+    summary, _, rest = text.partition("Also blocking: ")
+    assert "| Cause (not known) | node02 lost contact with node01" in summary
     assert "out of sync" not in summary
-    assert "hana had no primary: node02 was out of sync" in rest
+    assert rest.startswith("No instance of hana is promoted: node02 is out of sync")
+    assert "What was the underlying cause?" in rest
 
 
 def test_a_hook_that_the_polling_contradicts_is_no_all_clear(tmp_path):

@@ -33,10 +33,10 @@ def form_of(review: Review) -> tuple[FormRow, ...]:
 
 def paragraph(texts: Iterable[str]) -> str:
     """Return each text once, with a full stop."""
-    sentences = list(dict.fromkeys(map(_with_full_stop, filter(None, texts))))
+    sentences = list(dict.fromkeys(map(_as_sentence, filter(None, texts))))
     if len(sentences) > _MAX_SENTENCES:
         more = Phrase("{count} more entries are omitted", count=f"{len(sentences) - _MAX_SENTENCES + 1:,}")
-        sentences[_MAX_SENTENCES - 1 :] = [_with_full_stop(more)]
+        sentences[_MAX_SENTENCES - 1 :] = [_as_sentence(more)]
     return Phrase.joined(sentences)
 
 
@@ -45,7 +45,7 @@ def labelled(label: str, text: str) -> str:
     return Phrase("{label}: {text}", label=label, text=text)
 
 
-def _with_full_stop(text: str) -> str:
+def _as_sentence(text: str) -> str:
     return text if text.endswith((".", "!", "?")) else Phrase("{sentence}.", sentence=text)
 
 

@@ -292,7 +292,7 @@ def test_a_difference_is_told_and_nothing_is_down(name, tmp_path):
     state, screen = shown(tmp_path, *changes)
     assert state is not PluginStatus.CRITICAL
     assert [words for words in said if words not in screen] == [], screen
-    assert "interrupts a service" not in screen
+    assert "interrupts " not in screen
 
 
 def test_notes_beyond_the_limit_are_only_counted(tmp_path, monkeypatch):
