@@ -111,3 +111,4 @@ nav:
           - dev/measurements.md
           - dev/census.md
           - dev/benchmarks.md
+          - dev/aged.md

@@ -17,6 +17,7 @@ SITE_PATHS = {
     "CONTRIBUTING.md": "contributing.md",
     "LICENSE": "license.txt",
     "SECURITY.md": "security.md",
+    "benchmarks/aged/README.md": "dev/aged.md",
     "benchmarks/census/README.md": "dev/census.md",
     "tests/README.md": "dev/tests.md",
     "tests/cures/README.md": "dev/cures.md",
