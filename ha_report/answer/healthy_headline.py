@@ -7,7 +7,7 @@ from itertools import chain
 from ha_report.answer.unread_failures import unread_failures
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
-from ha_report.cluster.model.core import UNPACKED_AS, InputFile
+from ha_report.cluster.model.core import EMPTY_FILE, NO_CONTENT, OUTSIDE_WINDOW, InputFile
 from ha_report.cluster.model.file_formats import is_log_format
 from ha_report.cluster.nodes.drbd_status import devices_in_sync
 from ha_report.cluster.requested_window import misses_files
@@ -139,7 +139,7 @@ def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> 
         return Phrase("The cluster reports no problem now")
     if has_logs(data):
         return Phrase("The cluster recorded no failure in this period")
-    files = (entry for entry in data.inputs if not (entry.skipped or "").startswith(UNPACKED_AS))
+    files = (entry for entry in data.inputs if entry.skipped in (None, EMPTY_FILE, NO_CONTENT, OUTSIDE_WINDOW))
     formats = (name for entry in files for name in (entry.format or "").split(", "))
     if all(name and not is_log_format(name) for name in formats):
         return Phrase("No failure is listed, but no cluster log was read")

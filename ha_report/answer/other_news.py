@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.answer.outage_names import service_name
-from ha_report.answer.past_outages import outage_lines_of
+from ha_report.answer.past_outages import ended_outages, outage_lines_of
 from ha_report.answer.subject import Choice
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
@@ -31,13 +31,18 @@ def with_other_news(data: ClusterData, choice: Choice, answer: Answer, state: Se
     if choice.is_chosen or not state.has_status:
         return answer
     news = [*_ban_lines(data, answer)]
-    if not answer.is_of_excerpt and (last := _recent_outage(data, answer, state)):
+    if last := _recent_outage(data, answer, state):
         label = Phrase("Recent outage (incident {number})", number=str(last.number))
         for line in outage_lines_of(data, label, [last]):
             if any(line.facts == each.facts for each in answer.state_lines):
                 continue
-            news.append(line._replace(is_of_other_incident=True))
+            told = line._replace(is_of_other_incident=True)
             pointer = Phrase("Recent outage: {text} (--incident {number}).", text=line.text, number=str(last.number))
+            if answer.is_of_excerpt:
+                services = list_text(list(dict.fromkeys(each.service for each in ended_outages(data, [last]))))
+                told = told._replace(label=Phrase("Recent outage"), text=services)
+                pointer = Phrase("Recent outage: {text}.", text=services)
+            news.append(told)
             answer = answer._replace(other_incidents=pointer)
     others = tuple(_dated_if_earlier(data, finding, answer.headline.finding) for finding in answer.other_troubles)
     return answer._replace(risk_lines=(*answer.risk_lines, *news), other_troubles=others)

@@ -33,11 +33,16 @@ def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is
 
 def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iterator[StateLine]:
     """Yield a line on the services that some incidents interrupted, and that run again."""
-    outages = [with_planned_stop(data, outage) for incident in incidents for outage in incident.outages]
-    still_down = {outage.service for outage in outages if outage.end is None}
-    if past := outermost([outage for outage in outages if outage.service not in still_down and _is_proven(outage)]):
+    if past := ended_outages(data, incidents):
         facts = ids_of(*(fact for each in past for fact in each.facts))
         yield StateLine("plain", label, _text(data, past, incidents[0]), facts)
+
+
+def ended_outages(data: ClusterData, incidents: Sequence[Incident]) -> Sequence[ServiceOutage]:
+    """Return the proven outages in some incidents of the services that run again."""
+    outages = [with_planned_stop(data, outage) for incident in incidents for outage in incident.outages]
+    still_down = {outage.service for outage in outages if outage.end is None}
+    return outermost([outage for outage in outages if outage.service not in still_down and _is_proven(outage)])
 
 
 def _is_proven(outage: ServiceOutage) -> bool:

@@ -51,6 +51,7 @@ def test_other_incidents_are_numbered_only_if_the_whole_period_was_read(tmp_path
     text = unwrapped(printed("show", two_stories(tmp_path, 3400)))
     assert text.startswith("Down now: web")
     assert ("--incident" in text) is is_whole
+    assert ("Recent outage: db, " if is_whole else "Recent outage: db. ") in text
 
 
 def test_a_ban_of_another_incident_is_told_unless_one_incident_was_asked_for(tmp_path):

@@ -99,3 +99,9 @@ def test_a_move_to_a_node_without_a_log_does_not_date_a_later_doubt(tmp_path):
 def test_a_status_alone_says_nothing_of_what_the_logs_have(tmp_path):
     with logs(tmp_path, {"crm_mon.txt": [status(row("web", "Started red"))]}) as data:
         assert answer_on(data).headline.sentence == "No failure is listed, but no cluster log was read"
+
+
+def test_nor_does_a_log_that_cannot_be_read(tmp_path):
+    (tmp_path / "pacemaker.log.gz").write_bytes(b"\x1f\x8b\x08" + bytes(range(256)))
+    with logs(tmp_path, {"crm_mon.txt": [status(row("web", "Started red"))]}) as data:
+        assert answer_on(data).headline.sentence == "No failure is listed, but no cluster log was read"
