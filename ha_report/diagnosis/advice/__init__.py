@@ -120,6 +120,6 @@ from ha_report.diagnosis.advice.resources import (
     start,
     stop,
 )
-from ha_report.diagnosis.advice.small_repairs import create_log_directory, enable_httpd_module, unmount_below
+from ha_report.diagnosis.advice.small_repairs import close_key, create_log_directory, enable_httpd_module, unmount_below
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_pacemaker_1_0, pacemaker_version, shells
 from ha_report.diagnosis.advice.wal_archives import catch_up_from_archive

@@ -25,8 +25,8 @@ def step_to_bring_up(data: ClusterData, node: str, *nics: str) -> Step:
     sentence = Phrase("Bring {nic} up on {node}, also for the next boot:", **words)
     if _may_have_lost_default_route(data, node):
         sentence = Phrase(
-            "Bring {nic} up on {node}, also for the next boot. {node} has no default route: if that went with the link,"
-            " restore it too, as this does not:",
+            "Bring {nic} up on {node}, also for the next boot. {node} has no default route; if that was lost with"
+            " the link, add it again afterwards:",
             **words,
         )
     return Step.run(sentence, *(command for nic in nics for command in _bring_up(data, node, nic))).by_default_on(node)

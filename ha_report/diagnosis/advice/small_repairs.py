@@ -3,7 +3,7 @@
 import posixpath
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, is_log_path, is_system_directory
+from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, is_log_path, is_system_directory, status_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.path_claims import is_named_after_any, is_shared, paths_of_others, service_at
 from ha_report.diagnosis.advice.fixed_commands import repairs, system
@@ -15,7 +15,8 @@ _DIRECTIVES_BY_MODULE = {
     "headers": ("Header", "RequestHeader"),
     "proxy_http": ("ProxyPass", "ProxyPassMatch", "ProxyPassReverse", "ProxyPreserveHost", "ProxyRequests", "<Proxy"),
     "rewrite": ("RewriteBase", "RewriteCond", "RewriteEngine", "RewriteRule"),
-    "ssl": ("SSLCertificateFile", "SSLCertificateKeyFile", "SSLCipherSuite", "SSLEngine", "SSLProtocol"),
+    # Enabling it opens port 443, so only the directives of a site that serves TLS count.
+    "ssl": ("SSLCertificateFile", "SSLCertificateKeyFile", "SSLEngine"),
 }
 
 
@@ -36,15 +37,30 @@ def unmount_below(data: ClusterData, node: str, directory: str) -> tuple[Command
     if directory == "/" or directory.rstrip("/") in mounted or not cluster_mounts(data).isdisjoint(below):
         return ()
     service = service_at(data, directory.rstrip("/"))
-    if not all(is_named_after_any(path, service) and not is_shared(data, node, path, None) for path in below):
+    own_parts = (path.removeprefix(directory.rstrip("/")) for path in below)
+    if not all(is_named_after_any(part, service) for part in own_parts):
+        return ()
+    if any(is_shared(data, node, path, None) for path in below):
         return ()
     if any(is_below(used, *below) for used in paths_of_others(data, node, *(each.id for each in service))):
         return ()
     return tuple(system.UNMOUNT.fill(directory=path) for path in below)
 
 
-def create_log_directory(_data: ClusterData, path: str) -> tuple[Command, ...]:
+def create_log_directory(_data: ClusterData, path: str, agent_type: str) -> tuple[Command, ...]:
     """Return the command that creates the directory of a log that root opens.  A path that ends in a slash is that directory."""
     directory = posixpath.dirname(path)
     is_log = is_log_path(path) and path.startswith("/") and not is_system_directory(directory)
+    if is_log and agent_type == "apache":  # its logs are private, and unlike nginx's workers it reopens them as root
+        return (repairs.CREATE_DIRECTORY.fill(owner="root", group="root", mode="750", path=directory),)
     return (system.MAKE_DIRECTORY.fill(directory=directory),) if is_log else ()
+
+
+def close_key(data: ClusterData, node: str, path: str) -> tuple[Command, ...]:
+    """Return the command that closes a private key to others, unless that may lock out its server or the key's group."""
+    status = status_of(data, node, path)
+    if status is None or status.kind != "file" or not (status.owner and status.group):
+        return ()
+    if status.owner == "root":  # the server reads it through its group
+        return () if status.group == "root" else (repairs.LIMIT_KEY.fill(path=path),)
+    return (repairs.ONLY_FOR_OWNER.fill(path=path),) if status.group in ("root", status.owner) else ()

@@ -237,7 +237,7 @@ def _commands_to_grant(inquiry: Inquiry, account: Account, status: PathStatus, l
     if status.owner != account.name and has_only_files_of_owner(inquiry, status):
         yield repairs.GIVE_ALL_TO.fill(owner=status.owner, account=account.name, path=status.path)
     elif letter == "w" and _is_shared_through_group(inquiry, account, status):
-        yield repairs.SET_MODE.fill(mode="g+w", path=status.path)
+        yield repairs.SET_MODE.fill(mode="g+w,+t", path=status.path)  # sticky: none may delete another's files
         return
     elif status.owner != account.name:
         yield repairs.GIVE_TO.fill(owner=account.name, path=status.path)
@@ -268,7 +268,7 @@ def _step_without_change(inquiry: Inquiry, path: str, account: str | None) -> St
     """Return the step for a path that others may rely on as it is."""
     sentence = Phrase(
         "On {node}, {account|the service} needs access to {path}, which others may use too. If its owner or mode was"
-        " changed, undo that; otherwise move the service's files to a directory of their own. This shows both:",
+        " changed, undo that; otherwise move the service's files to a directory of their own. To see its owner and mode:",
         node=inquiry.node,
         account=account,
         path=path,

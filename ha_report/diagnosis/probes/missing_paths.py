@@ -19,7 +19,7 @@ from ha_report.cluster.nodes.node_paths import (
 )
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import install_program, repairs, set_parameter, system
+from ha_report.diagnosis.advice import create_log_directory, install_program, repairs, set_parameter, system
 from ha_report.diagnosis.advice.doubted_values import has_run_with
 from ha_report.diagnosis.probes.access import service_account
 from ha_report.diagnosis.probes.inquiry import Inquiry
@@ -90,8 +90,10 @@ def _directory_to_create(inquiry: Inquiry, path: str, missing: str) -> str | Non
 def _steps_to_create(inquiry: Inquiry, directory: str) -> Iterator[Step]:
     words = {"path": directory, "node": inquiry.node}
     account, command = service_account(inquiry), system.MAKE_DIRECTORY.fill(directory=directory)
-    if inquiry.trouble.agent_type in _OPEN_FILES_AS_ROOT or (account and account.name == "root"):
+    agent_type = inquiry.trouble.agent_type or ""
+    if agent_type in _OPEN_FILES_AS_ROOT or (account and account.name == "root"):
         sentence = Phrase("Create the directory {path} on {node}:", **words)
+        command = next(iter(create_log_directory(inquiry.data, f"{directory}/", agent_type)), command)
     elif account:
         sentence = Phrase("Create the directory {path} on {node}, for {account}:", account=account.name, **words)
         command = repairs.CREATE_FOR.fill(owner=account.name, path=directory)

@@ -116,3 +116,11 @@ def test_only_a_mount_of_the_same_service_is_unmounted(tmp_path, mount, others, 
     finding = failure(tmp_path, f"Filesystem directory=/srv{others}", said, files)
     assert finding.symptom == "filesystem-mount-below"
     assert (f"umount {mount}" in changes(finding)) is is_unmounted
+
+
+def test_a_mount_point_with_the_name_of_the_service_does_not_make_what_is_below_it_its_own(tmp_path):
+    said = "There is one or more mounts mounted under /srv/web."
+    finding = failure(
+        tmp_path, "Filesystem directory=/srv/web", said, {"disks": mounts("rw").replace("/opt", "/srv/web/mail")}
+    )
+    assert (finding.symptom, changes(finding)) == ("filesystem-mount-below", [])

@@ -19,6 +19,7 @@ NO_MODULE = (
     "Syntax error on line 1 of /etc/apache2/a.conf: Invalid command '{}', perhaps misspelled or defined by a module"
 )
 PORT_IN_USE = "nginx a=b", "bind() to 0.0.0.0:7420 failed (98: Address already in use)"
+OPEN_KEY = "pgsql pgdata=/srv/pg", 'FATAL:  private key file "/etc/a.key" has group or world access'
 NO_SYSTEMD = {"versions": "pacemaker 1.0.13\nheartbeat 3.0.5\n"}
 ALL_OF_ROOT = "# ha-report: data-folders\n==> /srv/pg\n6\t-rw-------\tuid=0(root)\tgid=0(root)\n\n"
 
@@ -35,6 +36,8 @@ def network(flags="UP,LOWER_UP"):
 # By the first command that changes anything: the agent with its parameters, its message, and the node's files.
 REPAIRS = {
     "mkdir -p /var/log/till": ("nginx configfile=/etc/a.conf", *NO_LOG),
+    "-m 750 /var/log/till": ("apache a=b", "(2)No such file or directory: AH00091: apache2: could not open error log file /var/log/till/a.log.", {}),
+    "750 /var/log/till": ("apache a=b", *NO_LOG),
     "-p /var/log/till": ("Dummy fake=1", *NO_LOG),
     "install -d -o clerk /var/log/till": ("anything user=clerk", NO_LOG[0], {**NO_LOG[1], "accounts": CLERK}),
     "mkdir -p /var/lib/till": ("nginx a=b", 'mkdir() "/var/lib/till/body" failed (2: No such file or directory)', {"paths": paths("/var/lib/till")}),
@@ -46,7 +49,6 @@ REPAIRS = {
     "chown -R -h --from=root clerk /srv/pg": ("pgsql pgdata=/srv/pg pgdba=clerk", "Directory /srv/pg is not writable by clerk", {"paths": paths("/srv/pg drwx------ root"), "accounts": CLERK, "data_folders": ALL_OF_ROOT}),
     "chmod 700 /srv/pg": ("pgsql pgdata=/srv/pg", 'FATAL:  data directory "/srv/pg" has group or world access', {}),
     "chmod g-w,o= /srv/pg": ("pgsql pgdata=/srv/pg", 'FATAL:  data directory "/srv/pg" has invalid permissions', {}),
-    "chmod g-wx,o= /etc/a.key": ("pgsql pgdata=/srv/pg", 'FATAL:  private key file "/etc/a.key" has group or world access', {}),
     "mv -T --backup=numbered /etc/nginx/sites-enabled/a": ("nginx a=b", NO_FILE.format("/etc/nginx/sites-enabled/a"), {"paths": paths("/etc/nginx/sites-enabled/a"), "culprits": "# ha-report: culprits\n==> links\n/etc/nginx/sites-enabled/a\t/srv/a\n"}),
     "pgdba clerk": ("pgsql pgdba=clerc", "User clerc doesn't exist", {"accounts": NO_CLERC}),
     "useradd --system --uid 9 teller": ("pgsql pgdba=teller pgdata=/srv/pg", "User teller doesn't exist", {"accounts": NO_TELLER, "paths": paths("/srv/pg drwx------ UNKNOWN")}),
@@ -73,6 +75,31 @@ def test_a_fault_gets_its_command(tmp_path, command):
 @pytest.mark.parametrize("command", ["pgdata PATH", "device DEVICE", "configfile /etc/till/till.conf"])
 def test_a_value_with_which_the_resource_has_run_is_not_doubted(tmp_path, command):
     assert changes(failure(tmp_path, *REPAIRS[command], earlier=start(0) + stop(30))) == []
+
+
+@pytest.mark.parametrize(
+    ("owner", "group", "commands"),
+    [
+        ("postgres", "postgres", ["chmod 600 /etc/a.key"]),
+        ("postgres", "root", ["chmod 600 /etc/a.key"]),
+        ("root", "tls", ["chmod g-wx,o= /etc/a.key"]),
+        ("root", "root", []),
+        ("postgres", "tls", []),
+    ],
+)
+def test_a_key_is_closed_only_if_that_locks_out_neither_its_server_nor_its_group(tmp_path, owner, group, commands):
+    listed = paths("/etc/a.key -rw-r--r-- OWNER").replace("OWNER", owner, 1).replace("OWNER", group)
+    assert changes(failure(tmp_path, *OPEN_KEY, {"paths": listed})) == commands
+
+
+def test_a_key_whose_owner_is_not_known_gets_no_command(tmp_path):
+    finding = failure(tmp_path, *OPEN_KEY, {})
+    assert (finding.symptom, changes(finding)) == ("postgresql-tls-file", [])
+
+
+@pytest.mark.parametrize(("directive", "commands"), [("SSLEngine", ["a2enmod ssl"]), ("SSLProtocol", [])])
+def test_tls_is_switched_on_only_for_a_site_that_serves_it(tmp_path, directive, commands):
+    assert changes(failure(tmp_path, "apache a=b", NO_MODULE.format(directive), {})) == commands
 
 
 def test_a_directory_for_data_is_never_created(tmp_path):
