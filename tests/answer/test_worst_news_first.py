@@ -75,3 +75,8 @@ def test_a_stopped_fence_device_that_the_status_omits_is_down_and_counted(tmp_pa
 @each_case(["order_of_findings: an instance that is still missing comes before one that runs again"])
 def test_an_earlier_failure_of_the_same_resource_is_dated(case):
     assert "has failed (in an earlier incident, at 09:40:00)" in unwrapped(screen_lines(case))
+
+
+@each_case(["database_night/04-wal-gone"])
+def test_an_error_that_a_running_service_repeats_is_quoted_on_the_screen(case):
+    assert "00000003000000000000000A has already been removed”" in unwrapped(screen_lines(case))

@@ -135,7 +135,7 @@ def _causes(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage]) 
         clause = Phrase("{state}, but {why}", state=state, why=row.clause)
         fault = confirmed_cause(data, run.resource, run.node, repeats[-1])
         yield state_cause(clause, LIKELY, Phrase.joined([row.details, count]), basis=row.basis)._replace(
-            fix=fault.fix if fault and fault.fix else row.fix
+            message=row.message, fix=fault.fix if fault and fault.fix else row.fix
         )
     clause = Phrase("{state}, but keeps logging: {words}", state=state, words=clause_of(clue_of(repeats[0]).text))
     yield inferred_cause(clause, LIKELY, count, basis=Basis.QUOTED)
