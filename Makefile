@@ -58,7 +58,7 @@ help:
 	@echo '  make findings          re-record the expected outputs; review the diff before committing'
 	@echo '  make screenshots       retake the screenshots in docs/ (needs Chromium)'
 	@echo 'Measurements:'
-	@echo '  make bench             compare speed with 5cc31bea7 or AGAINST=COMMIT; ARGS=--quick for the main rows'
+	@echo '  make bench             compare speed with c9c3f06e7 or AGAINST=COMMIT; ARGS=--quick for the main rows'
 	@echo '  make accuracy          score the diagnosis against the stored failures'
 	@echo '  make truth SEEDS=1-20  record random events on lab clusters and verify the reported facts (needs root)'
 	@echo '  make mutants           run mutation tests'
@@ -168,7 +168,7 @@ accuracy: $(TOOLS)
 	$(BIN)/python -m benchmarks.field $(ARGS)
 
 bench: $(TOOLS)
-	$(BIN)/python benchmarks/table.py $(or $(AGAINST),5cc31bea7) $(ARGS)
+	$(BIN)/python benchmarks/table.py $(or $(AGAINST),c9c3f06e7) $(ARGS)
 
 newest: $(EMPTY)
 	@$(PIP) --no-compile --upgrade --upgrade-strategy eager --editable '.[dev]'
