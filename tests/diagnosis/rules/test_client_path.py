@@ -122,9 +122,9 @@ def log(*lines):
     return add("node01/syslog", "".join(f"2026-03-02T{time}+00:00 node01 {text}\n" for time, text in rows))
 
 
-def shown(folder, *changes, command="show"):
+def shown(folder, *changes, command="show", options=()):
     with data_with(folder, *changes) as (data, _):
-        return status_of(service_state(data)), unwrapped(printed(command, folder))
+        return status_of(service_state(data)), unwrapped(printed(command, *options, folder))
 
 
 LATE_START = log(
@@ -325,15 +325,16 @@ def test_the_neutral_line_stays_short(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("change", "claim"),
+    ("change", "options", "claim"),
     [
-        (bound_to("[::]:80"), "server listening"),
-        (firewall("ip saddr 10.0.1.2 tcp dport 80 accept"), "not blocked"),
+        (bound_to("[::]:80"), [], "with a listener"),
+        (bound_to("[::]:80"), ["--all"], "server listening"),
+        (firewall("ip saddr 10.0.1.2 tcp dport 80 accept"), ["--all"], "not blocked"),
     ],
 )
-def test_the_all_clear_claims_only_what_was_established(change, claim, tmp_path):
-    assert claim in shown(tmp_path / "sure", *SERVED)[1]
-    assert claim not in shown(tmp_path / "unsure", *SERVED, change)[1]
+def test_the_all_clear_claims_only_what_was_established(change, options, claim, tmp_path):
+    assert claim in shown(tmp_path / "sure", *SERVED, options=options)[1]
+    assert claim not in shown(tmp_path / "unsure", *SERVED, change, options=options)[1]
 
 
 def test_audit_leaves_the_choice_between_two_web_servers_to_the_reader(tmp_path):

@@ -64,7 +64,8 @@ def test_the_all_clear_says_what_it_rests_on(tmp_path):
     assert cluster.says().startswith("Nothing is down, according to Pacemaker's monitors; client access was not tested")
     assert "monitors and a status query to db;" in cluster.answering("result answered").says()
     screen = cluster.answering("result unasked: it has no Unix socket").says()
-    assert "monitors; client access was not tested Not looked at: db on red (it has no Unix socket)" in screen
+    assert "monitors; client access was not tested" in screen
+    assert "Not looked at: db on red (it has no Unix socket)" in screen
 
 
 @pytest.mark.parametrize(

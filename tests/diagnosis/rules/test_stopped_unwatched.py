@@ -14,11 +14,11 @@ START = logged("10:02:40", "systemd[1]: Started db.service - Cluster Controlled 
 @pytest.mark.parametrize(
     ("place", "setting", "command"),
     [
-        ("group", "maintenance=true", "pcs resource meta g maintenance=false"),
-        ("group", "is-managed=false", "pcs resource manage g"),
+        ("group", "maintenance=true", "--resource g --meta --set-parameter maintenance --parameter-value false"),
+        ("group", "is-managed=false", "--resource g --meta --set-parameter is-managed --parameter-value true"),
         ("defaults", "maintenance=true", 'name="maintenance" value="false"'),
         ("defaults", "is-managed=false", 'name="is-managed" value="true"'),
-        ("cluster", "maintenance-mode=true", "maintenance-mode=false"),
+        ("cluster", "maintenance-mode=true", "--name maintenance-mode --update false"),
     ],
 )
 def test_a_stopped_unit_is_down_and_the_step_ends_what_is_set(tmp_path, place, setting, command):
