@@ -181,11 +181,11 @@ def test_shared_storage_gets_no_new_owner_while_the_user_ids_differ(tmp_path, ot
     files = {
         "../node01/accounts.txt": account("mysql", other_uid),
         "accounts.txt": account("mysql", 27),
-        "paths.txt": existing("/srv/db/data", 1, "daemon", "drwx------"),
+        "paths.txt": existing("/srv/db/mysql", 1, "root", "drwx------"),
         "mounts.txt": ROOT_MOUNT + "/dev/vdb /srv/db ext4 rw 0 0\n",
     }
     storage = "primitive disk ocf:heartbeat:Filesystem params device=/dev/vdb directory=/srv/db fstype=ext4\n"
-    agent, said = "ocf:heartbeat:mysql params user=mysql", "Directory /srv/db/data is not writable by mysql"
+    agent, said = "ocf:heartbeat:mysql params user=mysql", "Directory /srv/db/mysql is not writable by mysql"
     finding = examined(tmp_path, agent, said, files, f"{storage}group all disk books\n")
     assert any(step.startswith("$ chown") for step in finding.remedy) is changes_owner
     assert any("Do not change the owner" in step for step in finding.remedy) is not changes_owner
