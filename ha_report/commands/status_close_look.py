@@ -81,15 +81,20 @@ def _has_settled_trigger(data: ClusterData, finding: Finding, look: CloseLook) -
     changes = [change for change, fact in change_facts(data).items() if fact.id in finding.claim.reasoning.triggers]
     if changes or any(part.is_trigger for part in finding.parts):
         return all(change.user or not look.leaves_out(change.time_us) for change in changes)
-    return _is_in_untouched_configuration(data, finding, look)
+    return _is_in_settled_configuration(data, finding, look)
 
 
-def _is_in_untouched_configuration(data: ClusterData, finding: Finding, look: CloseLook) -> bool:
-    """Say whether a line of a configuration proves the cause, and no file changed in the hours that were left out."""
+def _is_in_settled_configuration(data: ClusterData, finding: Finding, look: CloseLook) -> bool:
+    """Say whether a line of a configuration proves the cause, and the hours that were left out cannot have led to it.
+
+    That is so if its file was last edited in the minutes that were read, or no file changed in those hours.
+    """
     if finding.time is None or (finding.claim.reasoning.faulty_object or "/").startswith("/"):
         return False  # nothing dates the removal of a file
     if not any(line.file.endswith("/service_config.txt") for line in finding.evidence):
         return False
     failed_us = microseconds(finding.time)
-    edits_us = (change.time_us for change in node_changes(data) if change.kind == FILE)
-    return not any(0 <= failed_us - time_us <= SCOPE_MARGIN_S * SECOND for time_us in filter(look.leaves_out, edits_us))
+    of_files = (change for change in node_changes(data) if change.kind == FILE)
+    earlier = [change for change in of_files if 0 <= failed_us - change.time_us <= SCOPE_MARGIN_S * SECOND]
+    edits = [each for each in earlier if each.effect == "modified" and each.subject in finding.claim.reasoning.paths]
+    return not any(look.leaves_out(change.time_us) for change in edits or earlier)

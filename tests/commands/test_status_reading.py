@@ -20,6 +20,7 @@ from ha_report.history.coverage.sources import coverage_of
 from ha_report.reading.read_sources import read_cluster_data
 from tests.commands import fake_node
 from tests.commands.fake_node import CIB
+from tests.diagnosis.causes.two_nodes import examiner
 
 HOUR, DAY = 3600, 86400
 AGENT = 'class="ocf" provider="heartbeat" type="Dummy"'
@@ -216,6 +217,22 @@ def test_a_message_that_no_fact_confirms_is_not_enough(outage):
     for path in (*outage.glob("*/paths.txt*"), *outage.glob("*/needs.txt*"), *outage.glob("*/data_folders.txt*")):
         path.unlink()
     assert not confirms(outage)
+
+
+@pytest.mark.parametrize(
+    ("edited_s", "other_edited_s", "is_enough"),
+    [(60, 5 * HOUR, True), (5 * HOUR, 60, False), (9 * DAY, 9 * DAY, True), (9 * DAY, 5 * HOUR, False)],
+)
+def test_a_wrong_line_is_enough_unless_an_edit_in_the_unread_hours_may_have_led_to_it(
+    tmp_path, edited_s, other_edited_s, is_enough
+):
+    failed_s = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=timezone.utc).timestamp())
+    times = {"/etc/tally/tally.conf": failed_s - edited_s, "/usr/bin/tally": failed_s - other_edited_s}
+    rows = (f"-rwxr-xr-x\tuid=0(root)\tgid=0(root)\t{at}\t{at}\t5\t-\t{path}\n" for path, at in times.items())
+    settings = "# ha-report: service-config\n==> /etc/tally/tally.conf\nADDRESS=192.0.20.76\n\n"
+    said = "bind 192.0.20.76:8076: Cannot assign requested address"
+    examiner(tmp_path)(said, service_config=(settings, settings), paths=("", "# ha-report: paths\n" + "".join(rows)))
+    assert confirms(tmp_path, ("books",), distant=((0, failed_s - 720),)) is is_enough
 
 
 def test_the_time_that_was_not_read_is_not_taken_for_silence(tmp_path):
