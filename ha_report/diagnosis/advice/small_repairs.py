@@ -59,7 +59,9 @@ def create_log_directory(_data: ClusterData, path: str, agent_type: str) -> tupl
 def close_key(data: ClusterData, node: str, path: str) -> tuple[Command, ...]:
     """Return the command that closes a private key to others, unless that may lock out its server or the key's group."""
     status = status_of(data, node, path)
-    if status is None or status.kind != "file" or not (status.owner and status.group):
+    if status is None:  # a key that root does not own can only work with mode 600
+        return (repairs.CLOSE_UNLESS_ROOTS.fill(path=path),)
+    if status.kind != "file" or not (status.owner and status.group):
         return ()
     if status.owner == "root":  # the server reads it through its group
         return () if status.group == "root" else (repairs.LIMIT_KEY.fill(path=path),)

@@ -92,9 +92,8 @@ def test_a_key_is_closed_only_if_that_locks_out_neither_its_server_nor_its_group
     assert changes(failure(tmp_path, *OPEN_KEY, {"paths": listed})) == commands
 
 
-def test_a_key_whose_owner_is_not_known_gets_no_command(tmp_path):
-    finding = failure(tmp_path, *OPEN_KEY, {})
-    assert (finding.symptom, changes(finding)) == ("postgresql-tls-file", [])
+def test_a_key_whose_owner_is_not_known_is_closed_only_if_that_is_not_root(tmp_path):
+    assert changes(failure(tmp_path, *OPEN_KEY, {})) == ["stat -Lc %u /etc/a.key | grep -qvx 0 && chmod 600 /etc/a.key"]
 
 
 @pytest.mark.parametrize(("directive", "commands"), [("SSLEngine", ["a2enmod ssl"]), ("SSLProtocol", [])])
