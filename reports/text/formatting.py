@@ -141,4 +141,4 @@ def common_folder(paths: Sequence[str]) -> str:
     files = [names for path, names in zip(paths, folders, strict=True) if path not in containers]
     shared = takewhile(lambda names: len(set(names)) == 1, zip(*files, strict=False))
     folder = "".join(f"{names[0]}/" for names in shared)
-    return "" if folder == "/" else folder
+    return "" if folder in ("/", "/dev/fd/") else folder  # the number of a pipe means nothing by itself

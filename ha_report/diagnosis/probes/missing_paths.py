@@ -24,7 +24,7 @@ from ha_report.diagnosis.advice.doubted_values import has_run_with
 from ha_report.diagnosis.probes.access import service_account
 from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.diagnosis.probes.parameters import defaults_of
-from ha_report.results.command import Blank, Guess
+from ha_report.results.command import Blank, Command, Guess
 from ha_report.results.step import Purpose, Step, Steps, without_void
 
 # Their first process is root and opens the logs.  An account that owned the directory could have it follow a link.
@@ -89,7 +89,8 @@ def _directory_to_create(inquiry: Inquiry, path: str, missing: str) -> str | Non
 
 def _steps_to_create(inquiry: Inquiry, directory: str) -> Iterator[Step]:
     words = {"path": directory, "node": inquiry.node}
-    account, command = service_account(inquiry), system.MAKE_DIRECTORY.fill(directory=directory)
+    account = service_account(inquiry)
+    command: Command = system.MAKE_DIRECTORY.fill(directory=directory)
     agent_type = inquiry.trouble.agent_type or ""
     if agent_type in _OPEN_FILES_AS_ROOT or (account and account.name == "root"):
         sentence = Phrase("Create the directory {path} on {node}:", **words)
