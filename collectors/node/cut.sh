@@ -175,8 +175,12 @@ check_zone() {
     first_time_in "$(last_blocks "$1" 1 | tac)" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
     zone_error=$((changed - at + 60))
     zone_error=$((zone_error - (zone_error % 900 + 900) % 900))
-    # No two zones are 26 hours apart.  Beyond that, the clock was wrong, or the date belongs to a message.
-    [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
+    if [ "${zone_error#-}" -lt 93600 ]; then
+        [ -z "$has_zone" ] || zone_error=0
+    else
+        # No two zones are 26 hours apart.  The clock was wrong, or, if the last line has none, the date is part of a message.
+        time_of "$(last_blocks "$1" 1 | tail -n 1)"
+    fi
 } 2>/dev/null
 
 # Succeeds if first_at is within minutes after the mtime of an older file of the log $1, which confirms its zone.

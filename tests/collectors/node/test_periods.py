@@ -158,11 +158,12 @@ def test_a_large_compressed_file_that_begins_where_its_predecessor_ends_is_not_r
 
 @pytest.mark.parametrize("name", ["a", "a.1.gz"])
 @pytest.mark.parametrize("count", [1000, 9000])
-def test_a_date_inside_a_message_does_not_empty_a_log_of_an_unknown_form(tmp_path, name, count):
+@pytest.mark.parametrize("period", [(500, 9999), (10, 20)])
+def test_a_date_inside_a_message_does_not_empty_a_log_of_an_unknown_form(tmp_path, name, count, period):
     apache = "[%a %b %d %H:%M:%S %Y]"
     text = lines(0, 0, apache, text="valid from 2020-01-01T00:00:00Z") + lines(1, count, apache)
     write(tmp_path / name, text, count)
-    [sent] = Sessions(tmp_path).take(periods=at((500, 9999))).values()
+    [sent] = Sessions(tmp_path).take(periods=at(period)).values()
     assert sent == text or gzip.decompress(sent.encode("latin-1")).decode() == text
 
 
