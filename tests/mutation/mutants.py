@@ -2,6 +2,7 @@
 
 python -m tests.mutation.mutants --count 40 --seed 1              other functions for each seed
 python -m tests.mutation.mutants --only parsers/logs --limit 60   one folder, and at most a minute of tests for a mistake
+python -m tests.mutation.mutants --decisions --count 100          the code in which a mistake does the most harm
 python -m tests.mutation.mutants --runs runs.json                 keeps which test runs which line, until the sources change
 
 A mistake is a lost sort, a swapped condition, a wrong default, a missing case, or a limit that is off by one.  First, all
@@ -40,6 +41,28 @@ OPPOSITE = {
     ast.Eq: ast.NotEq, ast.NotEq: ast.Eq, ast.In: ast.NotIn, ast.NotIn: ast.In, ast.Is: ast.IsNot, ast.IsNot: ast.Is,
 }  # fmt: skip
 OFF_BY_ONE = {ast.Lt: ast.LtE, ast.LtE: ast.Lt, ast.Gt: ast.GtE, ast.GtE: ast.Gt}
+DECISIONS = (
+    # Whether a service is down.
+    "ha_report/answer/address_checks.py",
+    "ha_report/answer/headline.py",
+    "ha_report/answer/healthy_headline.py",
+    "ha_report/answer/service_checks.py",
+    "ha_report/diagnosis/rules/addresses/unreachable.py",
+    "ha_report/diagnosis/rules/messages/not_serving.py",
+    "ha_report/diagnosis/rules/messages/refused_clients.py",
+    "ha_report/diagnosis/rules/messages/running_services.py",
+    "ha_report/history/client_path/",
+    "ha_report/history/final_",
+    "ha_report/history/last_state.py",
+    # Which command changes something.
+    "ha_report/diagnosis/advice/",
+    "ha_report/diagnosis/probes/file_repairs.py",
+    "ha_report/diagnosis/probes/owned_trees.py",
+    # Which copy of the data is current.
+    "ha_report/copies/",
+    "ha_report/diagnosis/findings/newer_copies.py",
+    "ha_report/diagnosis/rules/replication/",
+)
 FEW = 3  # elements of a list of cases
 FIRST_FILES = 4  # of tests
 
@@ -266,12 +289,15 @@ def main():
     parser.add_argument("--count", type=int, default=40, help="functions, with a mistake each")
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--only", default="", help="begin of the files' names, such as parsers/logs")
+    parser.add_argument(
+        "--decisions", action="store_true", help="only what decides 'down', a repair or the current copy"
+    )
     parser.add_argument("--limit", type=int, default=60, help="seconds of processor time for each mistake")
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="tests that run at the same time")
     parser.add_argument("--runs", type=Path, help="file that keeps which test runs which line; made if there is none")
     given = parser.parse_args()
     results, copies = Counter(), SimpleQueue()
-    mistakes = sample(given.only, given.count, given.seed)
+    mistakes = sample(DECISIONS if given.decisions else given.only, given.count, given.seed)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(given.jobs) as pool:
         Path(scratch).chmod(0o755)  # some tests run as another user
         for number in range(given.jobs):
