@@ -36,7 +36,10 @@ from tests.mutation import coverage_plugin
 from tests.support.paths import SHARED
 
 ROOT = Path(__file__).resolve().parents[2]
-QUICK = "not long and not cluster and not commands and not browser"
+QUICK = (
+    "not (long or cluster or commands or browser or sweeps or installers or translations)"
+    " and not (bulk and (cases or corpus or field or lab))"
+)
 OPPOSITE = {
     ast.Eq: ast.NotEq, ast.NotEq: ast.Eq, ast.In: ast.NotIn, ast.NotIn: ast.In, ast.Is: ast.IsNot, ast.IsNot: ast.Is,
 }  # fmt: skip
@@ -63,6 +66,7 @@ DECISIONS = (
     "ha_report/diagnosis/findings/newer_copies.py",
     "ha_report/diagnosis/rules/replication/",
 )
+TESTS_OF_DECISIONS = tuple(f"tests/{name}" for name in ("answer", "commands", "copies", "diagnosis", "history", "plan"))
 FEW = 3  # elements of a list of cases
 FIRST_FILES = 4  # of tests
 
@@ -174,12 +178,12 @@ def chosen(mistakes, chance):
     return chance.choice([mistake for mistake in mistakes if mistake.kind == kind])
 
 
-def run_all_tests(copy, jobs):
-    """Run the quick tests once, without a mistake, and return what tests/mutation/coverage_plugin.py noted."""
+def run_all_tests(copy, jobs, folders):
+    """Run the quick tests of some folders, or of all, without a mistake; return what coverage_plugin.py noted."""
     with tempfile.TemporaryDirectory() as folder:
         options = ["-m", QUICK, "--numprocesses", str(jobs), "--dist", "loadgroup", "--tb=no"]
         recording = environment(copy) | coverage_plugin.recording(Path(folder), copy)
-        subprocess.run(pytest(*options), cwd=copy, env=recording, check=False)
+        subprocess.run(pytest(*options, *folders), cwd=copy, env=recording, check=False)
         return coverage_plugin.recorded(Path(folder), copy)
 
 
@@ -302,7 +306,8 @@ def main():
         Path(scratch).chmod(0o755)  # some tests run as another user
         for number in range(given.jobs):
             copies.put(copied(Path(scratch) / str(number)))
-        runs = runs_of(given.runs, Path(scratch) / "0" / "checkout", given.jobs)
+        folders = TESTS_OF_DECISIONS if given.decisions else ()
+        runs = runs_of(given.runs, Path(scratch) / "0" / "checkout", given.jobs, folders)
         caught = pool.map(lambda mistake: caught_by(mistake, copies, runs, given.limit), mistakes)
         for mistake, test in zip(mistakes, caught, strict=True):
             results[bool(test)] += 1
@@ -314,11 +319,11 @@ def main():
     print(f"{results[True]} of {len(mistakes)} caught, {results[False]} missed")
 
 
-def runs_of(kept, copy, jobs):
+def runs_of(kept, copy, jobs, folders):
     """Return which lines each test runs that passes without a mistake; the file `kept` has it, or gets it."""
     if kept and kept.exists():
         return json.loads(kept.read_text(encoding="utf-8"))
-    runs = run_all_tests(copy, jobs)
+    runs = run_all_tests(copy, jobs, folders)
     if kept:
         kept.write_text(json.dumps(runs), encoding="utf-8")
     return runs
