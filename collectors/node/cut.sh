@@ -169,19 +169,27 @@ last_blocks() (
 )
 
 # Sets zone_error: by how many seconds the last time in the file with $1 bytes is behind its mtime, in whole quarters of an
-# hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time.
+# hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time,
+# or if its times are off and so rare that they may be parts of messages.
 check_zone() {
-    zone_error=0
-    first_time_in "$(last_blocks "$1" 1 | tac)" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
+    local zone_end
+    zone_error=0 zone_end=$(last_blocks "$1" 1 | tac)
+    first_time_in "$zone_end" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
     zone_error=$((changed - at + 60))
     zone_error=$((zone_error - (zone_error % 900 + 900) % 900))
-    if [ "${zone_error#-}" -lt 93600 ]; then
-        [ -z "$has_zone" ] || zone_error=0
-    else
-        # No two zones are 26 hours apart.  The clock was wrong, or, if the last line has none, the date is part of a message.
-        time_of "$(last_blocks "$1" 1 | tail -n 1)"
-    fi
+    [ "$zone_error" = 0 ] || printf '%s\n' "$zone_end" | is_mostly_dated || return
+    # No two zones are 26 hours apart.  Beyond that, the clock was wrong.
+    [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
 } 2>/dev/null
+
+# Succeeds if at least half of the lines of standard input have a time.
+is_mostly_dated() (
+    lead=0
+    while IFS= read -r line; do
+        if time_of "$line"; then lead=$((lead + 1)); else lead=$((lead - 1)); fi
+    done
+    [ $lead -ge 0 ]
+)
 
 # Succeeds if first_at is within minutes after the mtime of an older file of the log $1, which confirms its zone.
 # shellcheck disable=SC2034  # for log_facts

@@ -167,6 +167,15 @@ def test_a_date_inside_a_message_does_not_empty_a_log_of_an_unknown_form(tmp_pat
     assert sent == text or gzip.decompress(sent.encode("latin-1")).decode() == text
 
 
+@pytest.mark.parametrize("said", ["2020-01-01T00:00:00Z", time.strftime(ISO, time.gmtime(T - 3600))])
+@pytest.mark.parametrize("dated", [(0,), (0, 1000)])
+def test_nor_does_a_recent_date_or_one_in_the_last_line(tmp_path, said, dated):
+    texts = ((second, f"queued at {said}" if second in dated else "line") for second in range(1001))
+    text = "".join(lines(second, second, "[%a %b %d %H:%M:%S %Y]", text=text) for second, text in texts)
+    write(tmp_path / "a", text, 1000)
+    assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": text}
+
+
 def test_a_compressed_file_that_takes_too_long_to_cut_is_sent_as_it_is(rotated, tmp_path):
     sent = rotated.take("cut_file() { sleep 600; }", periods=at((10, 20)), item_timeout_s=1)
     assert sent["a.4.gz"].encode("latin-1") == (tmp_path / "a.4.gz").read_bytes()
