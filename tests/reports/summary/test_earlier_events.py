@@ -1,5 +1,7 @@
 """What happened earlier on a cluster stays out of what is said about something else."""
 
+import gzip
+
 import pytest
 
 from ha_report.answer.subject import Question
@@ -105,3 +107,11 @@ def test_nor_does_a_log_that_cannot_be_read(tmp_path):
     (tmp_path / "pacemaker.log.gz").write_bytes(b"\x1f\x8b\x08" + bytes(range(256)))
     with logs(tmp_path, {"crm_mon.txt": [status(row("web", "Started red"))]}) as data:
         assert answer_on(data).headline.sentence == "No failure is listed, but no cluster log was read"
+
+
+def test_a_log_that_was_read_in_part_was_read(tmp_path):
+    text = "".join(f"Nov 23 02:00:00 red sshd[{pid}]: Connection closed by port {pid**3}\n" for pid in range(9000))
+    packed = gzip.compress(text.encode())
+    (tmp_path / "messages.gz").write_bytes(packed[: len(packed) // 2])
+    with logs(tmp_path, {"crm_mon.txt": [status(row("web", "Started red"))]}) as data:
+        assert "the files have no cluster messages" in answer_on(data).headline.sentence
