@@ -96,5 +96,6 @@ def _is_in_settled_configuration(data: ClusterData, finding: Finding, look: Clos
     failed_us = microseconds(finding.time)
     of_files = (change for change in node_changes(data) if change.kind == FILE)
     earlier = [change for change in of_files if 0 <= failed_us - change.time_us <= SCOPE_MARGIN_S * SECOND]
-    edits = [each for each in earlier if each.effect == "modified" and each.subject in finding.claim.reasoning.paths]
+    modified = (each for each in earlier if each.effect == "modified" and each.node == finding.node)
+    edits = [each for each in modified if each.subject in finding.claim.reasoning.paths]
     return not any(look.leaves_out(change.time_us) for change in edits or earlier)

@@ -235,6 +235,20 @@ def test_a_wrong_line_is_enough_unless_an_edit_in_the_unread_hours_may_have_led_
     assert confirms(tmp_path, ("books",), distant=((0, failed_s - 720),)) is is_enough
 
 
+def test_an_edit_on_another_node_does_not_explain_a_wrong_line(tmp_path):
+    failed_s = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=timezone.utc).timestamp())
+
+    def changed(path, ago_s):
+        at = failed_s - ago_s
+        return f"# ha-report: paths\n-rwxr-xr-x\tuid=0(root)\tgid=0(root)\t{at}\t{at}\t5\t-\t{path}\n"
+
+    paths = (changed("/etc/tally/tally.conf", 60), changed("/usr/bin/tally", 5 * HOUR))
+    settings = "# ha-report: service-config\n==> /etc/tally/tally.conf\nADDRESS=192.0.20.76\n\n"
+    said = "bind 192.0.20.76:8076: Cannot assign requested address"
+    examiner(tmp_path)(said, service_config=(settings, settings), paths=paths)
+    assert not confirms(tmp_path, ("books",), distant=((0, failed_s - 720),))
+
+
 def test_the_time_that_was_not_read_is_not_taken_for_silence(tmp_path):
     day_us, start_us = DAY * SECOND, 1_790_000_000 * SECOND
     first, left, taken_up, last = (instant(start_us + days * day_us) for days in (0, 1, 8, 9))
