@@ -8,6 +8,7 @@ from ha_report.cluster.nodes.node_lookups import EXECUTE, READ, WRITE, has_permi
 from ha_report.cluster.nodes.node_paths import (
     has_fixed_content,
     is_below,
+    is_log_path,
     is_program_path,
     is_system_directory,
     is_volatile,
@@ -237,7 +238,8 @@ def _commands_to_grant(inquiry: Inquiry, account: Account, status: PathStatus, l
     if status.owner != account.name and has_only_files_of_owner(inquiry, status):
         yield repairs.GIVE_ALL_TO.fill(owner=status.owner, account=account.name, path=status.path)
     elif letter == "w" and _is_shared_through_group(inquiry, account, status):
-        yield repairs.SET_MODE.fill(mode="g+w,+t", path=status.path)  # sticky: none may delete another's files
+        # Nobody needs to delete another's logs.  In a spool, the sticky bit would keep the service from its work.
+        yield repairs.SET_MODE.fill(mode="g+w,+t" if is_log_path(status.path) else "g+w", path=status.path)
         return
     elif status.owner != account.name:
         yield repairs.GIVE_TO.fill(owner=account.name, path=status.path)
