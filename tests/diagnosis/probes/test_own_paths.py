@@ -33,7 +33,7 @@ def test_entries_are_taken_from_another_account_only_if_a_peer_shows_it(tmp_path
 
 @pytest.mark.parametrize(("folder", "mode"), [("/var/log/books", "g+w,+t"), ("/var/spool/books", "g+w")])
 def test_only_a_shared_folder_of_logs_becomes_sticky(tmp_path, folder, mode):
-    shared = paths(f"{folder} drwxr-x--- root").replace("gid=9(root)", "gid=9(clerk)")
+    shared = paths(f"{folder} drwxr-x--- root", f"{folder}/today").replace("gid=9(root)", "gid=9(clerk)")
     said = f"cannot create {folder}/today: Permission denied"
     finding = examiner(tmp_path)(said, "user=clerk", paths=("", shared), accounts=(CLERK, CLERK))
     assert changes(finding) == [f"chmod {mode} {folder}"]
