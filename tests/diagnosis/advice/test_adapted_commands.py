@@ -3,9 +3,11 @@
 import pytest
 
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, for_this_cluster, stop_cluster, watch
+from ha_report.diagnosis.advice.command_template import template_of
 from ha_report.diagnosis.advice.fencing import fencing_history
 from ha_report.diagnosis.advice.log_files import cluster_logs, may_lose_journal, system_log
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log, has_service_log
+from ha_report.knowledge.row_steps import Shell
 from ha_report.results.step import Step
 from tests.diagnosis.advice.small_clusters import cluster_of, texts
 from tests.support.excerpts import at, corosync, line, start, status
@@ -16,6 +18,12 @@ ONLY_COROSYNC = {
     "crm.txt": None,
 }
 NO_PACEMAKER = ONLY_COROSYNC | {"red/versions.txt": "corosync\t3.1.7-1\n"}
+HARESOURCES = {
+    "red/ha-log": line(1, "red", "heartbeat", "info: Status update for node blue: status active")
+    + line(2, "red", "ResourceManager", "info: Acquiring resource group: red web"),
+    "red/ha.cf": "node red blue\nbcast eth0\ndeadtime 30\n",
+    "crm.txt": None,
+}
 
 
 def running(version, stack="corosync"):
@@ -97,3 +105,25 @@ def test_a_log_of_the_cluster_stands_for_the_kernels_only_if_it_has_such_lines(n
         assert has_kernel_log(data, "red", at(100)) is is_there
         assert not has_kernel_log(data, "red", None)
         assert not has_service_log(data, "web", "red", None)
+
+
+@pytest.mark.parametrize(
+    ("searched", "own"),
+    [
+        ("/var/log/messages", "/var/log/syslog"),
+        ("/var/log/messages /var/log/syslog", "/var/log/messages /var/log/syslog"),
+        ("/var/log/shop.log", "/var/log/shop.log"),
+    ],
+)
+def test_a_search_of_syslog_reads_the_file_of_this_distribution_once(searched, own):
+    with cluster_of(running(DEBIAN)) as data:
+        assert texts(adapted(data, template_of(Shell(f"grep oom {searched}", "reads")))) == [f"grep oom {own}"]
+
+
+@pytest.mark.parametrize(
+    ("files", "program"), [(NO_PACEMAKER, "corosync-quorumtool"), (HARESOURCES, "cl_status rscstatus")]
+)
+def test_what_replaces_a_status_runs_on_the_same_node(files, program):
+    with cluster_of(files) as data:
+        (step,) = adapted(data, watch(data).on("blue"))
+    assert [(program in command.text, command.nodes) for command in step.commands] == [(True, ("blue",))]

@@ -155,8 +155,10 @@ def test_a_value_is_not_corrected_if_it_is_not_set_or_has_worked(name, files, is
         assert bool(correct_parameter(data, "web", name, "81")) is is_corrected
 
 
-@pytest.mark.parametrize(("earlier", "is_corrected"), [("8080", True), ("80", False)])
-def test_a_run_with_another_value_does_not_vouch_for_the_present_one(earlier, is_corrected):
+@pytest.mark.parametrize(
+    ("earlier", "runs", "is_corrected"), [("8080", False, True), ("80", False, False), ("8080", True, False)]
+)
+def test_a_past_run_with_another_value_does_not_vouch_for_the_present_one(earlier, runs, is_corrected):
     def saved(second, port, epoch):
         text = cib(second, resources=WEB.format(pairs("instance", "own", port=port)))
         return text.replace(' epoch="1"', f' epoch="{epoch}"')
@@ -165,7 +167,8 @@ def test_a_run_with_another_value_does_not_vouch_for_the_present_one(earlier, is
         "red/pengine/pe-input-1": saved(500, earlier, 1),
         "red/pengine/pe-input-2": saved(1000, earlier, 1),
         "red/pengine/pe-input-3": saved(2000, "80", 2),
-        "red/messages": excerpts.start(600) + excerpts.stop(900),
+        "red/messages": excerpts.start(600) + ("" if runs else excerpts.stop(900)),
+        "red/crm_mon.txt": status(row("web", "Started red" if runs else "Stopped")),
         "crm.txt": None,
     }
     with cluster_of(files) as data:

@@ -142,3 +142,10 @@ def test_a_restart_of_a_node_whose_name_is_not_known_is_not_aimed_at_any():
         steps = list(restart_cluster(data, []))
     assert [command.place for command in commands_in(steps)] == [Place.UNKNOWN] * 2
     assert all("that node" in step.sentence for step in steps)
+
+
+def test_suspects_stand_in_order_for_the_writer_of_a_line_that_names_none():
+    bound = "May 04 10:00:00 notice  [TOTEM ] The network interface [127.0.1.1] is now up.\n"
+    with cluster_of({"paste.txt": bound, "crm.txt": None}) as data:
+        steps = list(correct_names(data, ["red", "pink", "green", "blue", "amber"]))
+    assert {command.nodes for command in commands_in(steps)} == {("amber", "blue", "green", "pink", "red")}

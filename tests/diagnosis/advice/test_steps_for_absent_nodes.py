@@ -13,6 +13,7 @@ from ha_report.diagnosis.advice.resources import cleanup
 from ha_report.knowledge.actions import Place
 from ha_report.results.step import Step
 from tests.diagnosis.advice.small_clusters import cluster_of, sentences, texts
+from tests.reading.sources import manifest
 from tests.support.excerpts import (
     at,
     back,
@@ -316,3 +317,21 @@ def test_a_pause_whose_system_log_was_read_is_looked_for_in_the_hypervisor():
         search, *_ = absent_nodes.stall_steps(data, "red", 8, at(100))
     assert "hypervisor" in search.sentence
     assert search.commands == ()
+
+
+@pytest.mark.parametrize(
+    ("asked", "files", "must_wait"),
+    [
+        ("blue", AWAY, True),
+        ("red", AWAY, False),
+        ("blue", AWAY | {"blue/messages": BOOT}, False),
+        ("blue", {"red/crm_mon.txt": status()}, False),
+    ],
+    ids=["down", "not asked", "has files", "up"],
+)
+def test_only_a_node_that_a_collection_could_not_reach_has_to_be_up_first(asked, files, must_wait):
+    collection = {name: text.replace("node02", asked) for name, text in manifest().items()}
+    with cluster_of(collection | files) as data:
+        steps = list(absent_nodes.previous_boot_steps(data, "blue", at(100)))
+    assert ("once it is up" in sentences(steps)) is must_wait
+    assert bool(texts(steps)) is not must_wait
