@@ -195,7 +195,8 @@ def test_the_directory_of_redis_is_known_only_by_an_absolute_path(tmp_path, sett
 def test_a_newer_copy_is_told_to_rejoin_only_while_the_older_one_serves(tmp_path, still_serves):
     later = [] if still_serves else [result(900, "demote", "db", "node02"), result(902, "stop", "db", "node02")]
     roles = "standby Promoted" if still_serves else "standby Stopped"
-    with logs(tmp_path, cluster("pgsql", roles, log=[*LOST, *SWITCH, *later])) as data:
+    away = [result(100, "stop", "db", "node02"), result(690, "start", "db", "node02")]
+    with logs(tmp_path, cluster("redis", roles, log=[*STARTS, *away, *SWITCH, *later])) as data:
         [finding] = newer_copy_findings(data)
     commands = [command.text for command in commands_in(finding.steps)]
     assert commands[0].startswith("cp -aL ")

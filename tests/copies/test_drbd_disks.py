@@ -3,7 +3,10 @@
 import pytest
 
 from ha_report.copies.drbd_health import blocked_devices, degraded_devices, diskless_nodes, reported_disks
+from ha_report.copies.drbd_recovery import may_be_forced
 from ha_report.copies.model import CopyState
+from ha_report.copies.setbacks import endangered_copies
+from ha_report.copies.states import copy_at
 from ha_report.diagnosis.engine import findings_of
 from ha_report.results.step import commands_in
 from tests.copies.replicated_clusters import STARTS, cluster
@@ -105,3 +108,78 @@ def test_a_peer_is_a_tiebreaker_only_beside_another_that_has_a_disk(tmp_path, de
     )
     with logs(tmp_path, logged(*changes, roles="Promoted Unpromoted Unpromoted")) as data:
         assert diskless_nodes(data, "db") == diskless
+
+
+def test_blocks_that_differ_are_no_newer_changes(tmp_path):
+    with logs(tmp_path, drbd(peer=DIFFERS)) as data:
+        assert copy_at(data, "db", "node02").state is CopyState.DIVERGED
+        assert endangered_copies(data) == []
+
+
+@pytest.mark.parametrize(
+    ("writer", "device", "disk", "state"),
+    [
+        ("node01", "r0", "DUnknown", STALE),
+        ("node01", "r0", "Outdated", STALE),
+        ("node01", "r0", "Inconsistent", CopyState.CATCHING_UP),
+        ("node01", "r1", "DUnknown", UNKNOWN),
+        ("node03", "r0", "DUnknown", UNKNOWN),
+    ],
+)
+def test_only_the_primary_of_a_device_shows_that_its_peer_falls_behind(tmp_path, writer, device, disk, state):
+    log = [*STARTS, line(300, f"kernel: drbd {device}/0 drbd0 node02: pdsk( UpToDate -> {disk} )", writer)]
+    files = cluster("drbd", "Promoted Unpromoted Unpromoted", log=log, parameters="drbd_resource=r0")
+    files["cib.txt"].append("primitive other ocf:linbit:drbd params drbd_resource=r1")
+    with logs(tmp_path, files) as data:
+        assert copy_at(data, "db", "node02").state is state
+
+
+FROZEN, THAWED = "r0: susp-io( no -> user )", "r0: susp-io( user -> no )"
+NO_QUORUM, QUORUM = "r0/0 drbd0: quorum( yes -> no )", "r0/0 drbd0: quorum( no -> yes )"
+
+
+@pytest.mark.parametrize(
+    ("files", "is_degraded"),
+    [
+        (logged(FROZEN), True),
+        (logged(FROZEN, THAWED), False),
+        (logged(FROZEN, roles="OFFLINE Promoted"), False),
+        (logged(FROZEN) | {"drbd_info.txt": drbd()["drbd_info.txt"]}, False),
+        (
+            logged(FROZEN)
+            | {
+                "drbd_info.txt": [
+                    "[root@node02 ~]# drbdadm status",
+                    "r0 role:Secondary",
+                    "  disk:UpToDate",
+                    "  node01 role:Primary",
+                    "    peer-disk:UpToDate",
+                ]
+            },
+            True,
+        ),
+        (logged(NO_QUORUM), True),
+        (logged(NO_QUORUM, QUORUM), False),
+        (logged(NO_QUORUM) | {"drbd_info.txt": drbd()["drbd_info.txt"]}, False),
+    ],
+)
+def test_a_logged_fault_lasts_until_a_line_a_status_or_the_loss_of_its_node_ends_it(tmp_path, files, is_degraded):
+    with logs(tmp_path, files) as data:
+        assert degraded_devices(data) == (("r0",) if is_degraded else ())
+
+
+@pytest.mark.parametrize(
+    ("roles", "disk", "may"),
+    [
+        ("Unpromoted OFFLINE", "Outdated", True),
+        ("Unpromoted OFFLINE", "UpToDate", False),
+        ("Unpromoted OFFLINE", "Diskless", False),
+        ("Unpromoted standby", "Outdated", False),
+        ("Unpromoted Unpromoted", "Outdated", False),
+        ("Unpromoted OFFLINE Unpromoted", "Outdated", False),
+        ("Promoted OFFLINE", "Outdated", False),
+    ],
+)
+def test_a_promotion_may_be_forced_only_if_no_better_copy_is_within_reach(tmp_path, roles, disk, may):
+    with logs(tmp_path, drbd(SECONDARY, disk, **WAITING, roles=roles)) as data:
+        assert may_be_forced(data, "db", "node01") is may

@@ -106,3 +106,34 @@ def test_a_worker_of_a_scale_out_site_holds_no_copy_of_its_own(tmp_path):
             ("node01", "P"),
             ("node03", "S"),
         ]
+
+
+@pytest.mark.parametrize(
+    ("properties", "polled", "state"),
+    [
+        ("hana_ha1_site_srHook_B=SFAIL", "PRIM", CopyState.STALE),
+        ("hana_ha1_site_srHook_B=SWAIT", "PRIM SOK", CopyState.IN_SYNC),
+        ("hana_ha1_site_srHook_B=SWAIT", "PRIM", CopyState.UNKNOWN),
+        ("hana_ha1_site_srHook_B=SFAIL", "PRIM SOK", CopyState.UNKNOWN),
+        ("hana_ha1_glob_srHook=SFAIL", "PRIM", CopyState.STALE),
+        ("hana_ha1_glob_sync_state=SOK", "PRIM", CopyState.IN_SYNC),
+    ],
+)
+def test_the_hook_and_the_polling_speak_of_the_secondary_alone(tmp_path, properties, polled, state):
+    attributes = {"hana_ha1_site": "A B C", "hana_ha1_roles": "4:P:master1 4:S:master1", "hana_ha1_sync_state": polled}
+    files = cluster("SAPHana", "Promoted Unpromoted Stopped", attributes, parameters="SID=HA1")
+    files["cib.txt"].append(f"property SAPHanaSR: {properties}")
+    with logs(tmp_path, files) as data:
+        primary, secondary = sites_at(data, hana_databases(data)[0])
+        assert (primary.sync.text, copy_at(data, "db", secondary.node).state) == ("PRIM", state)
+
+
+@pytest.mark.parametrize(
+    ("name", "is_database"), [("SAPHana_HA1", True), ("SAPHanaTopology_HA1", False), ("shop", False)]
+)
+def test_without_a_configuration_a_database_is_known_by_its_name(tmp_path, name, is_database):
+    status = hana("Promoted Unpromoted", "4:P 4:S", "PRIM SOK")["crm_mon.txt"]
+    with logs(
+        tmp_path, {"crm_mon.txt": [row.replace("db-clone [db]", f"{name}-clone [{name}]") for row in status]}
+    ) as data:
+        assert hana_databases(data) == [("ha1", name if is_database else None)]

@@ -9,7 +9,7 @@ from ha_report.copies.network_changes import network_change_before
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.setbacks import setbacks_of
 from ha_report.copies.states import caught_up_us, copy_at, is_unconfirmed_since_gap, only_current_copy, refused_copies
-from tests.copies.lost_replica import BROKEN, HEALTHY, LOST, SYNC
+from tests.copies.lost_replica import BROKEN, FOLLOWING, HEALTHY, LOST, SYNC
 from tests.copies.replicated_clusters import STARTS, cluster, data_status
 from tests.support.timed_logs import at, line, logs
 from tests.vendors.vendor_clusters import result, sudo
@@ -217,3 +217,82 @@ def test_a_db2_standby_without_a_score_is_stale_only_beside_a_primary_with_one(t
 def test_a_galera_member_is_behind_by_its_last_commit_only_while_none_serves(tmp_path, roles, positions, stale):
     with logs(tmp_path, cluster("galera", roles, {"db-last-committed": positions})) as data:
         assert [node for node in ("node01", "node02") if copy_at(data, "db", node).counts_as_broken] == stale
+
+
+@pytest.mark.parametrize(
+    ("log", "roles", "attributes", "is_gap"),
+    [
+        ([*LOST, data_status(400, "DISCONNECT", SYNC)], "Promoted Unpromoted", HEALTHY, True),
+        ([*LOST, data_status(310, "DISCONNECT", SYNC)], "Promoted Unpromoted", HEALTHY, False),
+        (
+            [*STARTS, data_status(21, "(null)", "DISCONNECT"), data_status(100, "DISCONNECT", SYNC)],
+            "Promoted Unpromoted",
+            HEALTHY,
+            False,
+        ),
+        (
+            [*STARTS, data_status(21, "(null)", "DISCONNECT"), data_status(400, "DISCONNECT", SYNC)],
+            "Promoted Unpromoted",
+            HEALTHY,
+            True,
+        ),
+        (
+            [*FOLLOWING, data_status(40, SYNC, "DISCONNECT"), data_status(100, "DISCONNECT", SYNC)],
+            "Promoted Unpromoted",
+            HEALTHY,
+            True,
+        ),
+        ([*FOLLOWING, data_status(590, SYNC, "DISCONNECT"), *SWITCH[:2]], "Stopped Unpromoted", BROKEN, True),
+    ],
+)
+def test_a_start_and_a_brief_lapse_are_no_gaps_unless_the_primary_ends_in_it(tmp_path, log, roles, attributes, is_gap):
+    with logs(tmp_path, cluster("pgsql", roles, attributes, log)) as data:
+        assert len(replication_gaps(data)) == is_gap
+
+
+def test_a_gap_that_ended_with_a_stop_is_past_if_the_copy_was_in_sync_since(tmp_path):
+    log = [*LOST, *RESTART, data_status(710, "DISCONNECT", SYNC), data_status(1200, SYNC, "DISCONNECT")]
+    with logs(tmp_path, cluster("pgsql", attributes=BROKEN, log=log)) as data:
+        assert [gap_clause(data, gap).split()[3] for gap in replication_gaps(data)] == ["was", "is"]
+
+
+def test_gaps_of_several_replicas_are_in_order_of_time(tmp_path):
+    third = [data_status(30, "DISCONNECT", SYNC), data_status(200, SYNC, "DISCONNECT")]
+    log = [*LOST, result(10, "start", "db", "node03"), *(row.replace("on node02", "on node03") for row in third)]
+    with logs(tmp_path, cluster("pgsql", "Promoted Unpromoted Unpromoted", log=log)) as data:
+        assert [(gap.copy.node, gap.begin_us) for gap in replication_gaps(data)] == [
+            ("node03", at(200)),
+            ("node02", at(300)),
+        ]
+
+
+@pytest.mark.parametrize(("agent", "refused"), [("pgsqlms", ["node02"]), ("mysql", [])])
+def test_only_some_agents_refuse_to_promote_a_stale_copy(tmp_path, agent, refused):
+    with logs(tmp_path, cluster(agent, "Stopped Unpromoted", {"master-db": "1001 -1000", "readable": "1 0"})) as data:
+        assert copy_at(data, "db", "node02").state is CopyState.STALE
+        assert [copy.node for copy in refused_copies(data, "db")] == refused
+
+
+@pytest.mark.parametrize(("resource", "is_stale"), [("db", True), ("other", False)])
+def test_a_complaint_of_an_agent_is_about_its_own_resource(tmp_path, resource, is_stale):
+    said = line(1790, f"mariadb({resource})[5]: ERROR: MariaDB Slave SQL threads currently not running.", "node02")
+    with logs(tmp_path, cluster("mariadb", log=[*STARTS, said])) as data:
+        assert copy_at(data, "db", "node02").counts_as_broken is is_stale
+
+
+@pytest.mark.parametrize(
+    ("roles", "has_second", "stale"),
+    [
+        ("Promoted Unpromoted", False, ["node02"]),
+        ("Promoted Unpromoted Unpromoted", False, []),
+        ("Promoted Unpromoted", True, []),
+    ],
+)
+def test_a_log_without_node_counts_only_if_one_replica_can_have_written_it(tmp_path, roles, has_second, stale):
+    files = cluster("redis", roles)
+    files["redis.log"] = [
+        f"7:S 23 Nov 2026 00:29:4{n}.100 # Error condition on socket for SYNC: refused" for n in range(5)
+    ]
+    files["cib.txt"] += ["primitive kv ocf:heartbeat:redis", "clone kv-clone kv meta promotable=true"] * has_second
+    with logs(tmp_path, files) as data:
+        assert [node.name for node in data.nodes if copy_at(data, "db", node.name).counts_as_broken] == stale
