@@ -7,7 +7,7 @@ from ha_report.answer.service_checks import all_clear_basis
 from ha_report.incidents.service_state import service_state
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from tests.incidents.pacemaker_lines import idle, result
-from tests.support.timed_logs import logs
+from tests.support.timed_logs import line, logs
 
 END = 20 * 3600
 LOG = [result(END - 900, "start"), idle(END)]
@@ -151,3 +151,19 @@ def test_a_cluster_is_healthy_only_if_all_findings_are_notices(tmp_path, severit
 def test_an_all_clear_names_the_running_services_that_no_monitor_may_cover(tmp_path, row, is_named):
     with logs(tmp_path, {"crm_mon.txt": status(more=[f"  * thing\t{row}"])}) as data:
         assert ("may not cover thing" in all_clear_basis(data)) is is_named
+
+
+def test_the_nodes_whose_files_were_read_are_named_in_order(tmp_path):
+    nodes = ["amber", "blue", "red"]
+    files = {f"{node}/messages": [result(END - 900, "probe", "not running", node=node)] for node in nodes[::-1]}
+    assert "The files of amber, blue and red cover" in headline(tmp_path, files).cause
+
+
+def test_a_status_that_lists_only_nodes_is_cluster_data(tmp_path):
+    found = headline(tmp_path, {"crm_mon.txt": status(nodes=["Online: [ blue ]", "OFFLINE: [ red ]"])[:-2]})
+    assert found.sentence.startswith("No failed operation")
+
+
+def test_a_log_without_cluster_messages_is_not_called_unread(tmp_path):
+    found = headline(tmp_path, {"crm_mon.txt": status(), "messages": [line(END - 60, "cron[3]: tick", "blue")]})
+    assert "no cluster log was read" not in found.sentence

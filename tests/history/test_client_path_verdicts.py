@@ -10,7 +10,7 @@ from ha_report.history.client_path.model import Question, Verdict
 from ha_report.history.client_path.node_look import all_sockets_on, sampled_status
 from ha_report.history.client_path.paths import present_paths, spare_paths
 from ha_report.history.client_path.tried import failed_connections, taken_addresses
-from ha_report.history.client_path.unreachable import start_of
+from ha_report.history.client_path.unreachable import cuts_of, start_of, with_whole_groups
 from ha_report.history.nodes.address_look import unconfirmed_note
 from tests.diagnosis.checks.healthy import add, cib, data_with, drop, edit, primitive
 from tests.diagnosis.checks.served import (
@@ -30,6 +30,7 @@ from tests.diagnosis.checks.served import (
     no_route,
     started,
     together,
+    wrapped,
 )
 
 pytestmark = pytest.mark.bulk
@@ -46,7 +47,16 @@ ROWS = (
 STATUS = add("node01/crm_mon.txt", HEAD.format("10:00:00") + ROWS)
 COLLECTED = add("sysinfo.txt", "Platform: Linux\n")
 PROXY = "tcp 0.0.0.0:443 pid=9 program=nginx unit=nginx.service"
-LOOKED_BEYOND = [WEB.replace(":80", f":{port}") for port in range(9000, 9021)]
+FRONT = "tcp 0.0.0.0:7000 pid=4 program=front"
+IFCONFIG = [
+    drop("ip_addr"),
+    add(
+        "ifconfig.txt",
+        "eth0: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu 1500\n        inet 10.0.1.1  netmask 255.255.255.0\n\n"
+        "lo: flags=73<UP,LOOPBACK,RUNNING>  mtu 65536\n        inet 127.0.0.1  netmask 255.0.0.0\n",
+    ),
+]
+MANY_PORTS = [WEB.replace(":80", f":{port}") for port in range(9000, 9021)]
 ADMIN = WEB.replace(":80", ":7500")
 ON_NODE = WEB.replace("0.0.0.0:", "10.0.1.1:")
 NO_LOOPBACK = edit("node01/ip_addr.txt", LOOPBACK, "")
@@ -58,8 +68,8 @@ SECOND_ADDRESS = [
 ]
 
 
-def nat(rule):
-    return add("node01/firewall.txt", f"table ip nat {{\n chain pre {{\n  type nat hook prerouting priority dstnat;\n  {rule}\n }}\n}}\n")  # fmt: skip
+def nat(rule, node="node01"):
+    return add(f"{node}/firewall.txt", f"table ip nat {{\n chain pre {{\n  type nat hook prerouting priority dstnat;\n  {rule}\n }}\n}}\n")  # fmt: skip
 
 
 def unblocked(**parameters):
@@ -76,12 +86,15 @@ CASES = {
         "missing in an excerpt beside a CIB": ([FLUSHED, NO_LOOPBACK], UNKNOWN),
         "an output that ends after loopback": ([add("node01/ip_addr.txt", LOOPBACK)], UNKNOWN),
         "an interface that only a route names": ([FLUSHED, edit("node01/ip_route.txt", "24 dev eth0", "24 dev eth7")], UNKNOWN),
+        "a labelled address that ifconfig does not show": ([*IFCONFIG, edit("cib.xml", 'type="IPaddr2"', 'type="IPaddr"')], BROKEN),
+        "the same without a label": (IFCONFIG, UNKNOWN),
         "on the peer, while its service has stayed": ([FLUSHED, TWICE], BROKEN),
         "on the peer, while its service has no socket": ([FLUSHED, TWICE, listening()], DIFFERS),
         "nowhere, while its service has no socket": ([FLUSHED, listening()], BROKEN),
     },
     Question.ALONE: {
         "twice": ([TWICE], BROKEN),
+        "twice, but seen an hour apart": ([TWICE, STATUS, add("node02/crm_mon.txt", HEAD.format("09:00:00") + ROWS)], UNKNOWN),
         "a peer that was not seen": ([drop("node02/ip_")], UNKNOWN),
         "a peer whose interface is down": ([TWICE, edit("node02/ip_addr.txt", "BROADCAST,UP,LOWER_UP", "BROADCAST")], HOLDS),
     },
@@ -100,13 +113,15 @@ CASES = {
     },
     Question.LISTENER: {
         "on the node's address": ([listening(ON_NODE)], BROKEN),
-        "the web port as the last of many": ([listening(*(each.replace("0.0.0.0:", "127.0.0.1:") for each in LOOKED_BEYOND), ON_NODE)], BROKEN),
+        "the web port as the last of many": ([listening(*(each.replace("0.0.0.0:", "127.0.0.1:") for each in MANY_PORTS), ON_NODE)], BROKEN),
         "beside a proxy on the node's address": ([listening(ON_NODE, PROXY.replace("0.0.0.0:", "10.0.1.1:"))], BROKEN),
         "beside ntpd on the address": ([listening(ON_NODE, "udp 10.0.1.5:123 pid=4 program=ntpd")], BROKEN),
         "beside an unknown server on the address": ([listening(ON_NODE, "tcp 10.0.1.5:7000 pid=4 program=front")], NOTED),
         "beside a proxy on another port": ([listening(ON_NODE, PROXY.replace(":443", ":8443"))], NOTED),
-        "on loopback beside an unknown server": ([listening(WEB.replace("0.0.0.0:", "127.0.0.1:"), "tcp 0.0.0.0:7000 pid=4 program=front")], NOTED),
+        "on loopback beside an unknown server": ([listening(WEB.replace("0.0.0.0:", "127.0.0.1:"), FRONT)], NOTED),
         "a used port on an address that may be routed": ([*CLIENT, listening(ADMIN.replace("0.0.0.0:", "10.0.1.66:"))], DIFFERS),
+        "a port that a rule opens for the address": ([listening(ADMIN.replace("0.0.0.0:", "10.0.1.1:")), firewall("ip daddr 10.0.1.5 tcp dport 7500 accept")], BROKEN),
+        "beside sshd on the address": ([listening(ON_NODE, "tcp 10.0.1.5:22 pid=4 program=sshd")], NOTED),
         "only UDP": ([listening(ON_NODE.replace("tcp", "udp"))], DIFFERS),
         "on all addresses of both families": ([bound_to("[::]:80")], UNKNOWN),
     },
@@ -117,7 +132,7 @@ CASES = {
         "closed beside an open proxy for another address": ([*SHUT, *SECOND_ADDRESS, listening(WEB, PROXY.replace("0.0.0.0:", "10.0.1.6:")), firewall("tcp dport 443 accept")], BROKEN),
         "closed beside a container": ([*SHUT, *beside("box", "ocf:heartbeat:podman")], NOTED),
         "closed behind a balancer": ([*SHUT, *beside("lb", "ocf:heartbeat:azure-lb")], NOTED),
-        "the web port as the last of many": ([listening(*LOOKED_BEYOND, WEB), firewall("tcp dport 80 drop", policy="accept")], DIFFERS),
+        "the web port as the last of many": ([listening(*MANY_PORTS, WEB), firewall("tcp dport 80 drop", policy="accept")], DIFFERS),
         "a rule that portblock has left": (unblocked(), BROKEN),
         "the same at the begin of a range": (unblocked(portno="7500:7600"), BROKEN),
         "the same for the address": (unblocked(ip="10.0.1.5/32"), BROKEN),
@@ -125,6 +140,10 @@ CASES = {
         "portblock for another address": (unblocked(ip="10.0.1.6"), NOTED),
         "portblock for another protocol": (unblocked(protocol="udp"), NOTED),
         "a dead end": ([nat("tcp dport 80 redirect to :8443")], BROKEN),
+        "a dead end beside an unknown server": ([nat("tcp dport 80 redirect to :8443"), listening(WEB, FRONT)], BROKEN),
+        "the same for a port that may be a backend's": ([nat("ip daddr 10.0.1.5 tcp dport 7500 redirect to :8443"), listening(ADMIN, FRONT)], DIFFERS),
+        "a dead end behind a balancer": ([nat("tcp dport 80 redirect to :8443"), *beside("lb", "ocf:heartbeat:azure-lb")], UNKNOWN),
+        "closed, and open only for the other family": ([*beside("vip6", "ocf:heartbeat:IPaddr2", ip="fd00::5"), *(firewall("ip6 daddr fd00::5 tcp dport 80 accept", node=node) for node in ("node01", "node02"))], BROKEN),
         "a dead end beside a proxy": ([nat("tcp dport 80 redirect to :8443"), listening(WEB, PROXY)], DIFFERS),
         "a dead end for a port that nobody may use": ([nat("tcp dport 7500 redirect to :8443"), listening(ADMIN)], NOTED),
     },
@@ -144,7 +163,7 @@ def test_a_question_is_answered_only_as_far_as_the_files_prove(tmp_path, questio
         pytest.param([], BROKEN, id="the only pair"),
         pytest.param([drop("node01/listeners")], UNKNOWN, id="sockets that were not collected"),
         pytest.param([nat("tcp dport 80 dnat to 10.0.1.2:80")], UNKNOWN, id="forwarded"),
-        pytest.param([listening("tcp 0.0.0.0:7000 pid=4 program=front")], DIFFERS, id="an unknown server"),
+        pytest.param([listening(FRONT)], DIFFERS, id="an unknown server"),
         pytest.param([cib("resources", primitive("vip2", "ocf:heartbeat:IPaddr2", ip="10.0.1.6"))], DIFFERS, id="a second lone address"),
         pytest.param(beside("source", "ocf:heartbeat:IPsrcaddr"), UNKNOWN, id="a source address"),
     ],
@@ -247,3 +266,32 @@ def test_a_status_does_not_date_the_start_of_an_address(tmp_path, is_logged):
     start = "2026-03-02T09:00:00+00:00 node01 pacemaker-controld[7]: notice: Result of start operation for vip on node01: ok\n"
     with data_with(tmp_path, *SERVED, FLUSHED, STATUS, *[add("node01/syslog", start)] * is_logged) as (data, _):
         assert (start_of(data, present_paths(data)[0]) is not None) is is_logged
+
+
+def test_a_rule_that_portblock_has_left_cuts_off_only_the_owner_of_its_port(tmp_path):
+    database = [*beside("db", "systemd:mariadb"), listening(ADMIN, "tcp 0.0.0.0:3306 pid=9 unit=mariadb.service")]
+    with data_with(tmp_path, *SERVED, *unblocked(), *database) as (data, _):
+        assert list(cuts_of(data)) == ["web"]
+
+
+def test_blocked_ports_are_listed_in_order(tmp_path):
+    ports = [80, 443, 8080, 8443, 9000]
+    sockets = (WEB.replace("0.0.0.0:80", f"10.0.1.5:{port}") for port in ports[::-1])
+    with data_with(tmp_path, *SERVED, *SHUT, listening(*sockets)) as (data, _):
+        [path] = present_paths(data)
+    assert [port.number for port in path.ports] == ports
+    assert path.check(Question.FIREWALL).ports == path.ports
+
+
+@pytest.mark.parametrize(("port", "nodes"), [(8443, ("node02",)), (9443, ())])
+def test_only_a_peer_with_the_same_redirection_shares_a_dead_end(tmp_path, port, nodes):
+    rules = nat("tcp dport 80 redirect to :8443"), nat(f"tcp dport 80 redirect to :{port}", "node02")
+    with data_with(tmp_path, *SERVED, *rules) as (data, _):
+        check = present_paths(data)[0].check(Question.FIREWALL)
+    assert (check.services, check.nodes) == (("web",), nodes)
+
+
+@pytest.mark.parametrize(("changes", "unreachable"), [([], set()), ([FLUSHED], {"vip", "web"})])
+def test_a_member_without_a_socket_is_unreachable_with_the_address_of_its_group(tmp_path, changes, unreachable):
+    with data_with(tmp_path, *LOOSE, wrapped("group", "g", "vip", "web"), listening(), *changes) as (data, _):
+        assert set(with_whole_groups(data, cuts_of(data))) == unreachable

@@ -19,6 +19,8 @@ from tests.support.timed_logs import at, line, logs
 NOON = 12 * 3600
 LATER = NOON + 600
 NODES = ["node 1: blue", "node 2: red"]
+CONFIGURATION = """<cib epoch="1"><configuration><nodes><node id="1" uname="blue"/><node id="2" uname="red"/></nodes>
+<resources><primitive id="shop" class="ocf" provider="heartbeat" type="Stateful"/></resources></configuration></cib>"""
 RED_OFFLINE = ("Online: [ blue ]", "OFFLINE: [ red ]")
 RED_IN_STANDBY = ("Node red: standby", "Online: [ blue ]")
 
@@ -246,3 +248,17 @@ def test_without_a_status_only_what_once_ran_or_failed_counts_as_down(tmp_path, 
     with logs(tmp_path, files) as data:
         assert final_resources(data).is_down("shop") is not True
         assert final_resources(data).down == down
+
+
+def test_a_resource_of_which_nothing_is_known_is_not_down_and_was_never_promoted(tmp_path):
+    files = {"messages": [result(NOON, "start", name="other")], "cib.xml": [CONFIGURATION]}
+    with logs(tmp_path, files) as data:
+        final = final_resources(data)
+        assert (final.is_down("shop"), final.down, final.last_promoted_node("shop")) == (None, set(), None)
+
+
+def test_resources_that_started_after_the_status_are_added_by_name_and_node(tmp_path):
+    starts = [(name, node) for name in "dcba" for node in ("red", "blue")]
+    lines = [result(LATER + number, "start", name=name, node=node) for number, (name, node) in enumerate(starts)]
+    with cluster(tmp_path, status("Started blue"), *lines) as data:
+        assert [(row.id, row.node) for row in data.resources] == [("shop", "blue"), *starts[::-1]]

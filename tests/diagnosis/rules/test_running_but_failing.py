@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from tests.evidence.unnoticed.database_bundles import START, bundle, logged, reading
+from tests.evidence.unnoticed.database_bundles import CIB, START, STATUS, bundle, logged, moment, reading
 
 pytestmark = pytest.mark.bulk
 
@@ -94,3 +94,53 @@ def test_only_idle_transactions_of_the_client_with_most_connections_are_ended(tm
     [finding] = findings(tmp_path, answer=FULL, files=files)
     assert ("192.0.2.7 holds 8 of its 9" in finding.title) is is_blamed
     assert ("pg_terminate_backend" in " ".join(finding.remedy)) is is_ended
+
+
+def test_the_client_that_is_no_node_is_named_by_its_address(tmp_path):
+    [finding] = findings(tmp_path, answer=FULL, files=connections(*[7] * 9) | sessions("idle"))
+    assert "On 192.0.2.7, make the application close" in finding.remedy[0]
+
+
+def test_a_pause_that_began_with_no_job_blames_none(tmp_path):
+    [finding] = findings(tmp_path, PAUSE)
+    assert "Check whether clients can use shop" in finding.remedy[0]
+    assert "began with the pause" not in " ".join(finding.remedy)
+
+
+@pytest.mark.parametrize(
+    ("error", "is_fault"),
+    [(NO_SPACE, True), ('ERROR:  duplicate key value violates unique constraint "orders"', False)],
+)
+def test_an_error_that_fills_the_whole_log_counts_only_if_no_healthy_server_has_it(tmp_path, error, is_fault):
+    assert len(findings(tmp_path, logged(error, *range(START + 5, 300, 5)), end=300)) == is_fault
+
+
+@pytest.mark.parametrize(("is_requested", "nodes"), [("true", ["node02"]), ("false", ["node01", "node02"])])
+def test_flow_control_is_told_only_of_the_member_that_asks_for_it(tmp_path, is_requested, nodes):
+    held_up = ["wsrep_flow_control_active true", "wsrep_last_committed 5"]
+    sample = ["==> shop galera", *held_up, f"wsrep_flow_control_requested {is_requested}"]
+    status = STATUS.format(agent="galera", time=moment(1460), marks="").replace("[ node01 ]", "[ node01 node02 ]")
+    clone = [
+        status.rpartition("\n")[0],
+        "  * Clone Set: shop-clone [shop] (promotable):",
+        "    * Promoted: [ node01 node02 ]",
+    ]
+    files = {
+        "node01/cib.xml": [CIB.format(agent="galera")],
+        "node01/crm_mon.txt": clone,
+        "node02/crm_mon.txt": clone,
+        "node02/databases.txt": ["# ha-report: databases", *sample, *sample],
+    }
+    found = findings(tmp_path, answer=held_up, agent="mysql", files=files)
+    assert sorted(finding.node for finding in found) == nodes
+    assert any("does not apply them" in finding.title for finding in found) is (is_requested == "true")
+
+
+@pytest.mark.parametrize(
+    ("server_log", "is_quoted"),
+    [([], False), (logged("# Failed opening the temp RDB file temp-7.rdb (in server root dir /var/lib/redis) for saving: Permission denied", *RUN), True)],
+)  # fmt: skip
+def test_a_cache_that_cannot_save_is_told_once_with_its_own_reason(tmp_path, server_log, is_quoted):
+    [finding] = findings(tmp_path, server_log, ["aof_last_write_status err"], agent="redis")
+    assert "cannot save its data" in finding.title
+    assert ("Permission denied" in finding.cause) is is_quoted
