@@ -52,10 +52,11 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
         return
     paths = [*_linked_directories(inquiry)]
     paths += [(confidence, path) for confidence, text in inquiry.texts(Error.NO_SPACE) for path in text.paths]
-    needs = needs_of(inquiry.data, inquiry.node, inquiry.resource).paths("writes", "names", "made")
-    written = {need.path for need in needs if not has_fixed_content(need.path)}
+    needs = needs_of(inquiry.data, inquiry.node, inquiry.resource)
+    written = {need.path for need in needs.paths("writes", "names", "made") if not has_fixed_content(need.path)}
     paths += [(POSSIBLE, path) for path in sorted(written)]
-    if any(Error.NO_SPACE in message.errors and not message.paths for message in inquiry.messages):
+    programs = {need.path for need in needs.paths("program")}  # a script begins its messages with its own path
+    if any(Error.NO_SPACE in message.errors and programs.issuperset(message.paths) for message in inquiry.messages):
         full = {
             disk.mount
             for disk in disks
