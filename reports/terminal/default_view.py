@@ -152,7 +152,7 @@ def _other_trouble_lines(answer: Answer, terminal: Terminal) -> Iterator[str]:
 
 def _note_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield which logs are missing, and what could not be read."""
-    notes = [*report.answer.gaps, *notes_on_answer(report)]
+    notes = [*report.answer.gaps, *notes_on_answer(report, is_live=terminal.is_live)]
     for text in notes[:MAX_NOTES]:
         yield from terminal.wrapped(text, "! ", "  ")
     if (more := len(notes) - MAX_NOTES) > 0:
