@@ -38,7 +38,7 @@ LABELS = {
     "down": Phrase("Down now"),
     "runs twice": Phrase("Running on two nodes at once"),
     "not promoted": Phrase("Not promoted anywhere"),
-    "not monitored": Phrase("Not monitored"),
+    "not monitored": Phrase("In maintenance"),
     "unsure": Phrase("May be down"),
 }
 MAX_NAMES_WITH_TIMES = 3

@@ -102,7 +102,7 @@ def _just_before(review: Review) -> FormRow:
         texts += [part.sentence for part in related if (part.proof[0].file, part.proof[0].line) not in told][
             :_MAX_DETAILS
         ]
-    return FormRow(Phrase("Just before"), paragraph(texts or [Phrase("No related change was found")]))
+    return FormRow(Phrase("Just before"), paragraph(texts or [Phrase("Unknown")]))
 
 
 def _dated(review: Review, link: AccountLink) -> str:

@@ -109,7 +109,7 @@ def in_maintenance(folder, web):
 
 def test_a_maintenance_is_no_alarm_and_is_told_once(tmp_path):
     text = printed("show", in_maintenance(tmp_path, "Started red (unmanaged)"))
-    assert text.startswith("The cluster is in maintenance: nothing is monitored or recovered\nNot monitored: web\n")
+    assert text.startswith("The cluster is in maintenance: nothing is monitored or recovered\nIn maintenance: web\n")
     assert "\nTo end the maintenance\n" in text
     assert text.lower().count("the work is done") == 1
     assert ("May be down" in text, "(certain)" in text) == (False, False)

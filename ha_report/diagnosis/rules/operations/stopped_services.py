@@ -160,14 +160,12 @@ def _keep_address_step(node: str, network_lines: list[Evidence]) -> Step:
                 node=node,
             )
         )
-    return Step.run(
+    return Step(
         Phrase(
             "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
-            " or a restart of the network. If another address of the interface was removed first, make the kernel"
-            " keep secondary addresses:",
+            " or a restart of the network. Without promote_secondaries, the first address of a network takes the others with it.",
             node=node,
-        ),
-        networking.KEEP_SECONDARIES,
+        )
     )
 
 
