@@ -42,9 +42,9 @@ end_with_blocks() {
     if [ -n "$unpacker" ]; then bytes_of $(($1 * block)) $(($2 * block)); else end_with_opened dd bs=$block skip="$1" count="$2"; fi
 }
 
-# Sets at: the time of the first dated line of the text $1, after its first $2 lines.
+# Sets at: the time of the first dated line of the text $1, after its first $2 lines.  Sets dated_line to that line.
 first_time_in() {
-    local IFS first_options first_skipped first_line
+    local IFS first_options first_skipped
     first_options=$- first_skipped=$2 IFS='
 '
     set -f
@@ -52,8 +52,8 @@ first_time_in() {
     set -- $1
     case $first_options in *f*) ;; *) set +f ;; esac
     IFS=" 	$IFS"
-    for first_line; do
-        [ $((first_skipped -= 1)) -ge 0 ] || ! time_of "$first_line" || return 0
+    for dated_line; do
+        [ $((first_skipped -= 1)) -ge 0 ] || ! time_of "$dated_line" || return 0
     done
     return 1
 }
@@ -170,17 +170,24 @@ last_blocks() (
 
 # Sets zone_error: by how many seconds the last time in the file with $1 bytes is behind its mtime, in whole quarters of an
 # hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time,
-# or if its times are off and so rare that they may be parts of messages.
+# or only a few that may be parts of messages.
 check_zone() {
     local zone_end
     zone_error=0 zone_end=$(last_blocks "$1" 1 | tac)
     first_time_in "$zone_end" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
+    begins_with_time "$dated_line" || printf '%s\n' "$zone_end" | is_mostly_dated || return
     zone_error=$((changed - at + 60))
     zone_error=$((zone_error - (zone_error % 900 + 900) % 900))
-    [ "$zone_error" = 0 ] || printf '%s\n' "$zone_end" | is_mostly_dated || return
     # No two zones are 26 hours apart.  Beyond that, the clock was wrong.
     [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
 } 2>/dev/null
+
+# Succeeds if the first 32 characters of the line $1 have a time.
+begins_with_time() {
+    local at has_zone begins_line
+    begins_line="$1                                "
+    time_of "${begins_line%"${begins_line#????????????????????????????????}"}"
+}
 
 # Succeeds if at least half of the lines of standard input have a time.
 is_mostly_dated() (

@@ -167,13 +167,25 @@ def test_a_date_inside_a_message_does_not_empty_a_log_of_an_unknown_form(tmp_pat
     assert sent == text or gzip.decompress(sent.encode("latin-1")).decode() == text
 
 
-@pytest.mark.parametrize("said", ["2020-01-01T00:00:00Z", time.strftime(ISO, time.gmtime(T - 3600))])
+@pytest.mark.parametrize(
+    "said", ["2020-01-01T00:00:00Z", *(time.strftime(ISO, time.gmtime(said)) for said in (T - 3600, T + 999))]
+)
 @pytest.mark.parametrize("dated", [(0,), (0, 1000)])
 def test_nor_does_a_recent_date_or_one_in_the_last_line(tmp_path, said, dated):
     texts = ((second, f"queued at {said}" if second in dated else "line") for second in range(1001))
     text = "".join(lines(second, second, "[%a %b %d %H:%M:%S %Y]", text=text) for second, text in texts)
     write(tmp_path / "a", text, 1000)
     assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": text}
+
+
+@pytest.mark.parametrize(
+    ("form", "trace"),
+    [(ISO, "\tat Shop.run(Shop.java:7)\n" * 9), ('{"level":"info","logger":"shop","time":"' + ISO, "")],
+)
+def test_a_log_is_cut_if_its_times_begin_their_lines_or_most_lines_have_one(tmp_path, form, trace):
+    entries = [lines(second, second, form) + trace for second in range(1001)]
+    write(tmp_path / "a", "".join(entries), 1000)
+    assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": "".join(entries[10:21])}
 
 
 def test_a_compressed_file_that_takes_too_long_to_cut_is_sent_as_it_is(rotated, tmp_path):
