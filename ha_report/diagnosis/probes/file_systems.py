@@ -50,12 +50,12 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
     disks = disks_of(inquiry)
     if all(disk.used_percent < NEARLY_FULL_PERCENT for disk in disks):
         return
-    paths = [*_linked_directories(inquiry)]
-    paths += [(confidence, path) for confidence, text in inquiry.texts(Error.NO_SPACE) for path in text.paths]
     needs = needs_of(inquiry.data, inquiry.node, inquiry.resource)
+    programs = {need.path for need in needs.paths("program")}  # a script begins its messages with its own path
+    named = ((confidence, path) for confidence, text in inquiry.texts(Error.NO_SPACE) for path in text.paths)
+    paths = [*_linked_directories(inquiry), *((confidence, path) for confidence, path in named if path not in programs)]
     written = {need.path for need in needs.paths("writes", "names", "made") if not has_fixed_content(need.path)}
     paths += [(POSSIBLE, path) for path in sorted(written)]
-    programs = {need.path for need in needs.paths("program")}  # a script begins its messages with its own path
     if any(Error.NO_SPACE in message.errors and programs.issuperset(message.paths) for message in inquiry.messages):
         full = {
             disk.mount
