@@ -239,7 +239,8 @@ def _commands_to_grant(inquiry: Inquiry, account: Account, status: PathStatus, l
         yield repairs.GIVE_ALL_TO.fill(owner=status.owner, account=account.name, path=status.path)
     elif letter == "w" and _is_shared_through_group(inquiry, account, status):
         # Nobody needs to delete another's logs.  In a spool, the sticky bit would keep the service from its work.
-        yield repairs.SET_MODE.fill(mode="g+w,+t" if is_log_path(status.path) else "g+w", path=status.path)
+        has_logs = is_log_path(status.path) or status.path.endswith(("/log", "/logs"))
+        yield repairs.SET_MODE.fill(mode="g+w,+t" if has_logs else "g+w", path=status.path)
         return
     elif status.owner != account.name:
         yield repairs.GIVE_TO.fill(owner=account.name, path=status.path)

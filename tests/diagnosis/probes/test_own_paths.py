@@ -31,7 +31,9 @@ def test_entries_are_taken_from_another_account_only_if_a_peer_shows_it(tmp_path
     assert changes(finding) == [f"chown -R -h --from={owner} clerk /srv/books" for owner in taken_from]
 
 
-@pytest.mark.parametrize(("folder", "mode"), [("/var/log/books", "g+w,+t"), ("/var/spool/books", "g+w")])
+@pytest.mark.parametrize(
+    ("folder", "mode"), [("/var/log/books", "g+w,+t"), ("/srv/books/logs", "g+w,+t"), ("/var/spool/books", "g+w")]
+)
 def test_only_a_shared_folder_of_logs_becomes_sticky(tmp_path, folder, mode):
     shared = paths(f"{folder} drwxr-x--- root", f"{folder}/today").replace("gid=9(root)", "gid=9(clerk)")
     said = f"cannot create {folder}/today: Permission denied"

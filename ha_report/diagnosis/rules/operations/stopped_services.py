@@ -163,7 +163,8 @@ def _keep_address_step(node: str, network_lines: list[Evidence]) -> Step:
     return Step(
         Phrase(
             "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
-            " or a restart of the network. Without promote_secondaries, the first address of a network takes the others with it.",
+            " or a restart of the network. Unless the sysctl promote_secondaries is set, removing the first address"
+            " of a subnet also removes the others.",
             node=node,
         )
     )
