@@ -109,9 +109,12 @@ def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: i
 
 
 def _split_at_first_doubt(data: ClusterData, name: str, fact: Fact) -> Iterator[Fact]:
-    """Split an UNSEEN period at a start without a result, or where the logs break off: until then, the resource was down."""
+    """Split an UNSEEN period at a start without a result, or where the logs break off: until then, the resource was down.
+
+    A node without quorum does not see the others, so its log cannot show that.
+    """
     stopped_us = fact.begin.latest_us
-    if fact.kind is FactKind.UNSEEN and fact.node and stopped_us:
+    if fact.kind is FactKind.UNSEEN and fact.node and stopped_us and not _is_stopped_for_quorum(data, fact):
         end_us = ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
         doubt_us = unanswered_start_us(data, name, stopped_us, end_us)
         if fact.end and fact.end.earliest_us:

@@ -46,7 +46,9 @@ def test_no_segment_contradicts_the_recording(case):
 
 
 @pytest.mark.long
-@sampled_cases([name for name in BUNDLES if (STORED[name] / "bundle.tar.xz").exists()])
+@sampled_cases(
+    [name for name in BUNDLES if (STORED[name] / "bundle.tar.xz").exists()], always=["sles_night/12-ban-standby"]
+)
 def test_fewer_files_only_turn_values_into_unknown(case):
     faults = []
     with case.copy() as folder, TemporaryDirectory() as scratch:
