@@ -66,3 +66,12 @@ def test_only_an_orderly_stop_of_the_synchronous_standby_itself_spares_commits_t
     with logs(tmp_path, files) as data:
         waits = [(lapse.node, lapse.end.earliest_us) for lapse in waiting_commits(data)]
     assert waits == [("node01", at(300))] * has_waited
+
+
+def test_a_status_that_does_not_name_the_node_of_the_primary_hides_no_lost_writes(tmp_path):
+    switch = [result(600, "demote", "db"), result(602, "stop", "db"), result(700, "promote", "db", "node02")]
+    files = cluster("pgsql", "Stopped Promoted", log=[*LOST, *switch])
+    unnamed = "db\t(ocf:heartbeat:pgsql):\t Promoted"
+    files["crm_mon.txt"] = [row.replace("Promoted: [ node02 ]", unnamed) for row in files["crm_mon.txt"]]
+    with logs(tmp_path, files) as data:
+        assert [(setback.node, setback.holders) for setback in setbacks_of(data, "db")] == [("node02", ("node01",))]
