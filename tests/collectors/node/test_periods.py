@@ -167,11 +167,10 @@ def test_a_date_inside_a_message_does_not_empty_a_log_of_an_unknown_form(tmp_pat
     assert sent == text or gzip.decompress(sent.encode("latin-1")).decode() == text
 
 
-@pytest.mark.parametrize(
-    "said", ["2020-01-01T00:00:00Z", *(time.strftime(ISO, time.gmtime(said)) for said in (T - 3600, T + 999))]
-)
+@pytest.mark.parametrize("said_s", [-7 * 365 * 86400, -3600, 999])
 @pytest.mark.parametrize("dated", [(0,), (0, 1000)])
-def test_nor_does_a_recent_date_or_one_in_the_last_line(tmp_path, said, dated):
+def test_nor_does_a_recent_date_or_one_in_the_last_line(tmp_path, said_s, dated):
+    said = time.strftime(ISO, time.gmtime(T + said_s))
     texts = ((second, f"queued at {said}" if second in dated else "line") for second in range(1001))
     text = "".join(lines(second, second, "[%a %b %d %H:%M:%S %Y]", text=text) for second, text in texts)
     write(tmp_path / "a", text, 1000)
