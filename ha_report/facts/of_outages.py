@@ -109,12 +109,14 @@ def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: i
 
 
 def _split_at_first_doubt(data: ClusterData, name: str, fact: Fact) -> Iterator[Fact]:
-    """Split an UNSEEN period at a start without a result, or where the logs break off: until then, the resource was down.
-
-    A node without quorum does not see the others, so its log cannot show that.
-    """
+    """Split an UNSEEN period at a start without a result, or where the logs break off: until then, the resource was down."""
     stopped_us = fact.begin.latest_us
-    if fact.kind is FactKind.UNSEEN and fact.node and stopped_us and not _is_stopped_for_quorum(data, fact):
+    if (
+        fact.kind is FactKind.UNSEEN
+        and fact.node
+        and stopped_us
+        and not _has_only_minority_as_witness(data, fact, stopped_us)
+    ):
         end_us = ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
         doubt_us = unanswered_start_us(data, name, stopped_us, end_us)
         if fact.end and fact.end.earliest_us:
@@ -124,6 +126,13 @@ def _split_at_first_doubt(data: ClusterData, name: str, fact: Fact) -> Iterator[
             yield fact._replace(kind=FactKind.DOWN, end=Bounds(doubt_us, fact.end and fact.end.latest_us))
             fact = fact._replace(begin=at(doubt_us))
     yield fact
+
+
+def _has_only_minority_as_witness(data: ClusterData, outage: Fact, stopped_us: int) -> bool:
+    """Say whether the only log of a stop is that of a node without quorum, which does not see what the others run."""
+    others = (node for node in cluster_nodes(data) if node != outage.node)
+    is_alone = not any(coverage_of(data).is_logged(node, stopped_us) for node in others)
+    return is_alone and _is_stopped_for_quorum(data, outage)
 
 
 def _outages_ended_by_status(data: ClusterData, name: str) -> Iterator[Fact]:
