@@ -139,8 +139,8 @@ def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> 
         return Phrase("The cluster reports no problem now")
     if has_logs(data):
         return Phrase("The cluster recorded no failure in this period")
-    was_read = (None, EMPTY_FILE, NO_CONTENT, OUTSIDE_WINDOW)
-    files = (entry for entry in data.inputs if entry.lines or entry.skipped in was_read)
+    harmless_skips = (None, EMPTY_FILE, NO_CONTENT, OUTSIDE_WINDOW)
+    files = (entry for entry in data.inputs if entry.lines or entry.skipped in harmless_skips)
     formats = (name for entry in files for name in (entry.format or "").split(", "))
     if all(name and not is_log_format(name) for name in formats):
         return Phrase("No failure is listed, but no cluster log was read")
