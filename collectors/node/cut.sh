@@ -170,30 +170,36 @@ last_blocks() (
 
 # Sets zone_error: by how many seconds the last time in the file with $1 bytes is behind its mtime, in whole quarters of an
 # hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time,
-# or only a few that may be parts of messages.
+# or only a few that may be parts of messages or banners.
 check_zone() {
-    local zone_end
+    local zone_end zone_timeless
     zone_error=0 zone_end=$(last_blocks "$1" 1 | tac)
     first_time_in "$zone_end" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
-    begins_with_time "$dated_line" || printf '%s\n' "$zone_end" | is_mostly_dated || return
     zone_error=$((changed - at + 60))
     zone_error=$((zone_error - (zone_error % 900 + 900) % 900))
     # No two zones are 26 hours apart.  Beyond that, the clock was wrong.
     [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
+    # After a time that begins its line, lines without any are the rest of the message, such as a stack trace.
+    if begins_with_time "$dated_line"; then zone_timeless=0; else zone_timeless=1; fi
+    printf '%s\n' "$zone_end" | is_mostly_dated $zone_timeless
 } 2>/dev/null
 
 # Succeeds if the first 32 characters of the line $1 have a time.
 begins_with_time() {
-    local at has_zone begins_line
-    begins_line="$1                                "
-    time_of "${begins_line%"${begins_line#????????????????????????????????}"}"
+    local at has_zone
+    [ ${#1} -le 32 ] || set -- "${1%"${1#????????????????????????????????}"}"
+    time_of "$1"
 }
 
-# Succeeds if at least half of the lines of standard input have a time.
+# Succeeds if at least half of the lines of standard input have a time of a known form.  Lines without any time count $1 times.
 is_mostly_dated() (
     lead=0
     while IFS= read -r line; do
-        if time_of "$line"; then lead=$((lead + 1)); else lead=$((lead - 1)); fi
+        time_of "$line" && lead=$((lead + 1)) && continue
+        case $line in
+        *[0-9]:[0-5][0-9]:[0-6][0-9]*) lead=$((lead - 1)) ;;
+        *) lead=$((lead - $1)) ;;
+        esac
     done
     [ $lead -ge 0 ]
 )

@@ -177,6 +177,28 @@ def test_nor_does_a_recent_date_or_one_in_the_last_line(tmp_path, said_s, dated)
     assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": text}
 
 
+@pytest.mark.parametrize("form", ["[%a %b %d %H:%M:%S %Y]", "%H:%M:%S"])
+@pytest.mark.parametrize("last", ["", lines(1000, 1000, text="stopped")], ids=["first", "both"])
+def test_nor_do_banners_that_begin_with_a_date(tmp_path, form, last):
+    text = lines(0, 0, text="starting") + lines(0, 1000, form) + last
+    write(tmp_path / "a", text, 1000)
+    assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": text}
+
+
+def test_nor_does_a_date_in_a_message_of_a_log_without_times(tmp_path):
+    text = "the certificate of this server is valid from 2020-01-01T00:00:00Z\n" + "a line\n" * 1000
+    write(tmp_path / "a", text, 1000)
+    assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": text}
+
+
+def test_the_history_of_apt_is_cut(tmp_path):
+    entry = (
+        "\nStart-Date: %Y-%m-%d  %H:%M:%S\nCommandline: apt upgrade\nUpgrade: a (1, 2)\nEnd-Date: %Y-%m-%d  %H:%M:%S\n"
+    )
+    write(tmp_path / "a", "".join(time.strftime(entry, time.gmtime(T + second)) for second in range(1001)), 1000)
+    assert Sessions(tmp_path).take(periods=at((10, 20)))["a"].count("Commandline") == 11
+
+
 @pytest.mark.parametrize(
     ("form", "trace"),
     [(ISO, "\tat Shop.run(Shop.java:7)\n" * 9), ('{"level":"info","logger":"shop","time":"' + ISO, "")],
