@@ -55,7 +55,7 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
     named = ((confidence, path) for confidence, text in inquiry.texts(Error.NO_SPACE) for path in text.paths)
     paths = [*_linked_directories(inquiry), *((confidence, path) for confidence, path in named if path not in programs)]
     written = {need.path for need in needs.paths("writes", "names", "made") if not has_fixed_content(need.path)}
-    paths += [(POSSIBLE, path) for path in sorted(written)]
+    paths += [(POSSIBLE, path) for path in sorted(written - programs)]
     if any(Error.NO_SPACE in message.errors and programs.issuperset(message.paths) for message in inquiry.messages):
         full = {
             disk.mount

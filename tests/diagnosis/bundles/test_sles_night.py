@@ -19,10 +19,11 @@ def test_a_script_that_names_itself_is_not_taken_for_the_file_that_it_cannot_wri
 
 
 @pytest.mark.long
-def test_nor_is_the_nearly_full_disk_of_that_script_blamed(tmp_path):
+@pytest.mark.parametrize("folder", [b"/usr/local/bin", b"/srv/app"])
+def test_nor_is_the_nearly_full_disk_of_that_script_blamed(tmp_path, folder):
     with tarfile.open(STAGED["sles_night/03-disk-full"] / "bundle.tar.xz") as archive:
         for member in archive:
-            content = archive.extractfile(member).read()
+            content = archive.extractfile(member).read().replace(b"/usr/local/bin/dwh-", folder + b"/dwh-")
             if member.name.endswith("/disks.txt"):
                 content, count = re.subn(rb"(?m) \d+% /$", b" 91% /", content, count=1)
                 assert count
