@@ -181,7 +181,8 @@ check_zone() {
     [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
     # After a time that begins its line, lines without any are the rest of the message, such as a stack trace.
     if begins_with_time "$dated_line"; then zone_timeless=0; else zone_timeless=1; fi
-    printf '%s\n' "$zone_end" | is_mostly_dated $zone_timeless
+    printf '%s\n' "$zone_end" | is_mostly_dated $zone_timeless 5 ||
+        last_blocks "$1" 64 | tac | is_mostly_dated $zone_timeless 0
 } 2>/dev/null
 
 # Succeeds if the first 32 characters of the line $1 have a time.
@@ -191,17 +192,18 @@ begins_with_time() {
     time_of "$1"
 }
 
-# Succeeds if at least half of the lines of standard input have a time of a known form.  Lines without any time count $1 times.
+# Succeeds if the lines of standard input with a time of a known form outnumber the others by at least $2.  A line without
+# any time counts $1 times.  Stops reading when one side leads by 20.
 is_mostly_dated() (
     lead=0
-    while IFS= read -r line; do
+    while [ "${lead#-}" -lt 20 ] && IFS= read -r line; do
         time_of "$line" && lead=$((lead + 1)) && continue
         case $line in
         *[0-9]:[0-5][0-9]:[0-6][0-9]*) lead=$((lead - 1)) ;;
         *) lead=$((lead - $1)) ;;
         esac
     done
-    [ $lead -ge 0 ]
+    [ $lead -ge "$2" ]
 )
 
 # Succeeds if first_at is within minutes after the mtime of an older file of the log $1, which confirms its zone.

@@ -21,6 +21,7 @@ pytestmark = pytest.mark.bulk
 
 T = int(time.time()) - 5 * 86400
 ISO, SYSLOG = "%Y-%m-%dT%H:%M:%SZ", "%b %d %H:%M:%S"
+TRACE = "\tat Shop.run(Shop.java:7)\n"
 STEPPED_JOURNAL = ROOT / "tests/data/field/faults/journal-lost-before-clock-step/system.journal.xz"
 
 
@@ -178,7 +179,11 @@ def test_nor_does_a_recent_date_or_one_in_the_last_line(tmp_path, said_s, dated)
 
 
 @pytest.mark.parametrize("form", ["[%a %b %d %H:%M:%S %Y]", "%H:%M:%S"])
-@pytest.mark.parametrize("last", ["", lines(1000, 1000, text="stopped")], ids=["first", "both"])
+@pytest.mark.parametrize(
+    "last",
+    ["", lines(1000, 1000, text="stopped"), TRACE * 400, TRACE * 400 + lines(1000, 1000, text="starting") + TRACE],
+    ids=["first", "both", "trace", "restart"],
+)
 def test_nor_do_banners_that_begin_with_a_date(tmp_path, form, last):
     text = lines(0, 0, text="starting") + lines(0, 1000, form) + last
     write(tmp_path / "a", text, 1000)
@@ -201,7 +206,7 @@ def test_the_history_of_apt_is_cut(tmp_path):
 
 @pytest.mark.parametrize(
     ("form", "trace"),
-    [(ISO, "\tat Shop.run(Shop.java:7)\n" * 9), ('{"level":"info","logger":"shop","time":"' + ISO, "")],
+    [(ISO, TRACE * 9), (ISO, TRACE * 400), ('{"level":"info","logger":"shop","time":"' + ISO, "")],
 )
 def test_a_log_is_cut_if_its_times_begin_their_lines_or_most_lines_have_one(tmp_path, form, trace):
     entries = [lines(second, second, form) + trace for second in range(1001)]
