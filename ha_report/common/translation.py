@@ -113,7 +113,7 @@ def without_lead_in(text: str) -> str:
     if not isinstance(text, Phrase):
         return text.removesuffix(":")
     if text.template is not None:
-        return with_template(text, _template_without_lead_in, {**text.words, _WHOLE_TEMPLATE: text.template})
+        return with_template(text, _template_without_lead_in, {_WHOLE_TEMPLATE: text.template, **text.words})
     if len(text.parts) > 1 and text.endswith(":") and text.parts[-2].endswith("."):
         return Phrase.joined(text.parts[:-1], text.gap)
     return Phrase.joined([*text.parts[:-1], *map(without_lead_in, text.parts[-1:])], text.gap)
@@ -130,7 +130,7 @@ def without_colon(text: str) -> str:
         for name, word in text.words.items()
         if text.template.endswith(f"{{{name}}}") and isinstance(word, Phrase)
     }
-    return with_template(text, without_colon, {**text.words, **last, _WHOLE_TEMPLATE: text.template})
+    return with_template(text, without_colon, {_WHOLE_TEMPLATE: text.template, **text.words, **last})
 
 
 def with_full_stop(text: str) -> str:

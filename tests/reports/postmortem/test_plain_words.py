@@ -58,3 +58,4 @@ def test_a_proposal_does_not_introduce_commands(sentence):
 def test_a_shortened_proposal_keeps_its_translation(english, japanese):
     proposal = without_lead_in(Phrase(english, port="80"))
     assert translated(proposal, lambda template, *_: {english: japanese}.get(template)) == "80を開く"
+    assert translated(without_colon(proposal), lambda template, *_: {english: japanese}.get(template)) == "80を開く"
