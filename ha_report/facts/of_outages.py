@@ -8,7 +8,6 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDING, SETTLED
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.of_cluster import quorum_loss_facts
@@ -39,7 +38,7 @@ from ha_report.history.time_bounds import (
 )
 from ha_report.history.transitions import decision_to_stop
 from ha_report.history.unanswered_starts import unanswered_start_us
-from ha_report.history.unlogged_operations import are_unlogged_nodes_stopped, unlogged_spans
+from ha_report.history.unlogged_operations import are_unlogged_nodes_stopped, nodes_with_controller, unlogged_spans
 from ha_report.history.unobserved_runs import is_observed, may_have_run_until
 
 
@@ -131,7 +130,7 @@ def _split_at_first_doubt(data: ClusterData, name: str, fact: Fact) -> Iterator[
 
 def _has_only_minority_as_witness(data: ClusterData, outage: Fact, stopped_us: int) -> bool:
     """Say whether all logs of a stop may be from nodes without quorum, which do not see what the others run."""
-    voters = set(cluster_nodes(data)) - remote_nodes(data)
+    voters = nodes_with_controller(data)
     witnesses = {node for node in voters if node == outage.node or coverage_of(data).is_logged(node, stopped_us)}
     return 2 * len(witnesses) <= len(voters) and _is_stopped_for_quorum(data, outage)
 

@@ -50,7 +50,7 @@ def blind_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
     if node in remote_nodes(data):  # any node can hold its connection
         hosts = (
             span
-            for host in _full_nodes(data)
+            for host in nodes_with_controller(data)
             for span in blind_spans(data, host).overlapping(START_OF_TIME, END_OF_TIME)
         )
         return TimeIndex(merge_spans(hosts), lambda span: span)
@@ -110,7 +110,7 @@ def nodes_with_blind_spans(data: ClusterData) -> list[str]:
 
 
 @per_cluster
-def _full_nodes(data: ClusterData) -> list[str]:
+def nodes_with_controller(data: ClusterData) -> list[str]:
     """Return the nodes that run a controller, which also logs the operations of remote nodes."""
     return [node for node in cluster_nodes(data) if node not in remote_nodes(data)]
 
@@ -145,7 +145,7 @@ def absence_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
 def _spans_with_logged_dc(data: ClusterData) -> list[SpanUs]:
     """Return the times in which the DC was a node whose log is available."""
     spans: list[SpanUs] = []
-    for node in _full_nodes(data):
+    for node in nodes_with_controller(data):
         logged = TimeIndex(coverage_of(data).covered_spans(node), lambda span: span)
         for begin_us, end_us in _dc_or_election_times(data, node):
             spans += ((max(begin_us, first), min(end_us, last)) for first, last in logged.overlapping(begin_us, end_us))
