@@ -172,7 +172,7 @@ last_blocks() (
 # hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time,
 # or only a few that may be parts of messages or banners.
 check_zone() {
-    local zone_end zone_timeless
+    local zone_end zone_weight
     zone_error=0 zone_end=$(last_blocks "$1" 1 | tac)
     first_time_in "$zone_end" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
     zone_error=$((changed - at + 60))
@@ -180,9 +180,9 @@ check_zone() {
     # No two zones are 26 hours apart.  Beyond that, the clock was wrong.
     [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
     # After a time that begins its line, lines without any are the rest of the message, such as a stack trace.
-    if begins_with_time "$dated_line"; then zone_timeless=0; else zone_timeless=1; fi
-    printf '%s\n' "$zone_end" | is_mostly_dated $zone_timeless 5 ||
-        last_blocks "$1" 64 | tac | is_mostly_dated $zone_timeless 0
+    if begins_with_time "$dated_line"; then zone_weight=0; else zone_weight=1; fi
+    printf '%s\n' "$zone_end" | is_mostly_dated $zone_weight 5 ||
+        last_blocks "$1" 64 | tac | is_mostly_dated $zone_weight 0
 } 2>/dev/null
 
 # Succeeds if the first 32 characters of the line $1 have a time.
@@ -193,7 +193,7 @@ begins_with_time() {
 }
 
 # Succeeds if the lines of standard input with a time of a known form outnumber the others by at least $2.  A line without
-# any time counts $1 times.  Stops reading when one side leads by 20.
+# any time has the weight $1.  Stops reading when one side leads by 20.
 is_mostly_dated() (
     lead=0
     while [ "${lead#-}" -lt 20 ] && IFS= read -r line; do
