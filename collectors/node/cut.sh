@@ -172,7 +172,7 @@ last_blocks() (
 # hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time,
 # or only a few that may be parts of messages or banners.
 check_zone() {
-    local zone_end zone_weight
+    local zone_end zone_weight zone_lead
     zone_error=0 zone_end=$(last_blocks "$1" 1 | tac)
     first_time_in "$zone_end" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
     zone_error=$((changed - at + 60))
@@ -181,8 +181,9 @@ check_zone() {
     [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
     # After a time that begins its line, lines without any are the rest of the message, such as a stack trace.
     if begins_with_time "$dated_line"; then zone_weight=0; else zone_weight=1; fi
-    printf '%s\n' "$zone_end" | is_mostly_dated $zone_weight 5 ||
-        last_blocks "$1" 64 | tac | is_mostly_dated $zone_weight 0
+    zone_lead=$(printf '%s\n' "$zone_end" | lead_of_dated_lines $zone_weight)
+    [ "${zone_lead#-}" -ge 5 ] || zone_lead=$(last_blocks "$1" 64 | tac | lead_of_dated_lines $zone_weight)
+    [ "$zone_lead" -ge 0 ]
 } 2>/dev/null
 
 # Succeeds if the first 32 characters of the line $1 have a time.
@@ -192,19 +193,20 @@ begins_with_time() {
     time_of "$1"
 }
 
-# Succeeds if the lines of standard input with a time of a known form outnumber the others by at least $2.  A line without
-# any time has the weight $1.  Stops reading when one side leads by 20.
-is_mostly_dated() (
-    lead=0
-    while [ "${lead#-}" -lt 20 ] && IFS= read -r line; do
-        time_of "$line" && lead=$((lead + 1)) && continue
-        case $line in
-        *[0-9]:[0-5][0-9]:[0-6][0-9]*) lead=$((lead - 1)) ;;
-        *) lead=$((lead - $1)) ;;
+# Prints by how many the lines of standard input with a time of a known form outnumber the others.  A line without any
+# time has the weight $1.  Stops after 200 lines that count.
+lead_of_dated_lines() {
+    local lead_dated lead_others lead_line
+    lead_dated=0 lead_others=0
+    while [ $((lead_dated + lead_others)) -lt 200 ] && IFS= read -r lead_line; do
+        time_of "$lead_line" && lead_dated=$((lead_dated + 1)) && continue
+        case $lead_line in
+        *[0-9]:[0-5][0-9]:[0-6][0-9]*) lead_others=$((lead_others + 1)) ;;
+        *) lead_others=$((lead_others + $1)) ;;
         esac
     done
-    [ $lead -ge "$2" ]
-)
+    echo $((lead_dated - lead_others))
+}
 
 # Succeeds if first_at is within minutes after the mtime of an older file of the log $1, which confirms its zone.
 # shellcheck disable=SC2034  # for log_facts

@@ -21,6 +21,7 @@ pytestmark = pytest.mark.bulk
 
 T = int(time.time()) - 5 * 86400
 ISO, SYSLOG = "%Y-%m-%dT%H:%M:%SZ", "%b %d %H:%M:%S"
+JSON = '{"level":"info","logger":"shop","time":"' + ISO
 TRACE = "\tat Shop.run(Shop.java:7)\n"
 STEPPED_JOURNAL = ROOT / "tests/data/field/faults/journal-lost-before-clock-step/system.journal.xz"
 
@@ -181,8 +182,13 @@ def test_nor_does_a_recent_date_or_one_in_the_last_line(tmp_path, said_s, dated)
 @pytest.mark.parametrize("form", ["[%a %b %d %H:%M:%S %Y]", "%H:%M:%S"])
 @pytest.mark.parametrize(
     "last",
-    ["", lines(1000, 1000, text="stopped"), TRACE * 400, TRACE * 400 + lines(1000, 1000, text="starting") + TRACE],
-    ids=["first", "both", "trace", "restart"],
+    [
+        pytest.param("", id="first"),
+        pytest.param(lines(1000, 1000, text="stopped"), id="both"),
+        pytest.param(TRACE * 400, id="trace"),
+        pytest.param(TRACE * 400 + lines(1000, 1000, text="starting") + TRACE, id="restart"),
+        pytest.param(lines(1000, 1000, text="starting") * 25, id="restart loop"),
+    ],
 )
 def test_nor_do_banners_that_begin_with_a_date(tmp_path, form, last):
     text = lines(0, 0, text="starting") + lines(0, 1000, form) + last
@@ -205,13 +211,17 @@ def test_the_history_of_apt_is_cut(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("form", "trace"),
-    [(ISO, TRACE * 9), (ISO, TRACE * 400), ('{"level":"info","logger":"shop","time":"' + ISO, "")],
+    ("form", "trace"), [(ISO, TRACE * 9), (ISO, TRACE * 400), (JSON, "")], ids=["9", "400", "JSON"]
 )
 def test_a_log_is_cut_if_its_times_begin_their_lines_or_most_lines_have_one(tmp_path, form, trace):
     entries = [lines(second, second, form) + trace for second in range(1001)]
     write(tmp_path / "a", "".join(entries), 1000)
     assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": "".join(entries[10:21])}
+
+
+def test_a_json_log_that_ends_with_a_crash_is_cut(tmp_path):
+    write(tmp_path / "a", lines(0, 1000, JSON) + TRACE * 25, 1000)
+    assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": lines(10, 20, JSON)}
 
 
 def test_a_compressed_file_that_takes_too_long_to_cut_is_sent_as_it_is(rotated, tmp_path):
