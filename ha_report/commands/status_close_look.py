@@ -26,10 +26,13 @@ def close_look(data: ClusterData, old: Collection[FailedOperation]) -> CloseLook
     failures = [failure for failure in data.failed_operations if failure not in old]
     if not failures or _needs_whole_scope(data, failures):
         return None
+    resource, *others = {base_name(failure.resource) for failure in _that_matter(data, failures)}
+    if others:  # it would rarely confirm all their causes, and a second look costs more than reading all at once
+        return None
     times_s = [failure_time_us(failure) // SECOND for failure in failures]
     near = [(time_s - _MARGIN_S, time_s + _MARGIN_S) for time_s in times_s]
     distant = subtract_spans([(0, int(time.time()) - _MARGIN_S)], near)
-    return CloseLook(tuple(distant), frozenset(base_name(failure.resource) for failure in _that_matter(data, failures)))
+    return CloseLook(tuple(distant), resource)
 
 
 def _needs_whole_scope(data: ClusterData, failures: Sequence[FailedOperation]) -> bool:
@@ -56,11 +59,11 @@ def confirms_every_cause(data: ClusterData, look: CloseLook) -> bool:
     findings = [
         finding
         for finding in findings_of(data)
-        if finding.claim.outages or (finding.claim.failures and base_name(finding.resource or "") in look.resources)
+        if finding.claim.outages or (finding.claim.failures and base_name(finding.resource or "") == look.resource)
     ]
     explained = {base_name(name or "") for each in findings for name in (each.resource, *each.claim.outages)}
     present = present_state(data)
-    if not explained >= look.resources | present.unintended_outages:
+    if not explained >= {look.resource, *present.unintended_outages}:
         return False
     if any(outage.since_us is None or look.leaves_out(outage.since_us) for outage in present.outages):
         return False

@@ -28,7 +28,7 @@ class CloseLook(NamedTuple):
     """What to read first."""
 
     distant: tuple[Span, ...]  # the times whose logs can wait
-    resources: frozenset[str]  # whose failures it has to explain
+    resource: str  # whose failures it has to explain
 
     def leaves_out(self, time_us: int) -> bool:
         """Say whether it lacks the logs of a time."""

@@ -140,6 +140,11 @@ def test_some_troubles_get_the_whole_scope_at_once(status, failure, before):
     assert hours_of_logs() == [15]
 
 
+def test_so_do_failures_of_several_resources(status):
+    status(recovered("cache", 3 * HOUR) + recovered("mail", 3 * HOUR))
+    assert hours_of_logs() == [15]
+
+
 @pytest.mark.parametrize("is_terminal", [True, False])
 def test_progress_is_shown_on_a_terminal(status, monkeypatch, is_terminal):
     monkeypatch.setattr(screen, "supports_escapes", lambda **_: is_terminal)
@@ -199,9 +204,9 @@ def outage(tmp_path):
     return shutil.copytree(demo.path("outage"), tmp_path / "outage")
 
 
-def confirms(bundle, resources=("shop",), distant=()):
+def confirms(bundle, resource="shop", distant=()):
     with read_cluster_data([str(bundle)], None, lambda _: None) as (data, _):
-        return confirms_every_cause(data, CloseLook(distant, frozenset(resources)))
+        return confirms_every_cause(data, CloseLook(distant, resource))
 
 
 def test_a_confirmed_cause_with_its_trigger_is_enough(outage):
@@ -209,7 +214,7 @@ def test_a_confirmed_cause_with_its_trigger_is_enough(outage):
 
 
 def test_it_is_not_enough_for_another_failure_or_an_earlier_outage(outage):
-    assert not confirms(outage, ("shop", "mail"))
+    assert not confirms(outage, "mail")
     assert not confirms(outage, distant=((0, 2**33),))
 
 
@@ -232,7 +237,7 @@ def test_a_wrong_line_is_enough_unless_an_edit_in_the_unread_hours_may_have_led_
     settings = "# ha-report: service-config\n==> /etc/tally/tally.conf\nADDRESS=192.0.20.76\n\n"
     said = "bind 192.0.20.76:8076: Cannot assign requested address"
     examiner(tmp_path)(said, service_config=(settings, settings), paths=("", "# ha-report: paths\n" + "".join(rows)))
-    assert confirms(tmp_path, ("books",), distant=((0, failed_s - 720),)) is is_enough
+    assert confirms(tmp_path, "books", distant=((0, failed_s - 720),)) is is_enough
 
 
 def test_an_edit_on_another_node_does_not_explain_a_wrong_line(tmp_path):
@@ -246,7 +251,7 @@ def test_an_edit_on_another_node_does_not_explain_a_wrong_line(tmp_path):
     settings = "# ha-report: service-config\n==> /etc/tally/tally.conf\nADDRESS=192.0.20.76\n\n"
     said = "bind 192.0.20.76:8076: Cannot assign requested address"
     examiner(tmp_path)(said, service_config=(settings, settings), paths=paths)
-    assert not confirms(tmp_path, ("books",), distant=((0, failed_s - 720),))
+    assert not confirms(tmp_path, "books", distant=((0, failed_s - 720),))
 
 
 def test_the_time_that_was_not_read_is_not_taken_for_silence(tmp_path):
