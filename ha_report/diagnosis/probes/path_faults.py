@@ -111,9 +111,18 @@ def agreement(inquiry: Inquiry, fault: Fault, path: str) -> Confidence:
         return LIKELY
     names_other_object = bool(naming) or any(message.programs for message in inquiry.messages)
     is_suspect = fault.is_new or fault.rc or path in inquiry.parameters.values()
-    if is_suspect and inquiry.reports(*errors) and not names_other_object:
+    is_reported = any(each.errors & errors and _may_concern(inquiry, each, path) for each in inquiry.messages)
+    if is_suspect and is_reported and not names_other_object:
         return LIKELY
     return POSSIBLE
+
+
+def _may_concern(inquiry: Inquiry, message: Message, path: str) -> bool:
+    """Say whether a message that names no path may be about this one.  systemd uses only those in the unit."""
+    unit = inquiry.unit
+    if unit.is_whole and message.words.startswith(f"{unit.name}: "):
+        return any(path in line.value for line in unit.lines)
+    return True
 
 
 def _has_namesake(inquiry: Inquiry, path: str) -> bool:
