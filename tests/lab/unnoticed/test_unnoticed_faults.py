@@ -126,5 +126,8 @@ def test_the_culprit_is_named_and_the_plan_ends_the_fault(scenario, patterns, la
     assert not scenario.answers(cluster)
 
     plan = json.loads(ha_report("show", "--format", "json", bundle))["plan"]  # that of `status` would ask no database
-    assert any(command["command"] in screen for command in plan[0]["commands"]), screen
+    # The JSON may have this command only in the forms of crm and pcs.
+    first_command = re.search(r"(?m)^ +\$ (.*)", ha_report("show", bundle))[1]
+    assert plan[0]["commands"], screen
+    assert first_command in screen
     assert list(reader.flaws_of(plan)) == [], (folder / "transcript.txt").read_text()
