@@ -2,13 +2,14 @@
 
 from datetime import datetime, timedelta
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
+from ha_report.logs.reader import recorder_lines
 from tests.commands.sharing import written
 from tests.faults.inputs import output_of
 from tests.masking.outputs import run
-from tests.support.growth import seconds
 
 pytestmark = pytest.mark.sweeps
 
@@ -47,11 +48,8 @@ def test_the_records_of_ten_hours_are_not_read_again_for_each_timeout(given):
     )
     end = datetime.fromisoformat("2026-12-29T12:27")
     samples = (SAMPLE.format((end - timedelta(seconds=2 * back)).isoformat(), back % 9) for back in range(18000, 0, -1))
-    written("without/node01/journal.log", repeated)
-    written("with/node01/journal.log", repeated)
-    written("with/node01/recorder.txt", "# ha-report: recorder\nformat 1\n" + "".join(samples))
-
-    def analyze(folder):
-        run("analyze", "--force", folder, "-o", "report")
-
-    assert seconds(analyze, "with") < 3 * seconds(analyze, "without") + 0.5
+    written("in/node01/journal.log", repeated)
+    written("in/node01/recorder.txt", "# ha-report: recorder\nformat 1\n" + "".join(samples))
+    with mock.patch.object(recorder_lines, "RecorderLine", wraps=recorder_lines.RecorderLine) as parsed:
+        run("analyze", "in", "-o", "report")
+    assert 18000 <= parsed.call_count <= 2 * 18000  # for the charts, and for the causes
