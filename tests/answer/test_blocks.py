@@ -19,6 +19,8 @@ from tests.incidents.small_cluster import cluster, recovery
 from tests.support.all_cases import Diagnosed, case_parameter, each_case
 from tests.support.outputs import full_screen, printed, screen, ticket, unwrapped
 
+pytestmark = pytest.mark.bulk
+
 LONG_REASON = (
     "the spool of the converter belongs to an older release of the program, which left a marker in its directory and"
     " never came back to remove it, so the present release declines to touch anything in there"

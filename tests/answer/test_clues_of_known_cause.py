@@ -14,6 +14,8 @@ from tests.support.cluster_data import diagnosed
 from tests.support.excerpts import agent, at, controller, line, result, row, start, status, stop
 from tests.support.outputs import printed, unwrapped
 
+pytestmark = pytest.mark.bulk
+
 KEY_MISMATCH = 'cannot use "/etc/web/tls/site.key": x509 certificate routines::key values mismatch'
 UNRESOLVED = "could not resolve host db.example.org"
 

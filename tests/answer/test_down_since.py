@@ -1,8 +1,12 @@
 """Since when the state line says that a group is down."""
 
+import pytest
+
 from ha_report.answer.state_lines import outage_lines
 from ha_report.incidents.present_state import present_state
 from tests.support.all_cases import each_case
+
+pytestmark = pytest.mark.bulk
 
 
 @each_case(["busy_night/12-nic-down"])

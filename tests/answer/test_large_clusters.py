@@ -13,6 +13,8 @@ from tests.support.all_cases import Diagnosed
 from tests.support.outputs import full_screen, only_line, printed, screen, screen_lines, unwrapped, wide_list
 from tests.support.timed_logs import line, write
 
+pytestmark = pytest.mark.bulk
+
 DAY_S = 86_400
 RED_IS_SEEN = [said(second, "State transition S_PENDING -> S_NOT_DC", node="red") for second in (0, 9000)]
 NO_PROGRAM = "not installed (Setup problem: couldn't find command: {})"

@@ -16,6 +16,8 @@ from tests.support.all_cases import Diagnosed
 from tests.support.timed_logs import line, logs
 from tests.vendors.vendor_clusters import result
 
+pytestmark = pytest.mark.bulk
+
 LOSS = "Changes made after 00:09:00 may be lost: db on node01 was promoted at 00:10:12 after a restart"
 
 

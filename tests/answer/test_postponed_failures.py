@@ -2,6 +2,8 @@
 
 from unittest import mock
 
+import pytest
+
 from ha_report.answer.subject import Question
 from ha_report.commands.options import terminal
 from ha_report.diagnosis.engine import findings_of
@@ -10,6 +12,8 @@ from ha_report.reporting.screen_findings import findings_for_screen
 from ha_report.views.build_report import build_without_timeline
 from reports.terminal import default_view
 from tests.support.all_cases import FIELD, STAGED, each_case, sampled_cases
+
+pytestmark = pytest.mark.bulk
 
 BUSY_NIGHT = [name for name in STAGED if name.startswith("busy_night/")]
 SERIES = [

@@ -8,6 +8,8 @@ from ha_report.views.build_report import build_report
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 NETMASK, DELETION = "cidr_netmask=16 is wider", "the address 192.168.200.50 was gone"
 
 

@@ -12,6 +12,8 @@ from tests.support.cluster_data import data_of, diagnosed
 from tests.support.excerpts import back, controller, line, lost, result, row, stack_started, start, status, stop
 from tests.support.outputs import printed
 
+pytestmark = pytest.mark.bulk
+
 BANNED_GROUP = "busy_night/03-forgotten-ban-standby"
 RED_ALONE = "Online: [ red ]\nOFFLINE: [ blue ]"
 

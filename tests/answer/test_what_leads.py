@@ -15,6 +15,8 @@ from tests.support.all_cases import Diagnosed
 from tests.support.outputs import form_row, postmortem, printed, screen
 from tests.support.timed_logs import MIDNIGHT, line, logs
 
+pytestmark = pytest.mark.bulk
+
 
 def failed_start(second, name, reason, node="blue"):
     return [result(second, "start", f"error ({reason})", name, node), result(second + 1, "stop", name=name, node=node)]

@@ -12,6 +12,8 @@ from tests.support.all_cases import each_case
 from tests.support.excerpts import at, result, row, scheduler, start, status, stop
 from tests.support.outputs import printed, screen_lines, ticket, unwrapped
 
+pytestmark = pytest.mark.bulk
+
 
 @each_case(["database_night/04-wal-gone"])
 def test_a_missing_replica_comes_before_the_all_clear(case):

@@ -3,7 +3,11 @@
 import subprocess
 import sys
 
+import pytest
+
 from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.bulk
 
 TOOL = ROOT / "benchmarks/agent_messages.py"
 SHELL = """#!/bin/sh

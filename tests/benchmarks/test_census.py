@@ -14,6 +14,8 @@ from benchmarks.census.score import marks_of, names
 from benchmarks.census.stored import BUNDLE, WAVES, Truth, read_bundle, waves_of, write_bundle
 from tests.support.bundle_reports import report_on
 
+pytestmark = pytest.mark.bulk
+
 
 def test_the_sets_share_no_program():
     assert {program.unit for program in load("open")}.isdisjoint(program.unit for program in load("test"))

@@ -10,7 +10,7 @@ import pytest
 from benchmarks.costs import Command, by_clock, taking_turns
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="pins processes to a core")
+pytestmark = [pytest.mark.skipif(sys.platform != "linux", reason="pins processes to a core"), pytest.mark.bulk]
 
 
 def python(code: str) -> Command:

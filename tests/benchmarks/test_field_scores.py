@@ -8,6 +8,8 @@ from benchmarks.field.__main__ import main
 from benchmarks.field.cases import Output, Program
 from ha_report import demo
 
+pytestmark = pytest.mark.bulk
+
 REPORT = {
     "findings": [
         {"severity": "error", "confidence": "certain", "title": "web failed", "cause": "Full.", "remedy": ["$ df"]},

@@ -19,6 +19,8 @@ from ha_report.views.incident_list.availability import availability_of
 from tests.support.cluster_data import copied, data_of
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 CONTROLLER = "pacemaker-controld[9]: notice:"
 STARTED = f"{CONTROLLER} Result of start operation for web on red: ok"
 FAILED = f"{CONTROLLER} Result of monitor operation for web on red: not running"

@@ -22,6 +22,8 @@ from ha_report.commands.collect import parse_options
 from ha_report.commands.collect_next_steps import next_steps
 from ha_report.files.bundle_format import Manifest, NodeRecord
 
+pytestmark = pytest.mark.bulk
+
 NOW = datetime(2026, 11, 23, 14, tzinfo=timezone.utc)
 SILENCE, DENIAL = "Connection timed out", "root@node02: Permission denied (publickey,password)."
 ONLINE, OFFLINE = "Online: [ node01 node02 ]", "Online: [ node01 ]\nOFFLINE: [ node02 ]"

@@ -14,6 +14,8 @@ from ha_report import demo
 from ha_report.commands.main import main
 from tests.commands.sample_log import FAILED_START
 
+pytestmark = pytest.mark.bulk
+
 CRM_MON = """\
 Stack: corosync
 Current DC: node01 (version 1.1.18-2b07d5c5a9) - partition with quorum

@@ -8,6 +8,8 @@ from click.testing import CliRunner
 from ha_report import demo
 from ha_report.commands.main import main
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.mark.parametrize("name", demo.SAMPLES)
 def test_a_sample_has_two_nodes_with_logs_and_a_snapshot(name):

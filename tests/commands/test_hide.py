@@ -11,6 +11,8 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 
+pytestmark = pytest.mark.bulk
+
 CIB = """<cib epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>
 <nodes><node id="1" uname="kyoto7"/></nodes><resources>
 <primitive id="falcon" class="ocf" provider="heartbeat" type="anything">

@@ -18,6 +18,8 @@ from ha_report.commands.main import main
 from ha_report.files.bundle_format import Manifest, NodeRecord
 from tests.commands.fake_node import CIB, LONG_AGO, fake_node, window_sent
 
+pytestmark = pytest.mark.bulk
+
 SSH_COMMANDS = ("status", "collect", "audit", "why", "list", "watch on", "watch off")
 
 

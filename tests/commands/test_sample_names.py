@@ -6,6 +6,8 @@ from click.testing import CliRunner
 from ha_report import demo
 from ha_report.commands.main import main
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture(autouse=True)
 def _empty_directory(tmp_path, monkeypatch):

@@ -15,6 +15,8 @@ from tests.plan.standbys import postgresql
 from tests.support.all_cases import each_case
 from tests.support.timed_logs import write
 
+pytestmark = pytest.mark.bulk
+
 NAMES = ["rebuild-db-node01.sh", "wait-db-node01.sh"]
 
 

@@ -8,6 +8,8 @@ import pytest
 from tests.commands.sharing import run, written
 from tests.masking.replay.cibs import TIME, cib, history, primitive, result
 
+pytestmark = pytest.mark.bulk
+
 AT = "2026-05-04T10:00:00+00:00 kyoto7"
 VIP = primitive("vip", "ocf:heartbeat:IPaddr2", ip="192.0.2.7", nic="eth9")
 FAILED = history("vip", result("vip", rc=6), agent="ocf:heartbeat:IPaddr2")

@@ -12,6 +12,8 @@ import pytest
 from ha_report.reporting.sharing.public_copy import needed_words
 from tests.commands.sharing import FAILURE, everything_public, members, run, written
 
+pytestmark = pytest.mark.bulk
+
 LINE = "2026-05-04T10:00:00+00:00 kyoto7 {}\n"
 
 

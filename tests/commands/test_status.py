@@ -16,6 +16,8 @@ from tests.commands import fake_node as fake_node_module
 from tests.commands.fake_node import CIB, LONG_AGO, fake_node, window_sent
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture
 def status(tmp_path, monkeypatch):

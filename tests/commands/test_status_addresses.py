@@ -14,6 +14,8 @@ from ha_report.files.bundle_format import COMPLETE
 from tests.commands import fake_node as fake_node_module
 from tests.support.outputs import printed, unwrapped
 
+pytestmark = pytest.mark.bulk
+
 ADDRESS = "192.0.2.50"
 MEMBER = 'in_ccm="true" crmd="online" join="member" expected="member"'
 VIP = 'id="vip" class="ocf" provider="heartbeat" type="IPaddr2"'

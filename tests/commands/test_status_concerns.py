@@ -9,6 +9,8 @@ from ha_report.files.bundle_format import COMPLETE, TIMED_OUT, ItemRecord, Manif
 from tests.commands import fake_node as fake_node_module
 from tests.commands.fake_node import CIB, fake_node
 
+pytestmark = pytest.mark.bulk
+
 DUMMY = 'class="ocf" provider="heartbeat" type="Dummy"'
 AGENTS = dict.fromkeys(("disk", "db", "mail", "copy"), DUMMY) | {"fence": 'class="stonith" type="fence_xvm"'}
 RESOURCES = '<group id="store">{disk}{db}</group>{mail}<clone id="copies">{copy}</clone>{fence}'.format_map(

@@ -13,6 +13,8 @@ from tests.commands import fake_node as fake_node_module
 from tests.commands.fake_node import CIB, fake_node
 from tests.support.outputs import printed, unwrapped
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture
 def status(tmp_path, monkeypatch):

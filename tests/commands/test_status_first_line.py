@@ -11,6 +11,8 @@ from ha_report.commands import screen, status_collection
 from ha_report.commands.main import main
 from ha_report.errors import UserError
 
+pytestmark = pytest.mark.bulk
+
 MEMBER = 'in_ccm="true" crmd="online" join="member" expected="member"'
 LOST = 'in_ccm="false" crmd="offline" join="down" expected="member"'
 UNJOINED = 'in_ccm="false" crmd="offline" join="down" expected="down"'

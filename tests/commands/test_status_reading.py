@@ -22,6 +22,8 @@ from tests.commands import fake_node
 from tests.commands.fake_node import CIB
 from tests.diagnosis.causes.two_nodes import examiner
 
+pytestmark = pytest.mark.bulk
+
 HOUR, DAY = 3600, 86400
 AGENT = 'class="ocf" provider="heartbeat" type="Dummy"'
 KEY = 'transition-key="3:1:0:0f0f0f0f-0000-0000-0000-000000000000"'

@@ -22,6 +22,8 @@ from tests.support.paths import ROOT
 from tests.support.timed_logs import at, line, logs
 from tests.vendors.vendor_clusters import result, sudo
 
+pytestmark = pytest.mark.bulk
+
 LAB = ROOT / "tests/data/stale_promotions"
 SWITCH = [result(600, "demote", "db"), result(602, "stop", "db"), result(700, "promote", "db", "node02")]
 RESTART = [*CRASH, result(610, "start", "db"), result(612, "promote", "db")]

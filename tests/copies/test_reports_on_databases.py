@@ -5,6 +5,8 @@ import pytest
 from tests.support.all_cases import case_parameter
 from tests.support.outputs import full_screen, screen
 
+pytestmark = pytest.mark.bulk
+
 # A bundle, words that its report must have, and words that it must not.
 STATES = [
     ("galera-node-inconsistent", "Impact galera is promoted on node02", "Impact galera is promoted on node01"),

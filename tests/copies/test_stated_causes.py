@@ -7,6 +7,8 @@ from ha_report.diagnosis.engine import findings_of
 from tests.copies.replicated_clusters import CRASH, STARTS, cluster, data_status, output
 from tests.support.timed_logs import CONTROLLER, line, logs, started
 
+pytestmark = pytest.mark.bulk
+
 CIB = """<cib><configuration><nodes><node id="1" uname="node01"/><node id="2" uname="node02"/></nodes><resources>
 <master id="shops"><primitive id="shop" class="ocf" provider="heartbeat" type="{}"/></master></resources></configuration></cib>"""
 

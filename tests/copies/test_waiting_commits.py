@@ -1,9 +1,13 @@
 """Commits wait from the loss of a synchronous standby until the agent notices it."""
 
+import pytest
+
 from ha_report.common.times import SECOND
 from ha_report.copies.waiting_commits import waiting_commits
 from ha_report.views.incident_list.overview import overview_of
 from tests.support.all_cases import each_case
+
+pytestmark = pytest.mark.bulk
 
 
 @each_case(["database_night/02-password-rotated"])

@@ -17,6 +17,8 @@ from tests.diagnosis.causes import two_nodes
 from tests.support.cluster_data import data_of, diagnosed
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 STATUS = """\
 Cluster Summary:
   * Current DC: red (version 2.1.7) - partition with quorum

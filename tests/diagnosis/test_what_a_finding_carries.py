@@ -21,6 +21,8 @@ from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Basis
 from tests.support.cluster_data import data_of
 
+pytestmark = pytest.mark.bulk
+
 STORED = Path(__file__).parents[1] / "data"
 MORNING = Path(ha_report.__file__).parent / "demo/morning"
 RESULT = "pacemaker-controld[9]: notice: Result of {} operation for ledger on red: {}"

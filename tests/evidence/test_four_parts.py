@@ -13,6 +13,8 @@ from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.history.operations.folded_failures import failures
 from tests.support.timed_logs import CONTROLLER, at, failed, line, logs, started, write
 
+pytestmark = pytest.mark.bulk
+
 GOOD_RUN = [
     *started(0),
     line(1, "shop[701]: error: no plugin 17"),

@@ -13,6 +13,8 @@ from ha_report.commands.main import main
 from ha_report.common.times import SECOND
 from ha_report.evidence.measures import Comparison
 
+pytestmark = pytest.mark.bulk
+
 TIMEOUT = (
     "2026-05-04T10:55:00+09:00 red pacemaker-controld[9]:  error: Result of monitor operation for db on red:"
     " Timed Out after 20s (Resource agent did not complete within 20s)\n"

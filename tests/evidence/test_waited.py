@@ -10,6 +10,8 @@ from ha_report.history.nodes.absences import absences_of
 from ha_report.history.nodes.reboot_causes import boot_end_of
 from tests.support.cluster_data import data_of
 
+pytestmark = pytest.mark.bulk
+
 
 def stamp(second):
     return f"2026-03-02T10:{second // 60:02}:{second % 60:02}.000"

@@ -17,6 +17,8 @@ from tests.diagnosis.checks.served import (
     no_carrier,
 )
 
+pytestmark = pytest.mark.bulk
+
 HOLDS, BROKEN, DIFFERS, NOTED, UNKNOWN = Verdict
 
 

@@ -12,6 +12,8 @@ from ha_report.incidents.resource_downtime import downtime_rows, outage_periods
 from ha_report.reading.build import build
 from tests.support.cluster_data import DATA, copied, data_of
 
+pytestmark = pytest.mark.bulk
+
 SECOND = 1_000_000
 HOUR = 3600 * SECOND
 

@@ -1,7 +1,11 @@
 """A move is planned work, even if the next monitor after it finds a failure."""
 
+import pytest
+
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from tests.support.all_cases import each_case
+
+pytestmark = pytest.mark.bulk
 
 
 @each_case(["rhel_night/12-eth1-flushed"])

@@ -1,8 +1,12 @@
 """A node that leaves again does not explain the stops from before its first absence."""
 
+import pytest
+
 from ha_report.facts.model import FactKind
 from ha_report.incidents.all_incidents import incidents_of
 from tests.support.all_cases import each_case
+
+pytestmark = pytest.mark.bulk
 
 
 @each_case(["busy_night/11-stop-hangs-fence"])

@@ -7,6 +7,8 @@ from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.views.incident_list.availability import availability_of
 from tests.support.all_cases import each_case
 
+pytestmark = pytest.mark.bulk
+
 
 def seconds(length):
     return pytest.approx([bound / SECOND for bound in length], abs=1)

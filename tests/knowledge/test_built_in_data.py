@@ -16,6 +16,8 @@ from ha_report.knowledge.index import INDEX, index_text
 from ha_report.knowledge.row_steps import Advice
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 
 def test_the_index_is_current():
     is_current = INDEX.read_text() == index_text()

@@ -14,6 +14,8 @@ from ha_report import demo
 from tests.masking.outputs import files_in, run
 from tests.masking.secret_cib import CIB, HEAD, IN_LOG, IN_URL, NAMED, ODD, PARAMETERS, SHORT
 
+pytestmark = pytest.mark.bulk
+
 FAILURE = (
     f"{HEAD} Dummy(app)[600]: ERROR: connecting with password={IN_LOG}\n"
     f"{HEAD} pacemaker-controld[9]:  notice: Result of start operation for app on node01: error"

@@ -12,6 +12,8 @@ from tests.support.cluster_data import data_of
 from tests.support.timed_logs import write
 from tests.vendors.vendor_clusters import result
 
+pytestmark = pytest.mark.bulk
+
 
 @each_case(["field/busy/05-four-at-once-and-whole-period"])
 def test_overlapping_incidents_are_told_apart(case):

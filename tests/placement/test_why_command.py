@@ -12,6 +12,8 @@ from tests.placement.cibs import ONLINE, cib, operation, primitive, started, sta
 from tests.placement.elements import ran
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 NOON = 1795435200  # 2026-11-23 12:00:00 UTC
 BAN = '<rsc_location id="cli-ban-app-on-node01" rsc="app" node="node01" score="-INFINITY"/>'
 RUNNING = state("node01", ONLINE, started("app"))

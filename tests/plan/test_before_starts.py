@@ -15,6 +15,8 @@ from tests.plan.standbys import LAYOUT, LOCK, assert_in_order, postgresql
 from tests.support.timed_logs import at, line, logs
 from tests.vendors.vendor_clusters import result
 
+pytestmark = pytest.mark.bulk
+
 LOCKED = [*LAYOUT[:-1], "link pg_wal /wal/pg_wal", "locked yes"]
 SEGMENT = "/wal/pg_wal/000000010000000000000007"
 CLEAN_UP = "crm_resource --cleanup --resource db"

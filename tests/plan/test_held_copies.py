@@ -14,6 +14,8 @@ from tests.plan.standbys import LAYOUT, LOCK, assert_in_order, postgresql
 from tests.support.timed_logs import line, logs
 from tests.vendors.vendor_clusters import result
 
+pytestmark = pytest.mark.bulk
+
 NIGHT = Path(__file__).parents[1] / "data/database_night"
 SYNCED = "MASTER <-> REPLICA sync: Finished with success"
 BAN = "location cli-ban-db-clone-on-{0} db-clone -inf: {0}"

@@ -13,6 +13,8 @@ from ha_report.results.step import Purpose, Step, StepKind
 from reports.findings.remedy_steps import numbered
 from tests.support.all_cases import each_case, staged
 
+pytestmark = pytest.mark.bulk
+
 
 def restoring(case):
     return [step for step in case.report.answer.plan if step.purpose is Purpose.RESTORE]

@@ -5,6 +5,8 @@ import pytest
 from tests.plan.scheduler.judge import plan_for
 from tests.plan.scheduler.outages import pairs, primitive
 
+pytestmark = pytest.mark.bulk
+
 STANDBY = {"standby": "on"}
 PROMOTABLE = (
     f'<clone id="ms">{pairs("ms", "meta_attributes", {"promotable": "true"})}{primitive("db", "Stateful")}</clone>'

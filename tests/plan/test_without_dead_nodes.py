@@ -5,6 +5,8 @@ import pytest
 from tests.support.outputs import printed
 from tests.support.paths import SHARED
 
+pytestmark = pytest.mark.bulk
+
 WAITING = (
     "May  4 09:59:02 red corosync[7]:  [VOTEQ ] Waiting for all cluster members. Current votes: 1 expected_votes: 2\n"
 )

@@ -6,6 +6,8 @@ import pytest
 
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 CORE = ("ha_report/incidents", "ha_report/answer", "ha_report/diagnosis/claims")
 MAX_PARTS = 2
 

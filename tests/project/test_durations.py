@@ -7,6 +7,8 @@ import pytest
 from ha_report.common.phrases import offset_text
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 # The placeholders of Python, TOML rows, Jinja, gettext and JavaScript.
 WITH_UNIT = re.compile(
     r"(?:\{([^{}\n]*)\}+|%\((\w+)\)[sd]|(\w+)\)? [+~] [\"'`]) (?:ms|s|secs?|min|h|(?:second|minute|hour|day)s?)\b"

@@ -7,6 +7,8 @@ import pytest
 
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 FOLDERS = ("ha_report", "collectors", "parsers", "reports", "tests", "tools", "benchmarks", "installers")
 SOURCE_SUFFIXES = {"", ".py", ".sh", ".js", ".j2", ".sql", ".toml"}
 GENERATED = {"checks.md", "commands.md", "messages.md", "rules.md"}

@@ -6,6 +6,8 @@ import pytest
 
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 FOLDERS = (
     "reports",
     *(f"ha_report/{name}" for name in ("answer", "assistant", "audit", "commands", "fleet", "placement", "views")),

@@ -15,6 +15,8 @@ from ha_report.history.nodes.node_views import last_views
 from ha_report.reading.read_sources import read_cluster_data
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 CAUSE = "/var/lib/shop belongs to root:root"
 OWNER = r"uid=0\(root\)(\tgid=0\(root\)\t\d+)\t1798432221"
 

@@ -17,6 +17,8 @@ from reports.terminal import full_view
 from tests.reports.html.page_text import of_class, text_lines, timeline_lines, tree_of
 from tests.support.cluster_data import DATA, copied, data_of
 
+pytestmark = pytest.mark.bulk
+
 RECORDED = DATA.with_name("views.txt")
 # The views of each case that show something that those of the others do not.
 CASES = {

@@ -14,6 +14,8 @@ from collectors.archives.limits import UnpackLimits
 from tests.collectors.collecting import LOG, sparse
 from tests.support.archives import member, tar_of
 
+pytestmark = pytest.mark.bulk
+
 
 def test_a_bomb_is_stopped_at_the_ratio(unpacked, tmp_path):
     packed = bz2.compress(tar_of(member("zeros", bytes(32 << 20))))

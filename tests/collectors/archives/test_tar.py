@@ -19,6 +19,8 @@ from ha_report.errors import UserError
 from tests.collectors.collecting import LOG, files_below
 from tests.support.archives import link, member, tar_of
 
+pytestmark = pytest.mark.bulk
+
 if sys.version_info >= (3, 14):
     from compression import zstd
 else:

@@ -7,6 +7,8 @@ import pytest
 
 from collectors.node.program import CollectionScope, assemble_program
 
+pytestmark = pytest.mark.bulk
+
 NOON = 1709640000  # 2024-03-05 12:00 UTC
 FAILURE = "2024-03-05T09:30:10Z red pacemaker-attrd[7]: notice: Setting last-failure-db#start_0[blue]: (unset) -> 1"
 

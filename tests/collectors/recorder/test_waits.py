@@ -16,6 +16,8 @@ from collectors.recorder.mounts import MountEntry, infer_mount
 from collectors.recorder.waits import WaitFinder
 from ha_report.logs.reader.recorder_lines import parse_records
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture
 def start(tmp_path):

@@ -11,6 +11,8 @@ from tests.collectors.redaction.anonymizing import anonymous
 from tests.commands.sharing import FAILURE, everything_public, members, run, written
 from tests.support.each_row import for_each
 
+pytestmark = pytest.mark.bulk
+
 SUM = "5e01c29a0b44d17c3e2f585e01c29a0b44d17c3e"
 
 

@@ -13,6 +13,8 @@ from ha_report.placement.reasons.reason import NodeVerdict
 from tests.collectors.redaction.anonymizing import anonymous
 from tests.placement.cibs import ONLINE, answers, cib, history, operation, primitive, settings, state
 
+pytestmark = pytest.mark.bulk
+
 PUBLIC = {"state": "/srv/app/state"}
 WITH_PASSWORD = {"passwd": "Summer2026x", **PUBLIC}
 WHOLE_CIB = "0d37f6b44e2cc4150dd649c7dff33530"

@@ -17,6 +17,8 @@ from ha_report.commands.main import main
 from reports.html.embedded_data import MAX_UNCOMPRESSED_LENGTH, data_block
 from tests.masking.outputs import data_of
 
+pytestmark = pytest.mark.bulk
+
 CIB = """<cib epoch="1"><configuration><nodes><node id="1" uname="kyoto"/></nodes><resources>
 <primitive id="f" class="stonith" type="fence_ipmilan"><instance_attributes id="i">
 <nvpair id="p" name="{}" value="{}"/></instance_attributes></primitive></resources></configuration></cib>

@@ -20,6 +20,8 @@ from ha_report.files.masked_values import MASKED
 from ha_report.knowledge.toml_files import parse_toml
 from tests.collectors.redaction.anonymizing import anonymous
 
+pytestmark = pytest.mark.bulk
+
 CIB = '<cib epoch="8" update-origin="node01"><nvpair name="fake" value="VALUE"/><!-- VALUE --></cib>\n'
 WORDS = st.sampled_from(["origin", "epoch", "update-origin", "password", "token", "cmd", "written", "nvpair"])
 SIGNS = ["<", ">", "&", '"', "'", "\\", "\n", " ", "#", ": ", "ä", "=", "ExecStart=/opt/shop ", "12345678"]

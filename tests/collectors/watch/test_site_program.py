@@ -13,7 +13,7 @@ from collectors.watch import installation, site_program
 from ha_report import demo
 from ha_report.commands import watch
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="it needs root")
+pytestmark = [pytest.mark.skipif(os.geteuid() != 0, reason="it needs root"), pytest.mark.bulk]
 
 
 @pytest.fixture

@@ -10,6 +10,8 @@ from ha_report.results.step import commands_in
 from tests.diagnosis.advice.small_clusters import cluster_of, interface, sentences, texts
 from tests.support.excerpts import corosync, stack_started
 
+pytestmark = pytest.mark.bulk
+
 ADDRESSES = {"red": "192.0.2.1", "blue": "192.0.2.2"}
 LOCALHOST = "127.0.0.1 localhost\n"
 HOSTS = "192.0.2.1 red\n192.0.2.2 blue\n"

@@ -14,6 +14,8 @@ from tests.diagnosis.advice.all_commands import as_lines
 from tests.diagnosis.advice.clusters import CALLS, VERSIONS, data_with
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 RECORDED = ROOT / "tests/data/advice.txt"
 SHELLS = {"crmsh": "crm", "pcs": "pcs", None: "no shell"}
 

@@ -1,6 +1,10 @@
 """Causes and steps on a busy cluster whose nodes are like RHEL 8."""
 
+import pytest
+
 from tests.support.all_cases import each_case
+
+pytestmark = pytest.mark.bulk
 
 
 @each_case(["rhel_night/02-crlf"])

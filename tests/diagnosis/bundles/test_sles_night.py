@@ -9,6 +9,8 @@ from ha_report.results.finding import Basis
 from tests.support.all_cases import STAGED, each_case
 from tests.support.outputs import printed
 
+pytestmark = pytest.mark.bulk
+
 
 @each_case(["sles_night/03-disk-full"])
 def test_a_script_that_names_itself_is_not_taken_for_the_file_that_it_cannot_write(case):

@@ -7,6 +7,8 @@ from tests.placement.cibs import ONLINE, history, operation, state
 from tests.support.timed_logs import line
 from tests.vendors.vendor_clusters import NODES, report, result, sudo
 
+pytestmark = pytest.mark.bulk
+
 ALERT_LOG = "/u01/app/oracle/diag/rdbms/orcl/ORCL/trace/alert_ORCL.log"
 
 

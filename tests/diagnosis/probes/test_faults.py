@@ -18,6 +18,8 @@ from tests.diagnosis.causes.two_nodes import (
 )
 from tests.support.cluster_data import diagnosed
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture
 def examine(tmp_path):

@@ -13,6 +13,8 @@ from tests.diagnosis.causes.two_nodes import (
     result,
 )
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture
 def examine(tmp_path):

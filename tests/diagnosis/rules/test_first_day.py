@@ -9,6 +9,8 @@ from ha_report.commands.main import main
 from ha_report.results.step import commands_in
 from tests.support.cluster_data import diagnosed
 
+pytestmark = pytest.mark.bulk
+
 ADDRESSES = {"oak": "192.0.2.1", "elm": "192.0.2.2", "ash": "192.0.2.3"}
 HOSTS = "127.0.0.1 localhost\n" + "".join(f"{address} {node}\n" for node, address in ADDRESSES.items())
 NO_DEVICE = "pacemaker-schedulerd[7]:  error: Resource start-up disabled since no STONITH resources have been defined"

@@ -5,6 +5,8 @@ import pytest
 from ha_report.knowledge.base import event_symptoms, patterns
 from tests.support.cluster_data import diagnosed
 
+pytestmark = pytest.mark.bulk
+
 HEADER = "Nov 23 02:01:35 node01 pacemaker-controld[96]:  warning: "
 PATTERNS = patterns()
 

@@ -3,6 +3,7 @@
 import json
 import re
 
+import pytest
 from click.testing import CliRunner
 
 from ha_report import demo
@@ -12,6 +13,8 @@ from tests.reports.postmortem.web_cluster import report_of
 from tests.support.all_cases import STAGED, each_case
 from tests.support.outputs import section
 from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.bulk
 
 MORNING = demo.path("morning")
 EARLY_RETURN = ROOT / "tests/data/units/back-before-the-token"

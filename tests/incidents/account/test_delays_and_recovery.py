@@ -10,6 +10,8 @@ from tests.support.cluster_data import data_of
 from tests.support.outputs import form_row, postmortem, screen
 from tests.support.timed_logs import line
 
+pytestmark = pytest.mark.bulk
+
 WATCHDOG = "Waiting {}s for blue to self-fence (reboot) for client pacemaker-controld.9"
 DELAY = "Delaying 'reboot' action targeting blue using bmc for {}s"
 

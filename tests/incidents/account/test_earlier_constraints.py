@@ -2,11 +2,15 @@
 
 import re
 
+import pytest
+
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.account.model import LinkRole
 from ha_report.views.incident_list.entries import incident_entries
 from tests.support import outputs
 from tests.support.all_cases import each_case
+
+pytestmark = pytest.mark.bulk
 
 
 @each_case(["busy_night/05-planned-move"])

@@ -23,6 +23,8 @@ from tests.reports.postmortem.form_law import differences_from_list
 from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases
 from tests.support.exceptions import hold_to_list
 
+pytestmark = pytest.mark.bulk
+
 SLACK_US = CLOCK_SKEW + ROUNDING
 SINGLE_EVENTS = (FactKind.FAILED, FactKind.FENCED, FactKind.MOVED, FactKind.PROMOTED, FactKind.SPLIT, FactKind.HUNG)
 

@@ -1,5 +1,7 @@
 """Links that are easily placed at the wrong time, in the wrong role or twice."""
 
+import pytest
+
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.course_model import PhaseKind
@@ -7,6 +9,8 @@ from ha_report.views.incident_list.entries import incident_entries
 from tests.support.all_cases import Diagnosed, each_case
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.bulk
 
 
 def links(case, role=None):

@@ -22,6 +22,8 @@ from tests.support.cluster_data import data_of, unpack_archives
 from tests.support.exceptions import hold_to_list
 from tests.support.sample import LARGE_FOR_SHARE
 
+pytestmark = pytest.mark.bulk
+
 STORED = {f"field/{name}": FOLDERS[f"field/{name}"] for name in cases_in(INCLUDED)} | STAGED
 BUNDLES = [name for name, folder in STORED.items() if any(folder.glob("*.tar.*"))]
 RECORDED = [name for name, folder in STAGED.items() if (folder.parent / "recording").exists()]

@@ -28,6 +28,8 @@ from tests.support.outputs import only_line, printed, unwrapped
 from tests.support.outputs_agree import full_report
 from tests.support.timed_logs import at
 
+pytestmark = pytest.mark.bulk
+
 NEWS = "primitive news ocf:heartbeat:Dummy op monitor interval=15s"
 ADDED = '++ /cib/configuration/resources:  <primitive id="news" class="ocf" provider="heartbeat" type="Dummy"/>'
 MAINTENANCE = (

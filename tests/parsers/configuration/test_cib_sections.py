@@ -5,6 +5,8 @@ import pytest
 from parsers.configuration import cib_sections, cib_tree
 from parsers.text import xml_tree
 
+pytestmark = pytest.mark.bulk
+
 CIB = b"""<cib epoch="4">
   <configuration>
     <resources>

@@ -15,6 +15,8 @@ from parsers.logs.context_lines import CONTEXT_LINES, ContextRecorder
 from parsers.read import read
 from tests.parsers.logs.generated_logs import make
 
+pytestmark = pytest.mark.bulk
+
 
 def blocks_of(lines, ends, newline_at_the_end):
     """Return the lines in blocks, each of whole lines."""

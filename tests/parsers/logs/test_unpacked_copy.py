@@ -12,6 +12,8 @@ from parsers.read import ReadOptions, read
 from tests.support.cluster_data import data_of
 from tests.support.timed_logs import failed, line, logs, started, write
 
+pytestmark = pytest.mark.bulk
+
 NAME = "syslog.1.gz"
 ROWS = [*started(0), *(line(second, f"shop[7]: order {second**3}") for second in range(5, 40_000)), failed(40_000)]
 

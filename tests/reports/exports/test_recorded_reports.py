@@ -20,6 +20,8 @@ from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.paths import ROOT
 from tests.support.plain_values import LEFT_OUT, plain
 
+pytestmark = pytest.mark.bulk
+
 RECORDED = ROOT / "tests/data/reports.txt"
 WIDTH = 140
 # Together they run nearly all functions that read and conclude.

@@ -22,6 +22,8 @@ from tests.support.cluster_data import data_of
 from tests.support.finding_numbers import with_numbers
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 OBSTRUCTED = "field/live/cli-ban-then-node-dies"
 HEALTHY = "field/live/control-healthy-switchover"
 

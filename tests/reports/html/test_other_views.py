@@ -2,12 +2,16 @@
 
 from dataclasses import replace
 
+import pytest
+
 from ha_report.cluster.model.core import InputFile
 from reports.html.file_list import file_list
 from reports.html.page import render
 from reports.html.service_table import Health, service_rows
 from tests.reports.html.page_text import tree_of
 from tests.support.all_cases import each_case
+
+pytestmark = pytest.mark.bulk
 
 TWO_FAULTS = ["busy_night/07-two-faults"]
 

@@ -8,6 +8,8 @@ from ha_report.views.postmortem.build_postmortem import postmortem_of
 from tests.reports.postmortem.form_law import differences_from_list
 from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases, staged
 
+pytestmark = pytest.mark.bulk
+
 
 def with_other_ids(value):
     """Rename the symptoms of all findings in nested rows."""

@@ -21,6 +21,8 @@ from reports.text.control_characters import one_line
 from reports.text.language import ENGLISH
 from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases
 
+pytestmark = pytest.mark.bulk
+
 START_OF_TITLE = 60  # characters; a row or a short screen may leave out the middle of a long quotation
 
 

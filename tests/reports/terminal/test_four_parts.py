@@ -8,6 +8,8 @@ from tests.support.all_cases import each_case
 from tests.support.excerpts import row, status
 from tests.support.outputs import full_screen, printed, screen, screen_lines, ticket, unwrapped
 
+pytestmark = pytest.mark.bulk
+
 BARE_ERROR = """\
 Failed actions:
     res_IPaddr2_start_0 (node=red, call=9, rc=1, status=complete): unknown error
