@@ -194,18 +194,19 @@ begins_with_time() {
 }
 
 # Prints by how many the lines of standard input with a time of a known form outnumber the others.  A line without any
-# time has the weight $1.  Stops after 200 lines that count.
+# time has the weight $1.  Stops after 200 lines that count, or once those with a time of another form lead by 20.
 lead_of_dated_lines() {
-    local lead_dated lead_others lead_line
-    lead_dated=0 lead_others=0
-    while [ $((lead_dated + lead_others)) -lt 200 ] && IFS= read -r lead_line; do
+    local lead_dated lead_foreign lead_timeless lead_line
+    lead_dated=0 lead_foreign=0 lead_timeless=0
+    while IFS= read -r lead_line; do
+        [ $((lead_dated + lead_foreign + lead_timeless < 200 && lead_foreign - lead_dated < 20)) = 1 ] || break
         time_of "$lead_line" && lead_dated=$((lead_dated + 1)) && continue
         case $lead_line in
-        *[0-9]:[0-5][0-9]:[0-6][0-9]*) lead_others=$((lead_others + 1)) ;;
-        *) lead_others=$((lead_others + $1)) ;;
+        *[0-9]:[0-5][0-9]:[0-6][0-9]*) lead_foreign=$((lead_foreign + 1)) ;;
+        *) lead_timeless=$((lead_timeless + $1)) ;;
         esac
     done
-    echo $((lead_dated - lead_others))
+    echo $((lead_dated - lead_foreign - lead_timeless))
 }
 
 # Succeeds if first_at is within minutes after the mtime of an older file of the log $1, which confirms its zone.

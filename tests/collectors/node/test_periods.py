@@ -219,6 +219,12 @@ def test_a_log_is_cut_if_its_times_begin_their_lines_or_most_lines_have_one(tmp_
     assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": "".join(entries[10:21])}
 
 
+def test_a_log_that_has_changed_to_an_unknown_form_of_time_is_not_cut(tmp_path):
+    text = lines(0, 900) + lines(970, 1000, "[%a %b %d %H:%M:%S %Y]")
+    write(tmp_path / "a", text, 1000)
+    assert Sessions(tmp_path).take(periods=at((980, 990))) == {"a": text}
+
+
 def test_a_json_log_that_ends_with_a_crash_is_cut(tmp_path):
     write(tmp_path / "a", lines(0, 1000, JSON) + TRACE * 25, 1000)
     assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": lines(10, 20, JSON)}
