@@ -15,6 +15,7 @@ from ha_report.cluster.nodes.node_paths import (
     statuses_of,
 )
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.nodes.unit_setup import paths_in
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.probes.access import (
@@ -118,10 +119,11 @@ def agreement(inquiry: Inquiry, fault: Fault, path: str) -> Confidence:
 
 
 def _may_concern(inquiry: Inquiry, message: Message, path: str) -> bool:
-    """Say whether a message that names no path may be about this one.  systemd uses only those in the unit."""
+    """Say whether a message that names no path may be about this one.  systemd opens only what the unit tells it to."""
     unit = inquiry.unit
     if unit.is_whole and message.words.startswith(f"{unit.name}: "):
-        return any(path in line.value for line in unit.lines)
+        settings = unit.all(*{line.name for line in unit.lines})
+        return any(path in paths_in(setting) for setting in settings)
     return True
 
 
