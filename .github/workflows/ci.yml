@@ -18,9 +18,9 @@ concurrency:
 
 jobs:
   python:
-    name: quick, Python ${{ matrix.python }}
+    name: quick and bulk, Python ${{ matrix.python }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -33,20 +33,20 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: ${{ matrix.python }}
-      - run: make pytest ARGS=--durations=40
+      - run: make pytest PARTS="quick long cases" ARGS="-m 'not long' --durations=40"
 
   newest:
-    name: quick, newest libraries
+    name: quick and bulk, newest libraries
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
       - run: make newest
-      - run: make test
+      - run: make test PARTS="quick long cases" ARGS="-m 'not long'"
 
   part:
     name: ${{ matrix.part }}

@@ -38,7 +38,12 @@ from tests.support.paths import SHARED
 ROOT = Path(__file__).resolve().parents[2]
 QUICK = (
     "not (long or cluster or commands or browser or sweeps or installers or translations)"
-    " and not (bulk and (cases or corpus or field or lab))"
+    " and not (bulk and (corpus or field or lab))"
+)
+TOO_SLOW = (
+    "tests/diagnosis/cases/test_field_texts.py",
+    "tests/diagnosis/invariants/test_invariants.py",
+    "tests/lab/truth/test_stored_runs.py",
 )
 OPPOSITE = {
     ast.Eq: ast.NotEq, ast.NotEq: ast.Eq, ast.In: ast.NotIn, ast.NotIn: ast.In, ast.Is: ast.IsNot, ast.IsNot: ast.Is,
@@ -182,6 +187,7 @@ def run_all_tests(copy, jobs, folders):
     """Run the quick tests of some folders, or of all, without a mistake; return what coverage_plugin.py noted."""
     with tempfile.TemporaryDirectory() as folder:
         options = ["-m", QUICK, "--numprocesses", str(jobs), "--dist", "loadgroup", "--tb=no"]
+        options += [f"--ignore={file}" for file in TOO_SLOW]
         recording = environment(copy) | coverage_plugin.recording(Path(folder), copy)
         subprocess.run(pytest(*options, *folders), cwd=copy, env=recording, check=False)
         return coverage_plugin.recorded(Path(folder), copy)
