@@ -11,6 +11,8 @@ from tests.support.cluster_data import data_of
 from tests.support.exceptions import hold_to_list
 from tests.support.paths import SHARED
 
+pytestmark = pytest.mark.bulk
+
 LARGE = 64_000  # bytes
 # What the answer must say, and what it must not.
 ONCE_FALSE = {

@@ -1,5 +1,7 @@
 """Every trouble records a decision, and the rows of downtime agree with the facts."""
 
+import pytest
+
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind, ids_of
@@ -8,6 +10,8 @@ from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Topic
 from tests.support.all_cases import OWN, each_case
+
+pytestmark = pytest.mark.bulk
 
 
 @each_case(OWN)
