@@ -112,8 +112,8 @@ def agreement(inquiry: Inquiry, fault: Fault, path: str) -> Confidence:
         return LIKELY
     names_other_object = bool(naming) or any(message.programs for message in inquiry.messages)
     is_suspect = fault.is_new or fault.rc or path in inquiry.parameters.values()
-    is_reported = any(each.errors & errors and _may_concern(inquiry, each, path) for each in inquiry.messages)
-    if is_suspect and is_reported and not names_other_object:
+    reports = (message for message in inquiry.messages if message.errors & errors)
+    if is_suspect and not names_other_object and any(_may_concern(inquiry, each, path) for each in reports):
         return LIKELY
     return POSSIBLE
 
