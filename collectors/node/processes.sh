@@ -23,7 +23,7 @@ is_daemon_here() {
     local daemon_words daemon_key daemon_inner_id daemon_is_here
     daemon_words='' daemon_is_here=''
     read -r daemon_words <"$1/cmdline"
-    case $daemon_words in '' | *--features | *--version | *-V) return 1 ;; esac
+    case $daemon_words in '' | *--features | *--version | *heartbeat-V | *corosync-v) return 1 ;; esac
     while read -r daemon_key _ daemon_inner_id; do
         case $daemon_key in NSpid:) [ -z "$daemon_inner_id" ] || return 1 ;; Threads:) daemon_is_here=yes; break ;; esac
     done <"$1/status"

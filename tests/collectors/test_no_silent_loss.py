@@ -181,11 +181,20 @@ def test_a_cluster_that_does_not_become_idle_is_no_gap(collect, collect_in_proce
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
-@pytest.mark.parametrize(("argument", "status"), [("-f", "0"), ("--features", "1")])
-def test_a_daemon_that_only_prints_its_version_is_not_running(node, shell, argument, status):
-    name = f"daemon{os.getpid()}"
+@pytest.mark.parametrize(
+    ("command", "status"),
+    [
+        ("pacemakerd -f", "0"),
+        ("pacemakerd --features", "1"),
+        ("pacemakerd -f -V", "0"),  # verbose
+        ("heartbeat -V", "1"),
+        ("corosync -v", "1"),
+    ],
+)
+def test_a_daemon_that_only_prints_its_version_is_not_running(node, shell, command, status):
+    name = f"daemon{os.getpid()}"  # no other test may take it for a daemon of the cluster
     daemon = node.write(name, "#!/bin/sh\necho started; read -r _\n", 0o755)
-    with subprocess.Popen([daemon, argument], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+    with subprocess.Popen([daemon, *command.split()], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         process.stdout.readline()
         assert node.sh(f"runs {name}; echo $?", shell).strip() == status
 

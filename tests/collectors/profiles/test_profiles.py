@@ -50,6 +50,14 @@ def test_a_profile_loses_nothing_silently(collect, plain, name):
     assert verdict.word == PROFILES[name].verdict, verdict.reasons
 
 
+def test_only_daemons_have_their_limits_listed(collect):
+    """While the limits are read, another item asks pacemakerd for its version."""
+    slow_version = """printf '#!/bin/dash\nread -r _\n' >/srv/pacemakerd; mkfifo /run/never
+chmod +x /srv/pacemakerd; /srv/pacemakerd --features <>/run/never >/dev/null 2>&1 &"""
+    limits = (collect(Profile(slow_version)).bundle / "node01/limits.txt").read_text()
+    assert limits.count(" pacemakerd\n") == 1
+
+
 @pytest.mark.sweeps
 def test_the_judge_sees_a_silent_loss(collect, plain):
     verdict = judge(collect(Profile("rm /var/log/syslog.1")), plain)
