@@ -170,11 +170,13 @@ last_blocks() (
 
 # Sets zone_error: by how many seconds the last time in the file with $1 bytes is behind its mtime, in whole quarters of an
 # hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time,
-# or only a few that may be parts of messages or banners.
+# or only a few that may be parts of messages or banners.  If lines without a known time end the file, sets undated_since:
+# the time before them.
 check_zone() {
     local zone_end zone_weight zone_lead
     zone_error=0 zone_end=$(last_blocks "$1" 1 | tac)
     first_time_in "$zone_end" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
+    case $zone_end in "$dated_line"*) ;; *) undated_since=$at ;; esac
     zone_error=$((changed - at + 60))
     zone_error=$((zone_error - (zone_error % 900 + 900) % 900))
     # No two zones are 26 hours apart.  Beyond that, the clock was wrong.
@@ -233,12 +235,14 @@ zone_error_of() (
 # Sets ranges: the lines that are in a period if their times are right, or behind by one of the numbers of seconds $@.
 # Also sets text_size.
 find_ranges() {
-    local spans find_span find_error find_periods scanned
+    local spans find_span find_error find_start find_periods scanned
     spans=''
     for find_span in $periods; do
         [ "${find_span%:*}" -gt "$changed" ] || for find_error in 0 "$@"; do
-            # Whatever its lines say, none was written after the file's mtime.
-            add_span $((${find_span%:*} - find_error)) $((${find_span#*:} < changed ? ${find_span#*:} - find_error : never))
+            # Undated lines at the end may be as new as the file's mtime.  Whatever its lines say, none is newer.
+            find_start=$((${find_span%:*} - find_error))
+            [ "$find_start" -le "$undated_since" ] || find_start=$undated_since
+            add_span "$find_start" $((${find_span#*:} < changed ? ${find_span#*:} - find_error : never))
         done
     done
     find_periods=$spans spans=''
@@ -257,8 +261,8 @@ find_ranges() {
 # Cuts the file, which has $1 bytes and the mtime $2; $3 is the current file of its log.  What cannot be cut is kept whole.
 # Sets ranges, and first_at: the time of its first line, or 0.
 cut_file() {
-    local text_size probes cut_span cut_errors zone_error
-    text_size=$1 probes='' ranges=0:$1 first_at=0 cut_errors=''
+    local text_size probes cut_span cut_errors zone_error undated_since
+    text_size=$1 probes='' ranges=0:$1 first_at=0 cut_errors='' undated_since=$never
     last_changed "$2"
     ! note_unpacker "$reached" || ranges=all
     [ "$1" != 0 ] || { ranges=''; return; }

@@ -225,6 +225,17 @@ def test_a_log_that_has_changed_to_an_unknown_form_of_time_is_not_cut(tmp_path):
     assert Sessions(tmp_path).take(periods=at((980, 990))) == {"a": text}
 
 
+@pytest.mark.parametrize(
+    "end", [lines(996, 1000, "[%a %b %d %H:%M:%S %Y]"), "Segmentation fault\n"], ids=["time", "none"]
+)
+@pytest.mark.parametrize("code", ["", "reads_vendor_times=yes"], ids=["awk", "sh"])
+def test_the_undated_end_of_a_log_may_be_as_new_as_its_mtime(tmp_path, end, code):
+    write(tmp_path / "a", lines(0, 900) + end, 1000)
+    assert Sessions(tmp_path).take(code, periods=at((985, 999))) == {"a": lines(900, 900) + end}
+    assert Sessions(tmp_path).take(code, periods=at((10, 20))) == {"a": lines(10, 20)}
+    assert Sessions(tmp_path).take(code, periods=at((1100, 1200))) == {}
+
+
 def test_a_json_log_that_ends_with_a_crash_is_cut(tmp_path):
     write(tmp_path / "a", lines(0, 1000, JSON) + TRACE * 25, 1000)
     assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": lines(10, 20, JSON)}
