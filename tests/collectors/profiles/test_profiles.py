@@ -52,9 +52,7 @@ def test_a_profile_loses_nothing_silently(collect, plain, name):
 
 def test_only_daemons_have_their_limits_listed(collect):
     """While the limits are read, another item asks pacemakerd for its version."""
-    slow_version = """printf '#!/bin/dash\nread -r _\n' >/srv/pacemakerd; mkfifo /run/never
-chmod +x /srv/pacemakerd; /srv/pacemakerd --features <>/run/never >/dev/null 2>&1 &"""
-    limits = (collect(Profile(slow_version)).bundle / "node01/limits.txt").read_text()
+    limits = (collect(Profile("wrap pacemakerd 'sleep 8'")).bundle / "node01/limits.txt").read_text()
     assert limits.count(" pacemakerd\n") == 1
 
 
