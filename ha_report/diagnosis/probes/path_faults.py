@@ -39,6 +39,7 @@ _EXECUTION_WORDS = lazy_compile(r"(?i)exec|spawn|\b(?:ba|da)?sh: |line \d+: |: \
 _WRITING_WORDS = lazy_compile(r"(?i)\b(?:writ|creat|mkdir|read-?only)")
 _REFUSAL_WORDS = lazy_compile(r"(?i)(?<![/.-])\b(?:denied|forbidden|unauthori[sz]ed|not (?:allowed|permitted))\b")
 _PRESENCE_WORDS = lazy_compile(r"(?i)\b(?:exists,? but|already exists|file exists)\b")
+_TEXT_SETTINGS = frozenset({"Environment", "Description", "Documentation"})  # systemd opens no path in these
 _OWNER_EXECUTE = 0o100
 # The errors that each kind of fault causes.
 ERRORS_OF_PATH_FAULTS = {
@@ -122,7 +123,7 @@ def _may_concern(inquiry: Inquiry, message: Message, path: str) -> bool:
     """Say whether a message that names no path may be about this one.  systemd opens only what the unit tells it to."""
     unit = inquiry.unit
     if unit.is_whole and message.words.startswith(f"{unit.name}: "):
-        settings = unit.all(*{line.name for line in unit.lines})
+        settings = unit.all(*{line.name for line in unit.lines} - _TEXT_SETTINGS)
         return any(path in paths_in(setting) for setting in settings)
     return True
 

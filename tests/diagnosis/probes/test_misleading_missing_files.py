@@ -68,6 +68,6 @@ def test_no_setting_is_blamed_for_a_backslash_or_for_the_first_line_of_a_script(
 def test_an_error_of_systemd_is_not_about_a_file_that_only_the_service_opens(tmp_path, said, is_blamed):
     stamp = "/var/lib/books/started"
     log = failed_start(f"{said}: No such file or directory")
-    opened = opener(tmp_path)(log, own=f"Environment=STAMP={stamp}", paths_txt=paths(stamp))
+    opened = opener(tmp_path)(log, own=f"Environment=STAMP={stamp} URL=file:{stamp}", paths_txt=paths(stamp))
     (tmp_path / "node01/paths.txt").write_text(paths(f"{stamp} -rw-r--r-- books"))
     assert (stamp in first_of(opened).title) is is_blamed
