@@ -31,6 +31,8 @@ check_layout() {
     for entry in "$data"/* "$data"/.[!.]*; do
         [ -e "$entry" ] || [ -L "$entry" ] || continue
         [ -e "$wal" ] || [ -e "$data/global" ] || [ -L "$marker" ] || check_leftover
+        # After an interruption, only the saved data may still have the settings that name the entry.
+        is_saved && is_own "$saved/${entry##*/}" && continue
         is_own "$entry" || refuse_if_found "is a link." "$entry" -type l ! -path "$wal" ! -path '*/pg_tblspc/*'
     done
     check_owner "$data"
