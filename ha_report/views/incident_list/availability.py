@@ -70,7 +70,8 @@ def _totals(data: ClusterData, service: str, segments: Sequence[Segment], *, has
     existed_us = length_us(*SegmentKind) - length_us(SegmentKind.NOT_IN_SERVICE)
     observed_us = existed_us - unseen_us - length_us(SegmentKind.FAULT_IN_GAP)
     is_new = segments[0].why is Why.MISSING
-    has_never_run = is_new and observed_most_us == existed_us  # a start that failed is no time in service
+    # A start that failed is no time in service.  Before an outage that the cluster did not notice, a start has succeeded.
+    has_never_run = is_new and observed_most_us == existed_us and not any(segment.lapse for segment in segments)
     lost_us = existed_us if has_never_run else least_us
     # Anybody may stop an unmonitored service by hand.  Without any planned work, unseen time is not booked as such.
     is_planned_unknown = length_us(SegmentKind.UNMONITORED, SegmentKind.MAINTENANCE) or (unseen_us and not has_work)

@@ -237,3 +237,9 @@ def test_the_timeline_has_no_outage_from_before_the_period(case):
 @each_case(["busy_night/14-node-lost-fence-broken"])
 def test_the_legend_of_the_overview_explains_the_colours_of_nodes(case):
     assert {"offline", "standby"} <= set(overview_layout_of(case.report, case.report.timeline).legend_kinds)
+
+
+@each_case(["field/healthy/firewalld-reload-with-trusted-link"])
+def test_a_new_service_that_became_unreachable_at_an_unknown_time_may_have_been_available(case):
+    [row] = case.report.overview.services
+    assert (row.observed.least, row.observed.most) == (0, 100)
