@@ -5,6 +5,7 @@ It compares the ids of facts, the places of lines and the messages of programs, 
 
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
@@ -79,8 +80,9 @@ def explanation_of(
 
 
 def without_changes(explanation: Explanation) -> tuple[Explanation, list[DatedChange]]:
-    """Take from an explanation the changes that can be rows among the events."""
-    changes = dict.fromkeys(part.change for group in explanation.first for part in group.parts if part.change)
+    """Take from an explanation the changes that can be rows among the events, in the order of their lines."""
+    parts = sorted((part for group in explanation.first for part in group.parts), key=attrgetter("proof"))
+    changes = dict.fromkeys(part.change for part in parts if part.change)
     first = without_parts(explanation.first, lambda part: part.change is not None)
     return explanation._replace(first=first), list(changes)
 

@@ -4,6 +4,7 @@ import math
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, tzinfo
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.common.times import TimeWord, instant
@@ -50,8 +51,8 @@ def rows_with_changes(
 def merged_by_time(
     events: Sequence[AccountLink], changes: Iterable[DatedChange]
 ) -> Iterator[AccountLink | DatedChange]:
-    """Yield events in their order, each after the changes up to its time."""
-    waiting = deque(sorted(changes))
+    """Yield events in their order, each after the changes up to its time.  Changes with one time keep their order."""
+    waiting = deque(sorted(changes, key=attrgetter("time_us")))
     for link in events:
         while waiting and waiting[0].time_us <= (link.time.time_us or math.inf):
             yield waiting.popleft()

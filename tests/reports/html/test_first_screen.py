@@ -228,3 +228,17 @@ def test_a_change_is_a_row_among_the_events_and_takes_no_number(case):
     report = replace(case.report, answer=case.report.answer._replace(blocks=(block,)), tabs=())
     assert [event.number for event in first_panel(report).events][:2] == [None, 1]
     assert texts_in(verdict_of(report), "what")[0] == change.text
+
+
+@each_case([OBSTRUCTED])
+def test_changes_within_one_second_have_the_order_of_their_lines(case):
+    headline, time_us = case.report.answer.headline, case.report.answer.events[0].time.time_us - 1
+    parts = tuple(
+        Part(Aspect.CHANGED, text, (Evidence("ha-log", line, text),), change=DatedChange(time_us, text))
+        for line, text in ((10, "nrpe.service started"), (9, "nrpe.service was stopped"))
+    )
+    block = case.report.answer.blocks[0]._replace(
+        headline=headline._replace(finding=headline.finding._replace(parts=parts))
+    )
+    report = replace(case.report, answer=case.report.answer._replace(blocks=(block,)), tabs=())
+    assert [event.text for event in first_panel(report).events][:2] == [part.sentence for part in reversed(parts)]
