@@ -174,7 +174,7 @@ last_blocks() (
 # the time before them.
 check_zone() {
     local zone_end zone_weight zone_lead
-    zone_error=0 zone_end=$(last_blocks "$1" 1 | tac)
+    zone_error=0 zone_end=$(printf '%s\n' "$(last_blocks "$1" 1)" | tac)  # the last line may lack its line break
     first_time_in "$zone_end" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
     case $zone_end in "$dated_line"*) ;; *) undated_since=$at ;; esac
     zone_error=$((changed - at + 60))
@@ -239,9 +239,10 @@ find_ranges() {
     spans=''
     for find_span in $periods; do
         [ "${find_span%:*}" -gt "$changed" ] || for find_error in 0 "$@"; do
-            # Undated lines at the end may be as new as the file's mtime.  Whatever its lines say, none is newer.
+            # Undated lines at the end may have been written in any later period.  They come with the message before them.
             find_start=$((${find_span%:*} - find_error))
-            [ "$find_start" -le "$undated_since" ] || find_start=$undated_since
+            [ "$find_start" -le "$undated_since" ] || add_span "$undated_since" "$undated_since"
+            # Whatever its lines say, none was written after the file's mtime.
             add_span "$find_start" $((${find_span#*:} < changed ? ${find_span#*:} - find_error : never))
         done
     done

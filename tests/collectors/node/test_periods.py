@@ -226,7 +226,9 @@ def test_a_log_that_has_changed_to_an_unknown_form_of_time_is_not_cut(tmp_path):
 
 
 @pytest.mark.parametrize(
-    "end", [lines(996, 1000, "[%a %b %d %H:%M:%S %Y]"), "Segmentation fault\n"], ids=["time", "none"]
+    "end",
+    [lines(996, 1000, "[%a %b %d %H:%M:%S %Y]"), "Segmentation fault\n", "Segmentation fault"],
+    ids=["time", "none", "no line break"],
 )
 @pytest.mark.parametrize("code", ["", "reads_vendor_times=yes"], ids=["awk", "sh"])
 def test_the_undated_end_of_a_log_may_be_as_new_as_its_mtime(tmp_path, end, code):
@@ -234,6 +236,13 @@ def test_the_undated_end_of_a_log_may_be_as_new_as_its_mtime(tmp_path, end, code
     assert Sessions(tmp_path).take(code, periods=at((985, 999))) == {"a": lines(900, 900) + end}
     assert Sessions(tmp_path).take(code, periods=at((10, 20))) == {"a": lines(10, 20)}
     assert Sessions(tmp_path).take(code, periods=at((1100, 1200))) == {}
+
+
+def test_an_old_date_in_the_last_message_does_not_widen_the_periods(tmp_path):
+    end = "  DETAIL: expired 2020-01-01 00:00:00\n" + TRACE
+    write(tmp_path / "a", lines(0, 1000) + end, 1000)
+    taken = Sessions(tmp_path).take(periods=at((10, 20), (900, 910)))["a"]
+    assert taken.removesuffix(end) == lines(10, 20) + lines(900, 910)
 
 
 def test_a_json_log_that_ends_with_a_crash_is_cut(tmp_path):

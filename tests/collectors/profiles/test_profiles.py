@@ -1,6 +1,7 @@
 """A node of another vendor gives the same bundle as Debian's, or the manifest names what it lacks."""
 
 import random
+import re
 import time
 from collections import Counter
 
@@ -51,9 +52,10 @@ def test_a_profile_loses_nothing_silently(collect, plain, name):
 
 
 def test_only_daemons_have_their_limits_listed(collect):
-    """While the limits are read, another item asks pacemakerd for its version."""
-    limits = (collect(Profile("wrap pacemakerd 'sleep 8'")).bundle / "node01/limits.txt").read_text()
-    assert limits.count(" pacemakerd\n") == 1
+    """While the limits are read, another item runs programs with the names of daemons."""
+    slow = "cp /usr/bin/sleep /run/sbd; wrap pacemakerd '/run/sbd 8'"
+    limits = (collect(Profile(slow)).bundle / "node01/limits.txt").read_text()
+    assert re.findall(r"(?m)^/proc/\d+ (.*)", limits) == ["pacemakerd"]
 
 
 @pytest.mark.sweeps
