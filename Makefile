@@ -82,9 +82,10 @@ $(PROGRAM): pyproject.toml $(EMPTY)
 	@$(PIP) --editable '.[fast]'
 	@touch $@
 
+# The list is complete.  Without --no-deps, pip 23.0 ignores the pin of a package that another one needs with an extra.
 $(TOOLS): pyproject.toml requirements-dev.txt $(EMPTY)
 	@echo 'Installing the development tools ...'
-	@$(PIP) --no-compile --require-hashes --requirement requirements-dev.txt
+	@$(PIP) --no-compile --no-deps --require-hashes --requirement requirements-dev.txt
 	@$(PIP) --no-deps --no-build-isolation --editable .
 	@touch $(PROGRAM) $@
 
