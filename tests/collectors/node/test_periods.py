@@ -238,11 +238,25 @@ def test_the_undated_end_of_a_log_may_be_as_new_as_its_mtime(tmp_path, end, code
     assert Sessions(tmp_path).take(code, periods=at((1100, 1200))) == {}
 
 
+@pytest.mark.parametrize(
+    "last_dated",
+    ["  DETAIL: expired 2020-01-01 00:00:00\n", "  DETAIL: valid until 2040-01-01 00:00:00\n", lines(-5000, -5000)],
+    ids=["past", "future", "clock set back"],
+)
+@pytest.mark.parametrize(("name", "last"), [("a", 900), ("a", 100_000), ("a.1.gz", 900)])
+@pytest.mark.parametrize("code", ["", "reads_vendor_times=yes"], ids=["awk", "sh"])
+def test_the_undated_end_of_a_log_is_kept_after_a_time_that_is_out_of_order(tmp_path, last_dated, name, last, code):
+    end = last_dated + "\0\0\n\nSegmentation fault\n"
+    write(tmp_path / name, lines(0, last) + end, last + 500)
+    taken = Sessions(tmp_path).take(code, periods=at((last + 300, last + 400)))
+    assert [*taken.values()] == [end]
+
+
 def test_an_old_date_in_the_last_message_does_not_widen_the_periods(tmp_path):
     end = "  DETAIL: expired 2020-01-01 00:00:00\n" + TRACE
     write(tmp_path / "a", lines(0, 1000) + end, 1000)
-    taken = Sessions(tmp_path).take(periods=at((10, 20), (900, 910)))["a"]
-    assert taken.removesuffix(end) == lines(10, 20) + lines(900, 910)
+    assert Sessions(tmp_path).take(periods=at((10, 20), (900, 910))) == {"a": lines(10, 20) + lines(900, 910) + end}
+    assert Sessions(tmp_path).take(periods=at((900, 1100))) == {"a": lines(900, 1000) + end}
 
 
 def test_a_json_log_that_ends_with_a_crash_is_cut(tmp_path):
