@@ -13,7 +13,6 @@
 block=4096
 scanned_blocks=256  # awk reads so many in the time of a few probes
 never=99999999999
-beyond_zones=93600  # no two zones are 26 hours apart
 
 # Succeeds if the file $1 is compressed.  Sets unpacker: the program that unpacks it, or nothing.
 note_unpacker() {
@@ -172,16 +171,16 @@ last_blocks() (
 # Sets zone_error: by how many seconds the last time in the file with $1 bytes is behind its mtime, in whole quarters of an
 # hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time,
 # or only a few that may be parts of messages or banners.  If lines without a known time end the file, sets undated_since:
-# the time before them, or 0 if that is in the future.
+# the time before them, or 0 if that is later than the mtime.
 check_zone() {
     local zone_end zone_weight zone_lead
     zone_error=0 zone_end=$(printf '%s\n' "$(last_blocks "$1" 1)" | tac)  # the last line may lack its line break
     first_time_in "$zone_end" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
-    case $zone_end in "$dated_line"*) ;; *) undated_since=$((at - changed < beyond_zones ? at : 0)) ;; esac
+    case $zone_end in "$dated_line"*) ;; *) undated_since=$((at <= changed + 60 ? at : 0)) ;; esac
     zone_error=$((changed - at + 60))
     zone_error=$((zone_error - (zone_error % 900 + 900) % 900))
-    # A time with a zone is off only if the clock was wrong.
-    [ -z "$has_zone" ] || [ "${zone_error#-}" -ge $beyond_zones ] || zone_error=0
+    # No two zones are 26 hours apart.  Beyond that, the clock was wrong.
+    [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
     # After a time that begins its line, lines without any are the rest of the message, such as a stack trace.
     if begins_with_time "$dated_line"; then zone_weight=0; else zone_weight=1; fi
     zone_lead=$(printf '%s\n' "$zone_end" | lead_of_dated_lines $zone_weight)
@@ -248,7 +247,7 @@ through_dated_line() {
     through=0
     while IFS= read -r through_line; do
         through=$((through + ${#through_line} + 1))
-        ! time_of "$through_line" || break
+        [ -z "$through_line" ] || ! time_of "$through_line" || break
     done
     echo $through
 }
@@ -256,16 +255,15 @@ through_dated_line() {
 # Sets ranges: the lines that are in a period if their times are right, or behind by one of the numbers of seconds $@.
 # Also sets text_size.
 find_ranges() {
-    local spans find_span find_error find_start find_end find_periods find_undated scanned
+    local spans find_span find_error find_start find_periods find_undated scanned
     spans='' find_undated=''
     for find_span in $periods; do
         [ "${find_span%:*}" -gt "$changed" ] || for find_error in 0 "$@"; do
-            find_start=$((${find_span%:*} - find_error)) find_end=$((${find_span#*:} - find_error))
             # Undated lines at the end may have been written in any later period.
+            find_start=$((${find_span%:*} - find_error))
             [ "$find_start" -le "$undated_since" ] || find_undated=yes
-            # Whatever its lines say, none was written after the file's mtime.  But a date years ago would take in all.
-            [ "${find_span#*:}" -lt "$changed" ] || find_end=$((find_error < beyond_zones ? never : changed + 60 - find_error))
-            add_span "$find_start" "$find_end"
+            # Whatever its lines say, none was written after the file's mtime.
+            add_span "$find_start" $((${find_span#*:} < changed ? ${find_span#*:} - find_error : never))
         done
     done
     find_periods=$spans spans=''

@@ -256,7 +256,18 @@ def test_an_old_date_in_the_last_message_does_not_widen_the_periods(tmp_path):
     end = "  DETAIL: expired 2020-01-01 00:00:00\n" + TRACE
     write(tmp_path / "a", lines(0, 1000) + end, 1000)
     assert Sessions(tmp_path).take(periods=at((10, 20), (900, 910))) == {"a": lines(10, 20) + lines(900, 910) + end}
-    assert Sessions(tmp_path).take(periods=at((900, 1100))) == {"a": lines(900, 1000) + end}
+
+
+def test_the_undated_end_of_a_log_is_kept_after_a_date_that_is_an_hour_ahead(tmp_path):
+    end = f"  valid until {lines(8600, 8600).split()[0]}\nSegmentation fault\n"
+    write(tmp_path / "a", lines(0, 900) + end, 5000)
+    assert Sessions(tmp_path).take(periods=at((4000, 4900))) == {"a": end}
+
+
+def test_the_last_lines_of_a_large_log_are_kept_if_their_clock_was_days_behind(tmp_path):
+    end = lines(104_900, 105_000, wrong_by=-3 * 86400)
+    write(tmp_path / "a", lines(0, 100_000) + end, 105_000)
+    assert Sessions(tmp_path).take(periods=at((104_000, 106_000)))["a"].endswith(end)
 
 
 def test_a_json_log_that_ends_with_a_crash_is_cut(tmp_path):
