@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configured_resources
-from ha_report.cluster.model.core import ResourceState, Source, base_name
+from ha_report.cluster.model.core import ResourceState, Snapshot, Source, base_name
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.reader.positions import first_lines
 
@@ -37,7 +37,7 @@ def add_failed_and_inactive(data: ClusterData) -> None:
     """Add to the last status, as stopped, the resources that it leaves out but that have failed or are configured."""
     if (hidden := _count_hidden(data)) is None:
         return
-    status = next(snapshot for snapshot in reversed(data.snapshots) if snapshot.resources and snapshot.shows_state)
+    status = _with_resource_states(data)[-1]
     failed = (
         operation
         for operation in data.failed_operations
@@ -54,11 +54,38 @@ def add_failed_and_inactive(data: ClusterData) -> None:
         status.resources = [*status.resources, *(ResourceState(name, role="Stopped") for name in sorted(names))]
 
 
+def add_stopped_of_cib(data: ClusterData) -> None:
+    """Add to each status what it leaves out and the last CIB shows as stopped, if both count the same resources.
+
+    crm_report collects such a pair on each node.
+    """
+    snapshots = _with_resource_states(data)
+    cib = next((snapshot for snapshot in reversed(snapshots) if snapshot.format == "cib"), None)
+    if cib is None:
+        return
+    for status in snapshots:
+        if status.format != "crm_mon-text" or status.is_cut_off or status.unread_resources:
+            continue
+        hidden = _hidden_by(data, status)
+        if hidden and hidden.configured == len(cib.resources):
+            shown = {base_name(row.id) for row in status.resources}
+            shown |= {base_name(row.id) for row in cib.resources if row.role != "Stopped"}
+            status.resources = [*status.resources, *(row for row in cib.resources if base_name(row.id) not in shown)]
+
+
+def _with_resource_states(data: ClusterData) -> list[Snapshot]:
+    return [snapshot for snapshot in data.snapshots if snapshot.resources and snapshot.shows_state]
+
+
 def _count_hidden(data: ClusterData) -> HiddenResources | None:
-    statuses = [snapshot for snapshot in data.snapshots if snapshot.resources and snapshot.shows_state]
+    statuses = _with_resource_states(data)
     if {snapshot.format for snapshot in statuses} != {"crm_mon-text"}:
         return None
-    lines = first_lines(data, statuses[-1].file, _MAX_STATUS_LINES)
+    return _hidden_by(data, statuses[-1])
+
+
+def _hidden_by(data: ClusterData, status: Snapshot) -> HiddenResources | None:
+    lines = first_lines(data, status.file, _MAX_STATUS_LINES)
     counts = [(match, line) for line in lines if (match := _CONFIGURED_COUNT.search(line.text))]
     if (
         not counts
@@ -68,7 +95,7 @@ def _count_hidden(data: ClusterData) -> HiddenResources | None:
         return None
     match, line = counts[-1]
     disabled = _DISABLED.search(match[0])
-    missing = int(match["all"]) - len(statuses[-1].resources)
+    missing = int(match["all"]) - len(status.resources)
     if missing <= 0:
         return None
     disabled_count = int(disabled[1]) if disabled else 0

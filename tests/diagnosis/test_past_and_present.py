@@ -134,6 +134,21 @@ def test_a_fence_device_that_only_the_failed_actions_name_is_down(report_on):
     assert first_line(report_on(status=status)).startswith("Fence device down: fence")
 
 
+@pytest.mark.parametrize(
+    ("count", "history", "is_down"),
+    [
+        pytest.param(2, STARTED, True, id="stopped in the CIB"),
+        pytest.param(3, STARTED, False, id="the CIB has another configuration"),
+        pytest.param(1, STARTED, False, id="deleted since"),
+        pytest.param(2, STARTED + STARTED.replace("web", "mail"), False, id="the CIB disagrees"),
+    ],
+)
+def test_a_cib_names_the_resource_that_a_status_of_active_ones_leaves_out(report_on, count, history, is_down):
+    status = STATUS.format(count=count, heading="Active Resources", more="")
+    report = report_on(status=status, cib=cib(resources=WEB + WEB.replace("web", "mail"), history=history))
+    assert ("Down now: mail" in first_line(report)) is is_down
+
+
 def test_a_constraint_left_by_a_move_is_something_to_do(report_on):
     pin = '<rsc_location id="cli-prefer-web" rsc="web" node="red" score="INFINITY"/>'
     report = report_on(cib=cib(constraints=pin))
