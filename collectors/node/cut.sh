@@ -232,7 +232,7 @@ zone_error_of() (
     echo "$zone_error"
 )
 
-# Adds the range from the last dated line to the end to spans.  That line's time may be out of order, so it is not sought.
+# Adds the range from the last dated line to the end to spans.  A search misses it if its time is out of order.
 add_undated_end() {
     local undated_from undated_bytes
     [ -z "$unpacker" ] || text_size=$(unpacked | wc -c)
@@ -259,9 +259,9 @@ find_ranges() {
     spans='' find_undated=''
     for find_span in $periods; do
         [ "${find_span%:*}" -gt "$changed" ] || for find_error in 0 "$@"; do
-            # Undated lines at the end may have been written in any later period.
+            # Undated lines at the end may have been written in any later period.  They come with the second before them.
             find_start=$((${find_span%:*} - find_error))
-            [ "$find_start" -le "$undated_since" ] || find_undated=yes
+            [ "$find_start" -le "$undated_since" ] || { add_span "$undated_since" "$undated_since"; find_undated=yes; }
             # Whatever its lines say, none was written after the file's mtime.
             add_span "$find_start" $((${find_span#*:} < changed ? ${find_span#*:} - find_error : never))
         done

@@ -55,7 +55,7 @@ def add_failed_and_inactive(data: ClusterData) -> None:
 
 
 def add_stopped_of_cib(data: ClusterData) -> None:
-    """Add to each status what it leaves out and the last CIB shows as stopped, if both count the same resources.
+    """Add to each status what it leaves out and the last CIB shows as stopped, if both have the same configuration.
 
     crm_report collects such a pair on each node.
     """
@@ -66,11 +66,20 @@ def add_stopped_of_cib(data: ClusterData) -> None:
     for status in snapshots:
         if status.format != "crm_mon-text" or status.is_cut_off or status.unread_resources:
             continue
-        hidden = _hidden_by(data, status)
-        if hidden and hidden.configured == len(cib.resources):
+        if (hidden := _hidden_by(data, status)) and _is_same_configuration(cib, status, hidden):
             shown = {base_name(row.id) for row in status.resources}
             shown |= {base_name(row.id) for row in cib.resources if row.role != "Stopped"}
             status.resources = [*status.resources, *(row for row in cib.resources if base_name(row.id) not in shown)]
+
+
+def _is_same_configuration(cib: Snapshot, status: Snapshot, hidden: HiddenResources) -> bool:
+    """Say whether a CIB has each resource of a status, and as many in all and as many disabled as the status counts."""
+    names = {base_name(row.id) for row in cib.resources}
+    return (
+        all(base_name(row.id) in names for row in status.resources)
+        and hidden.configured == len(cib.resources)
+        and hidden.disabled == sum(bool(row.disabled) for row in cib.resources)
+    )
 
 
 def _with_resource_states(data: ClusterData) -> list[Snapshot]:

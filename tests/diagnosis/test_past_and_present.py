@@ -134,17 +134,26 @@ def test_a_fence_device_that_only_the_failed_actions_name_is_down(report_on):
     assert first_line(report_on(status=status)).startswith("Fence device down: fence")
 
 
+ONLY_ACTIVE = STATUS.format(count=2, heading="Active Resources", more="")
+
+
 @pytest.mark.parametrize(
-    ("count", "history", "is_down"),
+    ("status", "history", "is_down"),
     [
-        pytest.param(2, STARTED, True, id="stopped in the CIB"),
-        pytest.param(3, STARTED, False, id="the CIB has another configuration"),
-        pytest.param(1, STARTED, False, id="deleted since"),
-        pytest.param(2, STARTED + STARTED.replace("web", "mail"), False, id="the CIB disagrees"),
+        pytest.param(ONLY_ACTIVE, STARTED, True, id="stopped in the CIB"),
+        pytest.param(ONLY_ACTIVE.replace("2 resource", "3 resource"), STARTED, False, id="one added since"),
+        pytest.param(ONLY_ACTIVE.replace("2 resource", "1 resource"), STARTED, False, id="deleted since"),
+        pytest.param(ONLY_ACTIVE.replace("* web", "* shop"), STARTED, False, id="one replaced since"),
+        pytest.param(
+            ONLY_ACTIVE.replace("instances configured", "instances configured (1 DISABLED)"),
+            STARTED,
+            False,
+            id="disabled since",
+        ),
+        pytest.param(ONLY_ACTIVE, STARTED + STARTED.replace("web", "mail"), False, id="started in the CIB"),
     ],
 )
-def test_a_cib_names_the_resource_that_a_status_of_active_ones_leaves_out(report_on, count, history, is_down):
-    status = STATUS.format(count=count, heading="Active Resources", more="")
+def test_a_cib_names_the_resource_that_a_status_of_active_ones_leaves_out(report_on, status, history, is_down):
     report = report_on(status=status, cib=cib(resources=WEB + WEB.replace("web", "mail"), history=history))
     assert ("Down now: mail" in first_line(report)) is is_down
 

@@ -252,6 +252,12 @@ def test_the_undated_end_of_a_log_is_kept_after_a_time_that_is_out_of_order(tmp_
     assert [*taken.values()] == [end]
 
 
+def test_the_undated_end_of_a_log_comes_with_all_lines_of_the_last_second(tmp_path):
+    end = lines(900, 900).replace("line", "fatal") + lines(900, 900) + TRACE
+    write(tmp_path / "a", lines(0, 899) + end, 1000)
+    assert Sessions(tmp_path).take(periods=at((985, 999))) == {"a": end}
+
+
 def test_an_old_date_in_the_last_message_does_not_widen_the_periods(tmp_path):
     end = "  DETAIL: expired 2020-01-01 00:00:00\n" + TRACE
     write(tmp_path / "a", lines(0, 1000) + end, 1000)
