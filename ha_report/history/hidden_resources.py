@@ -57,10 +57,10 @@ def add_failed_and_inactive(data: ClusterData) -> None:
 def add_stopped_of_cib(data: ClusterData) -> None:
     """Add to each status what it leaves out and the last CIB shows as stopped, if both have the same configuration.
 
-    crm_report collects such a pair on each node.
+    crm_report collects such a pair on each node.  Its scheduler inputs show the past.
     """
     snapshots = _with_resource_states(data)
-    cib = next((snapshot for snapshot in reversed(snapshots) if snapshot.format == "cib"), None)
+    cib = next((each for each in reversed(snapshots) if each.format == "cib" and each.input_name is None), None)
     if cib is None:
         return
     for status in snapshots:

@@ -158,6 +158,14 @@ def test_a_cib_names_the_resource_that_a_status_of_active_ones_leaves_out(report
     assert ("Down now: mail" in first_line(report)) is is_down
 
 
+def test_a_scheduler_input_does_not_hide_what_the_cib_shows_as_stopped(report_on):
+    resources = WEB + WEB.replace("web", "mail")
+    earlier = cib(time=TEN - 600, resources=resources, history=STARTED + STARTED.replace("web", "mail"))
+    undated = cib(resources=resources).replace(f'execution-date="{TEN}"', "")
+    report = report_on(status=ONLY_ACTIVE, cib=undated, **{"pe-input-1": earlier})
+    assert "Down now: mail" in first_line(report)
+
+
 def test_a_constraint_left_by_a_move_is_something_to_do(report_on):
     pin = '<rsc_location id="cli-prefer-web" rsc="web" node="red" score="INFINITY"/>'
     report = report_on(cib=cib(constraints=pin))
