@@ -233,6 +233,7 @@ zone_error_of() (
 )
 
 # Adds the range from the last dated line to the end to spans.  A search misses it if its time is out of order.
+# Sets text_size.
 add_undated_end() {
     local undated_from undated_bytes
     [ -z "$unpacker" ] || text_size=$(unpacked | wc -c)
