@@ -260,7 +260,7 @@ find_ranges() {
     spans='' find_undated=''
     for find_span in $periods; do
         [ "${find_span%:*}" -gt "$changed" ] || for find_error in 0 "$@"; do
-            # Undated lines at the end may have been written in any later period.  They come with the second before them.
+            # Undated lines at the end may have been written in any later period.  The last dated second is kept, too.
             find_start=$((${find_span%:*} - find_error))
             [ "$find_start" -le "$undated_since" ] || { add_span "$undated_since" "$undated_since"; find_undated=yes; }
             # Whatever its lines say, none was written after the file's mtime.

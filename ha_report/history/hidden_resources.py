@@ -67,9 +67,9 @@ def add_stopped_of_cib(data: ClusterData) -> None:
         if status.format != "crm_mon-text" or status.is_cut_off or status.unread_resources:
             continue
         if (hidden := _hidden_by(data, status)) and _is_same_configuration(cib, status, hidden):
-            shown = {base_name(row.id) for row in status.resources}
-            shown |= {base_name(row.id) for row in cib.resources if row.role != "Stopped"}
-            status.resources = [*status.resources, *(row for row in cib.resources if base_name(row.id) not in shown)]
+            active = {base_name(row.id) for row in status.resources}
+            active |= {base_name(row.id) for row in cib.resources if row.role != "Stopped"}
+            status.resources = [*status.resources, *(row for row in cib.resources if base_name(row.id) not in active)]
 
 
 def _is_same_configuration(cib: Snapshot, status: Snapshot, hidden: HiddenResources) -> bool:
