@@ -35,6 +35,7 @@ NAME_PARTS = (
     "passw passp passc _pass _pw pwd secret token ommunit credential psk bindpw rootpw connectionstring authtok"
     " requirepass storepass keypass masterauth sst_auth cli_auth regcode _cookie key-data"
     " connection_string hexadecimal_kg hexadecimal-kg kennwort wachtwoord contrasena motdepasse pasw pssw passord passowrd"
+    " senha contrasenya parola haslo heslo geslo lozinka losenord salasana adgangskode jelszo sifre"
 ).split()
 # Common words, which count only if one of these separators follows.
 SEPARATORS_BY_WORD = {

@@ -5,6 +5,7 @@ from typing import NamedTuple
 from collectors.redaction import parameter_names
 from collectors.redaction.address_spellings import addresses_in_node_ids
 from collectors.redaction.alike_lines import AlikeLines
+from collectors.redaction.certificate_subjects import organisations_in
 from collectors.redaction.free_texts import descriptions_in
 from collectors.redaction.full_names import full_names_in
 from collectors.redaction.host_names import hosts_in
@@ -33,6 +34,7 @@ class FoundNames(NamedTuple):
     parameters: list[tuple[bytes, bytes]]
     other_hosts: list[bytes]
     cloud_accounts: list[bytes]
+    organisations: list[bytes]
 
 
 def names_in(text: bytes) -> FoundNames:
@@ -52,4 +54,5 @@ def names_in(text: bytes) -> FoundNames:
         parameters=lines.search(parameter_names.parameters_in),
         other_hosts=lines.search(hosts_in),
         cloud_accounts=lines.search(parameter_names.cloud_accounts_in),
+        organisations=lines.search(organisations_in),
     )

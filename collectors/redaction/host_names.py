@@ -10,6 +10,7 @@ from collectors.redaction.common_words import is_common
 from collectors.redaction.name_positions import is_telling
 from collectors.redaction.possible_patterns import matches_of
 from collectors.redaction.pseudonymous_addresses import IPV6
+from collectors.redaction.public_suffixes import is_site_name, public_suffix
 from ha_report.common.safe_regex import lazy_compile
 
 NAME = rb"[A-Za-z0-9][A-Za-z0-9_-]{0,62}(?:\.[A-Za-z0-9][A-Za-z0-9-]{0,62}){0,8}"
@@ -126,7 +127,8 @@ HEXADECIMAL = lazy_compile(rb"(?i)(?:0x)?[0-9a-f]{8,}|0x[0-9a-f]+|[\d.-]+[a-z]{0
 # Top-level domains that always indicate a host, and those that also end file names: rc.local, httpd.conf.org.
 CERTAIN_TLDS = b"com net edu gov example internal intra intranet corp lan localdomain jp de fr uk nl ch at it es se dk fi cz ru cn kr br au ca eu be nz tw".split()
 AMBIGUOUS_TLDS = b"org local io test home cloud us in no pl".split()
-TLD = lazy_compile(rb"\.(" + b"|".join(CERTAIN_TLDS + AMBIGUOUS_TLDS) + rb")(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)")
+_USUAL_TLDS = frozenset(CERTAIN_TLDS + AMBIGUOUS_TLDS)
+LAST_LABEL = lazy_compile(rb"\.(xn--[a-z0-9-]{2,59}|[a-z]{2,24})(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)")
 NAME_BYTES = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
 MAX_HOST_LENGTH = 253  # bytes of a name
 # Names that reveal nothing about a site: projects, vendors, cloud endpoints, and keys of corosync and Java.
@@ -184,13 +186,21 @@ def _export_hosts(text: bytes) -> Iterator[bytes]:
 
 
 def _hosts_by_tld(text: bytes) -> Iterator[bytes]:
-    for match in TLD.finditer(text):
+    for match in LAST_LABEL.finditer(text):
+        tld = match[1]
+        if tld not in _USUAL_TLDS and not public_suffix(tld):
+            continue
         before = text[max(0, match.start() - MAX_HOST_LENGTH) : match.start()]
         rest = before.rstrip(NAME_BYTES)
         name = before[len(rest) :].lstrip(b".-")
         if rest.endswith(b"%") and name.startswith(b"40"):  # the @ of an address in a URL
             name = name.removeprefix(b"40")
-        if name and (match[1] in CERTAIN_TLDS or (b"." in name and not rest.endswith(b"/")) or rest.endswith(b"@")):
+        if not name:
+            continue
+        is_qualified = (b"." in name and not rest.endswith(b"/")) or rest.endswith(b"@")
+        is_usual_host = tld in CERTAIN_TLDS or (tld in AMBIGUOUS_TLDS and is_qualified)
+        is_whole_word = not rest.endswith(b"_")
+        if is_usual_host or (is_whole_word and is_site_name(name + match[0])):
             yield name + match[0]
 
 

@@ -1,11 +1,13 @@
 """Finds the name of an organisation in its domain: acme in db.acme.co.uk."""
 
 from collectors.redaction.common_words import SYSTEM_USERS, is_common
+from collectors.redaction.public_suffixes import public_suffix
 from collectors.redaction.settings.keywords import is_in_vocabulary
 from ha_report.common.safe_regex import lazy_compile
 
-_REGISTRIES = frozenset(b"ac ad co com edu go gov gv ne net or org".split())  # below a country's domain
+_SECOND_LEVELS = frozenset(b"ac ad co com edu go gov gv ne net or org".split())  # also in private domains: acme.ad.lan
 _LABEL = lazy_compile(rb"(?!domain\d+\Z)[a-z][a-z0-9-]{3,62}")  # shorter ones are abbreviations of too many things
+_MIN_WORD_LENGTH = 4
 _PROJECT_ENDINGS = (b".org", b".io")
 # Words of domains that name no particular site.
 _GENERIC = frozenset(
@@ -27,8 +29,7 @@ _VENDORS = frozenset(
 
 def is_registry(domain: bytes) -> bool:
     """Return whether a domain is one such as co.uk, below which organisations register theirs."""
-    label, _, country = domain.partition(b".")
-    return label in _REGISTRIES and len(country) == len(b"uk")
+    return public_suffix(domain) == domain
 
 
 def organisation_of(domain: bytes, *, is_of_node: bool) -> bytes | None:
@@ -36,13 +37,20 @@ def organisation_of(domain: bytes, *, is_of_node: bool) -> bytes | None:
 
     Most domains in .org and .io are those of software, so they count only if a node is in them.
     """
-    labels = domain.strip(b".").split(b".")[:-1]
-    if labels and labels[-1] in _REGISTRIES:
+    name = domain.strip(b".")
+    suffix_labels = public_suffix(name).count(b".") + 1
+    labels = name.split(b".")[:-suffix_labels]
+    if labels and labels[-1] in _SECOND_LEVELS:
         labels.pop()
     if not labels or (domain.endswith(_PROJECT_ENDINGS) and not is_of_node):
         return None
     label = labels[-1]
-    is_well_known = label in _GENERIC or label in _VENDORS or label in SYSTEM_USERS
-    if is_well_known or is_common(label) or not _LABEL.fullmatch(label) or is_in_vocabulary(label.decode()):
-        return None
-    return label
+    return label if _LABEL.fullmatch(label) and is_distinctive(label) else None
+
+
+def is_distinctive(name: bytes) -> bool:
+    """Return whether the lower-case name of an organisation begins with a word that other texts do not have."""
+    word = name.partition(b" ")[0]
+    if len(word) < _MIN_WORD_LENGTH or word in _GENERIC or word in _VENDORS or word in SYSTEM_USERS:
+        return False
+    return not is_common(word) and not is_in_vocabulary(word.decode("latin-1"))

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from itertools import count
 
 from collectors.redaction import name_positions, parameter_names
+from collectors.redaction.certificate_subjects import without_subjects
 from collectors.redaction.comments import without_comments
 from collectors.redaction.common_words import COMMON, SYSTEM_USERS
 from collectors.redaction.detect import Secret
@@ -72,7 +73,7 @@ class Pseudonyms:
     hosts: dict[bytes, bytes] = field(default_factory=dict)
     domains: dict[bytes, bytes] = field(default_factory=dict)
     clusters: dict[bytes, bytes] = field(default_factory=dict)  # only those that `learn_cluster` was given
-    organisations: dict[bytes, bytes] = field(default_factory=dict)  # the labels of domains that name their owners
+    organisations: dict[bytes, bytes] = field(default_factory=dict)  # the owners of domains and certificates
     cloud_accounts: dict[bytes, bytes] = field(default_factory=dict)  # also tenants, projects and iSCSI's names
     parameters: set[bytes] = field(default_factory=set)  # their names stay, even if a login is spelt the same
     descriptions: Descriptions = field(default_factory=Descriptions)
@@ -133,6 +134,8 @@ class Pseudonyms:
             self._learn_other_host(name)
         for name in found.cloud_accounts:
             self._learn_cloud_account(name)
+        for name in found.organisations:
+            self._add_organisation(name.lower())
 
     def _learn_people(self, found: FoundNames) -> None:
         for name in found.accounts:
@@ -263,7 +266,10 @@ class Pseudonyms:
 
     def _learn_organisation(self, domain: bytes, *, is_of_node: bool) -> None:
         if label := organisation_of(domain, is_of_node=is_of_node):
-            self.organisations.setdefault(label, b"org%d" % (len(self.organisations) + 1))
+            self._add_organisation(label)
+
+    def _add_organisation(self, name: bytes) -> None:
+        self.organisations.setdefault(name, b"org%d" % (len(self.organisations) + 1))
 
     def pseudonymise(self, text: bytes) -> bytes:
         """Replace all known names, addresses and digests, and mask the fingerprints of keys and the bodies of certificates."""
@@ -293,7 +299,8 @@ class Pseudonyms:
 
     def with_other_addresses(self, text: bytes) -> bytes:
         """Take the last step: certificates, addresses, and the prefixes of resources."""
-        return self.prefixed.applied_to(self.addresses.pseudonymise(CERTIFICATE.sub(rb"\1******\2", text)))
+        text = without_subjects(CERTIFICATE.sub(rb"\1******\2", text))
+        return self.prefixed.applied_to(self.addresses.pseudonymise(text))
 
     def pseudonymise_file(self, text: bytes) -> bytes:
         """Like `pseudonymise`, for a block of a file that may be analysed later."""

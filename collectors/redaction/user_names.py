@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 
 from collectors.redaction.common_words import SYSTEM_USERS
+from collectors.redaction.domain_logins import domain_logins_in
 from collectors.redaction.possible_patterns import matches_of
 from ha_report.common.safe_regex import lazy_compile
 
@@ -129,6 +130,7 @@ def accounts_in(text: bytes) -> Iterator[bytes]:
     text = b"\n" + text
     for match in matches_of((*ACCOUNT_PATTERNS, LOGIN), text):
         yield from match[match.lastindex or 0].replace(b":", b" ").split()
+    yield from domain_logins_in(text)
     if b"'@'" in text or b"`@`" in text:
         yield from MYSQL_ACCOUNT.findall(text)
     for host in REMOTE_PATH.finditer(text):

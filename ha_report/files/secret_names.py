@@ -14,7 +14,8 @@ from ha_report.files.sudo_arguments import looks_generated
 
 # Letters of a name, without separators and in lower case.
 SECRET = lazy_compile(
-    rb"passw(?!ordless)|passphrase|passcode|secret(?!ar)|token(?!iz)|credential|authtok|kennwort$|wachtwoord$|contrasena$|motdepasse$"
+    rb"passw(?!ordless)|passphrase|passcode|secret(?!ar)|token(?!iz)|credential|authtok"
+    rb"|(?:kennwort|wachtwoord|contraseny?a|motdepasse|senha|parola|haslo|[hg]eslo|lozinka|losenord|salasana|adgangskode|jelszo|sifre)$"
     rb"|(?:private|priv|auth|api|apim|access|shared|secret|encrypt|encryption|decryption|signing|master|session|account|storage"
     rb"|client|hmac|symmetric|routing|integration|activation|kg|preshared|license|tsig|rndc|instrumentation|subscription|wpa|aes|pre|crypto|cipher"
     rb"|vault|unseal|consumer|sas|deploy|app|service|heartbeat|cluster|file|cookie)keys?$|clientkeydata$"

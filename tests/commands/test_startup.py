@@ -70,6 +70,7 @@ LATE = {
     "dateutil.parser",
     "dateutil.tz",
     "email.parser",
+    "publicsuffixlist",
 }
 MOST_EXPRESSIONS = 650  # for a small report; each costs up to a millisecond
 COUNTED = """

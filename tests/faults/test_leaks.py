@@ -23,11 +23,13 @@ SECRETS = [
     ("secret-inside-parameter-value", "cib.xml", f"{PLANTED}|xq7hd10k3m9tbnf8rwcy5pzeoa"),
     ("secret-named-by-id-ref", "cib.xml", "Kx29mWp"),
     ("secrets-in-logins", "in", "Zq"),
+    ("share-keeps-european-password-labels", "in", "cerisebleue|naranjadulce|heronmoss"),
     ("snmp-v3-passphrases-in-alert", "cib.xml", "Kx29mWp"),
     ("sql-passwords-unmasked", "service_logs.txt", r"Zq\d*tiger"),
     ("sudo-env-in-page", "in", "f7EbsDe0G9Cryn687neLfjVH"),
 ]
-SHARED_SECRETS = [row for row in SECRETS if row[0] in ("secret-in-logged-command", "secret-inside-parameter-value")]
+SHARED_CASES = ("secret-in-logged-command", "secret-inside-parameter-value", "share-keeps-european-password-labels")
+SHARED_SECRETS = [row for row in SECRETS if row[0] in SHARED_CASES]
 NAMES = {
     "anonymize-keeps-address-spellings": "83_151_26_16|3cecef129aea|3cec.ef12.9ad9|1.f.8.0.2.0.a.2.ip6",
     "anonymize-keeps-hosts-in-parameters": "kolbenwerk|esxq21|sapqx7ers|trapsinkq4|aclbhatt|chapuserq|repl_uq",
@@ -35,6 +37,7 @@ NAMES = {
     "|clientwk19|qnetarb5|siemq3|morrowgate|esx14|sarhostq",
     "anonymize-keeps-node-in-longer-name": "frkprdsql",
     "share-keeps-cloud-account": "481516234277|pieter.vloet|c41e77aa-0b5d|e92b10f4-3c6a|belvoir-erp-prod",
+    "share-keeps-domain-login-and-site": "pgrunewald|Zwieselmann|brombeerladen",
 }
 
 

@@ -1,0 +1,40 @@
+r"""Finds logins with the domain of a Windows directory, in any wording: CORP\ann, and Samba's [CORP]\[ann]."""
+
+from collections.abc import Iterator
+
+from collectors.redaction.common_words import is_common
+from collectors.redaction.settings.keywords import is_keyword
+from ha_report.common.safe_regex import lazy_compile
+
+_LOGIN = lazy_compile(
+    rb"\\(?!\\?(?:x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}))\\?(\[?)([A-Za-z][\w-]{2,63}(?:\.[\w-]{1,64}){0,4})(?![\w\\-])"
+)
+_DOMAIN = lazy_compile(rb"(?<![\w\\/$.%-])([A-Za-z][A-Za-z0-9-]{1,14})(\]?)\Z")  # NetBIOS allows 15 characters
+_ANNOUNCEMENT = lazy_compile(rb"""(?i)\b(?:user(?:name)?|login|logon|account|for|by|as)[ =:]{1,2}\\?["'\[(<]?\Z""")
+_BUILT_IN = frozenset(b"AUTHORITY BUILTIN SERVICE HKLM HKCU".split())
+_ESCAPE_LETTERS = b"nrt"
+_CONTEXT_BYTES = 32
+
+
+def domain_logins_in(text: bytes) -> Iterator[bytes]:
+    """Yield each login, with its domain unless that is a word of other texts, too."""
+    for match in _LOGIN.finditer(text):
+        bracket, login = match.groups()
+        before = text[max(0, match.start() - _CONTEXT_BYTES) : match.start()]
+        domain_match = _DOMAIN.search(before)
+        if domain_match is None:
+            continue
+        domain, closing_bracket = domain_match.groups()
+        if bool(bracket) != bool(closing_bracket) or domain in _BUILT_IN:
+            continue
+        is_announced = _ANNOUNCEMENT.search(before[: domain_match.start()]) is not None
+        if not bracket and login[0] in _ESCAPE_LETTERS:  # FAILED\nretrying
+            is_login = is_announced and domain.isupper() and not _is_word(login[1:])
+        else:
+            is_login = is_announced or domain.isupper()
+        if is_login and not is_common(login):
+            yield login if _is_word(domain) else domain + b"\\" + login
+
+
+def _is_word(word: bytes) -> bool:
+    return is_common(word) or is_keyword(word.decode())
