@@ -23,7 +23,7 @@ from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
-from ha_report.diagnosis.trace import trace_of
+from ha_report.diagnosis.trace import grouping_trace_of, trace_of
 from ha_report.errors import CHECK_FAILED
 from ha_report.incidents.choice import chosen_incident
 from ha_report.incidents.model import Incident
@@ -280,5 +280,6 @@ def _full_report(
 
 def _trace_text(data: ClusterData, diagnosis: Diagnosis, mask: Mask) -> str:
     encoding = sys.stdout.encoding or "ascii"
-    lines = [visible(line.replace("\n", " ")) for line in trace_of(data, diagnosis, mask(diagnosis.claims))]
-    return "\n".join(lines or ["No rule made a claim."]).encode(encoding, "replace").decode(encoding)
+    lines = list(trace_of(data, diagnosis, mask(diagnosis.claims))) or ["No rule made a claim."]
+    lines += mask(list(grouping_trace_of(data)))
+    return "\n".join(visible(line.replace("\n", " ")) for line in lines).encode(encoding, "replace").decode(encoding)

@@ -1,4 +1,4 @@
-"""Formats the output of `--trace`: each claim with its hypotheses, its edges and the reason for its rank."""
+"""Formats the output of `--trace`: each claim with its hypotheses, its edges and the reason for its rank; and the grouping."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -11,9 +11,12 @@ from ha_report.common.times import utc
 from ha_report.diagnosis.claims.list_order import Rank
 from ha_report.diagnosis.engine import Diagnosis
 from ha_report.diagnosis.rule_definition import with_shown_confidence
+from ha_report.facts.model import Fact
 from ha_report.incidents.claim_subjects import affected_resources
+from ha_report.incidents.grouping import grouping_decisions
 from ha_report.knowledge.confidence import CONFIDENCES
 from ha_report.results.finding import SEVERITIES, Finding
+from ha_report.wording.statements import describe_start
 
 
 def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding]) -> Iterator[str]:
@@ -44,6 +47,20 @@ def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding])
             yield f"  rank: {'; '.join(_format_rank_field(rank, name) for name in Rank._fields)}"
         reason = "dropped" if edges[number] else "dropped: it does not explain the outage, or is outside the window"
         yield f"  result: {explanations.get(number, reason)}"
+
+
+def grouping_trace_of(data: ClusterData) -> Iterator[str]:
+    """Yield which rule put two troubles or outages into one incident, or kept them apart."""
+    for decision in grouping_decisions(data.whole or data):
+        verb = "joined" if decision.has_joined else "split"
+        yield f"{verb}, as {decision.rule}:"
+        yield f"  {_fact_line(decision.first)}"
+        yield f"  {_fact_line(decision.second)}"
+
+
+def _fact_line(fact: Fact) -> str:
+    time = "no time" if fact.time_us is None else f"{utc(fact.time_us):%Y-%m-%d %H:%M:%S} UTC"
+    return f"{fact.id}, {time}: {describe_start([fact], None).text}"
 
 
 def _rank_explanations(ranks: dict[int, Rank]) -> Iterator[tuple[int, str]]:

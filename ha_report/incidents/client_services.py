@@ -133,8 +133,8 @@ def _service_name(data: ClusterData, members: Sequence[str]) -> str:
     """Return the name of the part that people would call the service by."""
     tops = grouped(members, lambda name: _top(data, name))
 
-    def prominence(top: str) -> tuple[bool, int, bool]:
+    def prominence(top: str) -> tuple[bool, int, bool, bool]:
         is_supporting = all(_SUPPORTING_AGENTS.fullmatch(_agent_name(data, name)) for name in tops[top])
-        return not is_supporting, len(tops[top]), is_promotable(data, top)
+        return not is_supporting, len(tops[top]), is_promotable(data, top), not _is_plain_clone(data, top)
 
     return max(tops, key=prominence)

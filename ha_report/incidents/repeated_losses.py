@@ -4,6 +4,7 @@ from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from itertools import filterfalse
 
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
@@ -12,7 +13,7 @@ from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.trouble_pieces import TroublePiece
 
 
-def split_at_recoveries(group: list[TroublePiece]) -> list[list[TroublePiece]]:
+def split_at_recoveries(_data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
     """Divide a group wherever a node had been back for a while, with no service known to be down, before it was lost again."""
     returns_us = sorted(_returns_before_losses(group))
     if not returns_us:
@@ -22,7 +23,7 @@ def split_at_recoveries(group: list[TroublePiece]) -> list[list[TroublePiece]]:
     return list(grouped(group, lambda piece: bisect_left(cuts_us, _known_by_us(piece))).values())
 
 
-def split_at_new_partition(group: list[TroublePiece]) -> list[list[TroublePiece]]:
+def split_at_new_partition(_data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
     """Divide a group that began with a crash where the network first split, if all nodes and services were back by then."""
     troubles = [piece.trouble for piece in group if piece.trouble]
     partition = next((fact for fact in troubles if fact.kind is FactKind.SPLIT), None)
@@ -53,4 +54,4 @@ def _is_mere_doubt(piece: TroublePiece) -> bool:
 
 
 def _known_by_us(piece: TroublePiece) -> int:
-    return order_of(piece.trouble or piece.shared[0])
+    return order_of(piece.first_fact)

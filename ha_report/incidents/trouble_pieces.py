@@ -44,6 +44,11 @@ class TroublePiece(NamedTuple):
     outage: ServiceOutage | None = None
     lasts: bool = False
 
+    @property
+    def first_fact(self) -> Fact:
+        """The trouble, or the stop with which the outage began."""
+        return self.trouble or self.shared[0]
+
 
 def trouble_pieces(data: ClusterData) -> list[TroublePiece]:
     """Return a piece for each failure, and for each trouble of nodes."""

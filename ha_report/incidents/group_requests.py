@@ -1,0 +1,65 @@
+"""Finds the request with which a group of troubles and outages began."""
+
+from collections.abc import Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import (
+    CLOCK_SKEW,
+)
+from ha_report.facts.effects import FENCING_RESULTS
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import Operation, StopCause
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.time_bounds import within
+from ha_report.incidents.planned_work import (
+    request_before,
+    return_before,
+)
+from ha_report.incidents.trouble_pieces import TroublePiece
+
+
+def request_of(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
+    """Return what made the cluster stop the first service, if no trouble did."""
+    stop = _first_stop(group)
+    if stop is None or began_unseen(group):
+        return None
+    return request_before(data, stop) or return_before(data, stop)
+
+
+def began_unseen(group: Sequence[TroublePiece]) -> bool:
+    """Say whether a service may have been down already, so that a request may as well have been its repair."""
+    outage = group[0].outage
+    return outage is not None and outage.seen_from_us is not None and not is_intended(group[0])
+
+
+def _first_stop(group: Sequence[TroublePiece]) -> Fact | None:
+    """Return the stop of a healthy resource with which a group began: its outage, or else its failure."""
+    outage = group[0].outage.facts[0] if group[0].outage else None
+    first = min((piece.trouble for piece in group if piece.trouble), key=cause_first, default=None)
+    if outage and _began_as_orderly_stop(outage, first):
+        return outage
+    if first is None or not first.time_us:
+        return None
+    is_failed_stop = first.operation in (Operation.STOP, Operation.DEMOTE, Operation.MIGRATE_TO)
+    return first._replace(begin=within(group[0].begin_us, first.time_us)) if is_failed_stop else None
+
+
+def _began_as_orderly_stop(outage: Fact, first_trouble: Fact | None) -> bool:
+    """Say whether the cluster stopped a healthy resource before anything failed, as for a move or a shutdown."""
+    was_healthy = outage.follows is None or outage.stop_cause is StopCause.REQUEST
+    came_first = first_trouble is None or order_of(outage) <= order_of(first_trouble)
+    return was_healthy and came_first
+
+
+def is_intended(piece: TroublePiece) -> bool:
+    """Say whether it is the outage of something that was disabled or deleted."""
+    return piece.outage is not None and piece.outage.is_intended
+
+
+def cause_first(trouble: Fact) -> tuple[int, int]:
+    """Order by time, and within a whole second by what causes what.  Fencing answers the troubles that lie close to it."""
+    if trouble.kind in (FactKind.FENCING_REQUESTED, *FENCING_RESULTS) or trouble.onset is Onset.FENCED:
+        return order_of(trouble) + CLOCK_SKEW, 2 + (trouble.kind is not FactKind.FENCING_REQUESTED)
+    if trouble.kind is FactKind.DAEMON_DIED:
+        return order_of(trouble), -1
+    return order_of(trouble), trouble.kind is FactKind.FAILED and trouble.operation is not Operation.MONITOR

@@ -1,0 +1,209 @@
+"""The rules that join troubles and outages into one incident.  Each yields pairs of positions in the list of pieces."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.cluster.time_tolerances import (
+    CLOCK_SKEW,
+    RECURRENCE_PAUSE,
+    SERVICE_STARTUP,
+    SETTLED,
+)
+from ha_report.common.times import MILLISECOND
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_failures import failures_by_fact
+from ha_report.facts.specifics import Operation, StopCause
+from ha_report.history.unobserved_runs import long_gaps_of
+from ha_report.incidents.client_services import family_of
+from ha_report.incidents.group_requests import is_intended, request_of
+from ha_report.incidents.planned_work import (
+    request_before,
+)
+from ha_report.incidents.recorded_reasons import (
+    aborting_change,
+    aborting_failure,
+    decision_to_strand,
+)
+from ha_report.incidents.trouble_pieces import TroublePiece
+
+Link = tuple[int, int]
+_BY_SCHEDULER = (StopCause.PLACEMENT, StopCause.DEPENDENCY, None)
+_RECOVERIES = (FactKind.CLEANED_UP, FactKind.BANNED)
+
+
+def links_by_fact(_data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
+    """Link the pieces that share an outage, a fencing or another fact."""
+    holders: dict[str, int] = {}
+    for position, piece in enumerate(pieces):
+        for fact in piece.shared:
+            if not fact.is_intended and holders.setdefault(fact.id, position) != position:
+                yield holders[fact.id], position
+
+
+def links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
+    """Link a failed start to the one before it, unless the resource ran in between, or may have done so unseen."""
+    latest: dict[str | None, int] = {}
+    for position, piece in enumerate(pieces):
+        if piece.trouble is None or piece.trouble.operation is not Operation.START:
+            continue
+        resource = piece.trouble.resource
+        before, latest[resource] = latest.get(resource), position
+        if before is not None and 0 <= piece.begin_us - pieces[before].end_us <= RECURRENCE_PAUSE:
+            pause = pieces[before].end_us, piece.begin_us
+            has_run = any(run.resource == resource for run in facts_during(data, pause, FactKind.RAN))
+            if not has_run and not long_gaps_of(data, str(resource), *pause):
+                yield before, position
+
+
+def links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
+    """Link each outage to the failure that aborted the transition, and to those that lost their last node with it."""
+    holders: dict[object, int] = {piece.trouble.id: position for position, piece in enumerate(pieces) if piece.trouble}
+    for position, piece in enumerate(pieces):
+        if piece.outage is None or is_intended(piece):
+            continue
+        first = piece.outage.facts[0]
+        if first.follows is None and (failure := aborting_failure(data, first)):
+            yield holders[failure.id], position
+        elif first.follows is None and (repaired := _failure_under_repair(data, first)) in holders:
+            yield holders[repaired], position
+        elif _still_lacks_primary(first) and first.follows in holders:
+            yield holders[first.follows], position
+        for fact in piece.outage.facts:
+            if fact.stop_cause is StopCause.NO_QUORUM and fact.follows:
+                yield holders.setdefault(fact.follows, position), position
+            elif fact.follows is None:
+                decision = decision_to_strand(data, fact)
+                if decision and decision.aborts:
+                    yield holders.setdefault(decision.aborts[0], position), position
+
+
+def _still_lacks_primary(outage: Fact) -> bool:
+    """Return whether a clone has no promoted instance at the end: a gap in the logs then begins no new incident."""
+    return outage.kind is FactKind.NOT_PROMOTED and outage.lasts
+
+
+def _failure_under_repair(data: ClusterData, stop: Fact) -> str | None:
+    """Return the id of a trouble, if a change to the service that it had brought down made the cluster stop another."""
+    change = aborting_change(data, stop)
+    if change is None or change.resource is None:
+        return None
+    family = family_of(data, change.resource)
+    outages = facts_during(data, (order_of(change), order_of(change)), FactKind.DOWN)
+    failed = (fact for fact in outages if fact.stop_cause is StopCause.FAILURE and order_of(fact) < order_of(change))
+    return next((fact.follows for fact in failed if family_of(data, str(fact.resource)) == family), None)
+
+
+def links_by_common_failure(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
+    """Link the services that failed together on one node, in the same operation and in the same way."""
+    latest: dict[tuple[object, ...], int] = {}
+    for position, piece in enumerate(pieces):
+        failure = piece.trouble
+        if failure is None or failure.kind is not FactKind.FAILED:
+            continue
+        if failure.begin.earliest_us is None or failure.node is None or failure.operation in (None, Operation.PROBE):
+            continue
+        if not is_user_service(data, str(failure.resource)):
+            continue
+        key = failure.node, failure.operation, failure.failure_mode
+        before = latest.get(key)
+        latest[key] = position
+        if before is not None and _failed_together(data, pieces[before], piece):
+            yield before, position
+
+
+def _failed_together(data: ClusterData, first: TroublePiece, second: TroublePiece) -> bool:
+    """Say whether two failures came at once.  Monitors of one agent find a dead link or device each at its own time."""
+    if first.trouble is None or second.trouble is None:
+        return False
+    failures = failures_by_fact(data)
+    one, other = failures[first.trouble.id], failures[second.trouble.id]
+    apart_us = second.begin_us - first.begin_us
+    if apart_us <= CLOCK_SKEW:
+        return True
+    has_same_result = one.agent is not None and (one.agent, one.rc) == (other.agent, other.rc)
+    interval_us = (other.first.interval_ms or 0) * MILLISECOND
+    return has_same_result and apart_us <= min(interval_us, SETTLED)
+
+
+def links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
+    """Link each piece to the one of the same subject that ended last, unless the cluster had settled since."""
+    effects = {fact.id for piece in pieces if piece.trouble for fact in piece.shared}
+    latest: dict[str | None, int] = {}
+    troubled: set[int] = set()
+    for position, piece in enumerate(pieces):
+        if is_intended(piece):
+            continue
+        if piece.trouble or any(fact.id in effects or fact.kind is FactKind.UNSEEN for fact in piece.shared):
+            troubled.add(position)
+        for subject in piece.subjects:
+            before = latest.setdefault(subject, position)
+            end_us = pieces[before].end_us
+            continues = _continues(
+                data, piece, end_us, is_trouble=position in troubled, after_trouble=before in troubled
+            )
+            if continues:
+                yield before, position
+                if not troubled.isdisjoint((before, position)):
+                    troubled |= {before, position}
+            if piece.end_us >= end_us:
+                latest[subject] = position
+
+
+def _continues(data: ClusterData, piece: TroublePiece, end_us: int, *, is_trouble: bool, after_trouble: bool) -> bool:
+    """Say whether a piece continues what ended at `end_us`.  Planned work that is complete, or new, stands apart."""
+    if piece.begin_us < end_us:
+        return after_trouble or not _failed_after_settling(piece, end_us)
+    if piece.begin_us - end_us > SETTLED:
+        return False
+    if piece.outage and not is_trouble:
+        return request_before(data, piece.outage.facts[0], end_us) is None
+    return after_trouble
+
+
+def _failed_after_settling(piece: TroublePiece, end_us: int) -> bool:
+    """Return whether an outage reaches back to `end_us` only because its last good monitor was the one after a start."""
+    if piece.outage is None or end_us - piece.begin_us > SERVICE_STARTUP:
+        return False
+    facts = piece.outage.facts
+    return order_of(facts[0]) - end_us > SETTLED and any(fact.stop_cause is StopCause.FAILURE for fact in facts)
+
+
+def links_by_rebalancing(
+    data: ClusterData, pieces: Sequence[TroublePiece], groups: Iterable[list[int]]
+) -> Iterator[Link]:
+    """Link moves that nobody asked for to the trouble or outage just before them, which shifted the load."""
+    moves: list[list[int]] = []
+    unsettled: set[int] = set()  # the pieces of troubles that are not over
+    edges: list[tuple[int, int, bool]] = []  # a time, the position of its piece, and whether that is part of a trouble
+    for positions in groups:
+        group = [pieces[position] for position in positions]
+        is_trouble = any(piece.trouble for piece in group)
+        lasts = any(piece.lasts for piece in group)
+        if is_trouble and lasts:
+            unsettled.update(positions)
+        if not is_trouble and not any(piece.shared[0].stop_cause not in _BY_SCHEDULER for piece in group):
+            moves.append(positions)
+            if not lasts:
+                continue
+        if not is_intended(group[0]):
+            edges += [(pieces[position].begin_us, position, is_trouble) for position in positions]
+            edges += [(pieces[position].end_us, position, is_trouble) for position in positions]
+    index = TimeIndex(edges, lambda edge: (edge[0] - CLOCK_SKEW, edge[0] + SETTLED))
+    dated_moves = [move for move in moves if pieces[move[0]].begin_us != END_OF_TIME]
+    for first, *rest in dated_moves:
+        begin_us = pieces[first].begin_us
+        near = index.overlapping(begin_us, begin_us)
+        if any(pieces[position].lasts for position in (first, *rest)):
+            near = [edge for edge in near if edge[1] in unsettled]
+        if near:
+            time_us, position, is_trouble = max(near)
+            request = request_of(data, [pieces[first]])
+            # A clean-up, an expired ban or an older request does not make a move right after a trouble planned work.
+            is_rebalancing = request is None or (
+                is_trouble and (request.kind in _RECOVERIES or order_of(request) < time_us)
+            )
+            if is_rebalancing:
+                yield position, first

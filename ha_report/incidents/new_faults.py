@@ -1,0 +1,106 @@
+"""Begins a new incident where a service had run again, and something else then ended that run.
+
+An outage's fault is the one that ended the service's last run, however few seconds ago the trouble before it was.
+"""
+
+from collections.abc import Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import ONE_MOMENT, QUICK_RECOVERY, ROUNDING
+from ha_report.facts.all_facts import fact_with_id, facts_following
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import Operation
+from ha_report.incidents.group_requests import cause_first
+from ha_report.incidents.model import ServiceOutage
+from ha_report.incidents.trouble_pieces import TroublePiece
+
+
+def split_at_new_faults(data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
+    """Divide a group wherever all its services were running, and a new fault took one of them down again."""
+    first, *later = _spells(data, group)
+    parts = [first]
+    recovered, faults, facts = _recovered_services(first), _kinds_of_faults(first), _shared_ids(first)
+    for spell in later:
+        if _is_new_fault(data, spell, recovered, faults) and facts.isdisjoint(_shared_ids(spell)):
+            parts.append([])
+            recovered, faults, facts = set(), set(), set()
+        parts[-1] += spell
+        recovered |= _recovered_services(spell)
+        faults |= _kinds_of_faults(spell)
+        facts |= _shared_ids(spell)
+    if len(parts) == 1:
+        return [group]
+    positions = {id(piece): position for position, piece in enumerate(group)}
+    return [sorted(part, key=lambda piece: positions[id(piece)]) for part in parts]
+
+
+def _spells(data: ClusterData, group: Sequence[TroublePiece]) -> list[list[TroublePiece]]:
+    """Return the pieces that overlap in time.  Between two such spells of trouble, nothing was down."""
+    spells: list[list[TroublePiece]] = []
+    troubled_until_us = 0
+    for piece in sorted(group, key=lambda piece: _well_until_us(data, piece)):
+        well_until_us = _well_until_us(data, piece)
+        is_after_pause = troubled_until_us + ROUNDING < well_until_us < END_OF_TIME
+        if is_after_pause or not spells:
+            spells.append([])
+        spells[-1].append(piece)
+        troubled_until_us = max(troubled_until_us, piece.end_us)
+    return spells
+
+
+def _well_until_us(data: ClusterData, piece: TroublePiece) -> int:
+    """Return when a trouble or an outage began.
+
+    The monitor right after a start shows that a service came up.  One that keeps failing the next never really ran.
+    """
+    first = piece.first_fact
+    if piece.outage is None or first.follows is None:
+        return piece.begin_us
+    cause = fact_with_id(data, first.follows)
+    if cause.operation is Operation.MONITOR and cause.occurrences == 1:
+        return max(piece.begin_us, order_of(first) - ONE_MOMENT)
+    return piece.begin_us
+
+
+def _is_new_fault(
+    data: ClusterData, spell: Sequence[TroublePiece], recovered: set[str], earlier_faults: set[tuple[object, ...]]
+) -> bool:
+    """Say whether a spell took down a service that had recovered, and is neither a repeat nor an orderly move."""
+    outages = [piece.outage for piece in spell if piece.outage and piece.outage.service in recovered]
+    if not outages:
+        return False
+    troubles = [piece.trouble for piece in spell if piece.trouble]
+    if troubles:
+        return _kind_of_fault(min(troubles, key=cause_first)) not in earlier_faults
+    return any(_was_left_stopped(data, outage) for outage in outages)
+
+
+def _was_left_stopped(data: ClusterData, outage: ServiceOutage) -> bool:
+    """Say whether a service was stopped for good, or for a while, and not just in order to move."""
+    stop = outage.facts[0]
+    if stop.kind is FactKind.UNSEEN:
+        return False
+    if outage.end is None:
+        return True
+    has_moved = bool(facts_following(data, stop, FactKind.MOVED))
+    return not has_moved and (outage.length.earliest_us or 0) >= QUICK_RECOVERY
+
+
+def _recovered_services(spell: Sequence[TroublePiece]) -> set[str]:
+    return {piece.outage.service for piece in spell if piece.outage and piece.outage.has_logged_end}
+
+
+def _kinds_of_faults(spell: Sequence[TroublePiece]) -> set[tuple[object, ...]]:
+    return {_kind_of_fault(piece.trouble) for piece in spell if piece.trouble}
+
+
+def _kind_of_fault(trouble: Fact) -> tuple[object, ...]:
+    """Return a key that is the same for the repeats of a failure on any node, and for all troubles of nodes and links."""
+    if trouble.kind is FactKind.FAILED:
+        return trouble.resource, trouble.operation, trouble.failure_mode
+    return (trouble.resource,)
+
+
+def _shared_ids(spell: Sequence[TroublePiece]) -> set[str]:
+    return {fact.id for piece in spell for fact in piece.shared}
