@@ -36,6 +36,7 @@ from reports.findings.step_layout import without_repeated_sentences
 from reports.html.embedded_data import report_blocks
 from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
+from reports.html.failure_rows import latest_failures_first
 from reports.html.file_list import file_list
 from reports.html.markup import (
     event_table_rows,
@@ -70,7 +71,7 @@ from reports.timeline.svg import HATCHINGS, SvgWriter
 
 STYLES = (
     "page.css", "answer.css", "cards.css", "tables.css", "evidence.css", "sections.css",
-    "shell.css", "top_bar.css", "rail.css", "incident.css", "account.css", "story.css", "metrics.css",
+    "shell.css", "top_bar.css", "rail.css", "incident.css", "account.css", "failures.css", "story.css", "metrics.css",
     "timeline_marks.css", "timeline_density.css", "timeline_bars.css", "timeline_lanes.css", "timeline_details.css",
     "timeline_moment.css", "timeline_rows.css", "overview.css", "cluster.css", "why.css",
     "logs.css", "files.css", "keys.css", "panel.css", "print.css", "paper.css",
@@ -202,6 +203,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "parts_beside_proof": parts_beside_proof,
         "differences": differences_table(report.differences),
         "most_cards": MAX_CARDS,
+        "failure_rows": latest_failures_first(report.failure_groups),
         "service_rows": partial(service_rows, report),
         "files": file_list(report),
     }

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from ha_report.common.phrases import abbreviated_list
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact
-from ha_report.results.finding import Aspect, DatedChange, Finding
+from ha_report.results.finding import Aspect, DatedChange, Finding, Topic
 from reports.content.report_data import Report, Timeline
 from reports.findings.block_parts import Explanation, Quote, explanation_of, quote_of, without_changes
 from reports.findings.further_troubles import related_worth_listing, worth_listing
@@ -17,8 +17,10 @@ from reports.findings.labelled_parts import without_parts
 from reports.html.event_lines import EventLine, event_lines
 from reports.incident_list.entry_texts import compact_length_text
 from reports.incident_list.model import IncidentEntry
-from reports.summary.answer_data import AlikeTroubles, Answer, Block, RelatedTrouble
+from reports.summary.answer_data import AlikeTroubles, Answer, Block, Headline, RelatedTrouble
 from reports.timeline.incident_chart import IncidentChart, incident_chart
+
+_LONGEST_HEADING = 120  # characters: two lines on a laptop
 
 
 class Panel(NamedTuple):
@@ -48,6 +50,14 @@ class Panel(NamedTuple):
         return [related for related in self.related_troubles if id(related) not in told]
 
     @property
+    def outcome(self) -> str | None:
+        """What came of the failure, unless the state above the headline tells that."""
+        finding = self.block.headline.finding
+        if finding is None or finding.outcome is None or self.block.state:
+            return None
+        return Phrase("Outcome: {outcome}.", outcome=finding.outcome)
+
+    @property
     def so_far(self) -> str:
         """For how long its services have been down.  An incident has that of its main service, which may be another."""
         entry = self.entry
@@ -67,6 +77,7 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
         number, finding = block.incident or 0, block.headline.finding
         counts[number] += 1
         reason, explanation, changes = _explained(block, view)
+        headline, failure = _heading(block.headline, explanation)
         related, omitted_related = related_worth_listing(block, view.answer)
         others, omitted_others = worth_listing([] if panels else view.answer.remaining_troubles, view.answer)
         answer = report.answer if len(panels) < len(report.answer.blocks) else view.answer
@@ -77,9 +88,9 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
             entry=entries.get(number),
             is_down=bool(block.services) and len(panels) < len(report.answer.blocks),
             owns_finding=finding is not None and finding.number not in anchored,
-            headline=view.answer.maintenance or block.headline.text,
+            headline=view.answer.maintenance or headline,
             reason=reason,
-            explanation=explanation,
+            explanation=explanation._replace(failure=failure),
             events=list(event_lines(view, block, changes)),
             chart=None,
             steps_before=_steps_before(block, answer),
@@ -92,6 +103,16 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
             anchored.add(finding.number)
         panels.append(panel._replace(chart=_chart(panel, timeline, facts)) if timeline else panel)
     return panels
+
+
+def _heading(headline: Headline, explanation: Explanation) -> tuple[str, str | None]:
+    """Return the heading, with what failed where.  If that is too long, the failure is a line of its own above the cause."""
+    finding = headline.finding
+    if finding is None or finding.gist.with_failure is None or finding.claim.topic is Topic.LOST_NODE:
+        return headline.text, explanation.failure  # the headline has its subject
+    if len(finding.gist.with_failure) > _LONGEST_HEADING:
+        return headline.text, finding.gist.failure
+    return finding.gist.with_failure, None
 
 
 def _blocks(report: Report) -> Iterator[tuple[Report, Block]]:

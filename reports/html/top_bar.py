@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from ha_report.common.sentence_case import capitalised
 from reports.summary.answer_data import Answer, StateLine
 
 _TONES = ("bad", "doubtful", "good")
@@ -17,6 +18,7 @@ class TopBar(NamedTuple):
     counts: list[StateLine]  # and the time
     alerts: list[StateLine]
     risks: list[StateLine]  # they stand below the events, as an outage is worse news
+    caveats: list[str]  # doubts about the files; they stand there too
 
 
 def top_bar(answer: Answer) -> TopBar:
@@ -36,10 +38,17 @@ def top_bar(answer: Answer) -> TopBar:
         tone=_tone(answer, worst),
         services_down=sum(len(block.services) for block in answer.blocks) if are_all_told else 0,
         label=worst.label if worst else None,
-        counts=[line for line in lines if _is_count(line)],
+        counts=_counts(lines, worst),
         alerts=[line._replace(label=None) if line.basis and line is worst else line for line in alerts],
         risks=risks,
+        caveats=[capitalised(line.full_text) for line in lines if line.kind == "caveat"],
     )
+
+
+def _counts(lines: Sequence[StateLine], worst: StateLine | None) -> list[StateLine]:
+    """Return the figures and their time.  "1 of 1 resources running" would contradict "Current state not known"."""
+    is_in_doubt = worst is not None and worst.kind == "doubtful"
+    return [line for line in lines if _is_count(line) and not (is_in_doubt and line.counts_resources)]
 
 
 def _tone(answer: Answer, worst: StateLine | None) -> str:
@@ -61,4 +70,4 @@ def _is_count(line: StateLine) -> bool:
 
 
 def _is_alert(line: StateLine) -> bool:
-    return line.kind in ("bad", "doubtful", "caveat") and bool(line.text)
+    return line.kind in ("bad", "doubtful") and bool(line.text)

@@ -73,8 +73,8 @@ def test_the_overview_leads_to_an_incident_and_back_returns(browser, address):
 def test_a_citation_keeps_the_view_also_in_a_shared_link(browser, address):
     opened(browser, address)
     go_to(browser, "cluster")
-    found(browser, "#failures .sources summary")[0].click()
-    seen(browser, "#failures .sources a")[0].click()
+    browser.execute_script("document.querySelectorAll('#cluster details').forEach((it) => (it.open = true))")
+    seen(browser, "#cluster a.place")[0].click()
     WebDriverWait(browser, 5).until(lambda it: "view=cluster" in it.current_url)
     shared = browser.current_url
     browser.get("about:blank")

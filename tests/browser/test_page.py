@@ -119,7 +119,7 @@ def test_on_a_phone_every_cell_names_its_column(browser, pages):
     screen(browser, 390, 844)
     browser.get(pages["one failed start"])
     script = "return [...document.querySelectorAll('.stack td')].map((td) => getComputedStyle(td, '::before').content)"
-    assert set(browser.execute_script(script)) >= {'"Resource"', '"Exit reason"', '"File"'}
+    assert set(browser.execute_script(script)) >= {'"Resource"', '"Result"', '"File"'}
 
 
 def test_the_dark_page_is_dark_and_paper_is_light(browser, pages):

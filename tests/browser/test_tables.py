@@ -5,16 +5,20 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import WebDriverWait
 
+from ha_report.diagnosis.engine import findings_of
 from tests.browser.pages import (
     go_to,
     lines,
     opened,
+    page_of,
     resized,
     seen,
     texts,
     with_logs,
 )
 from tests.browser.table_filters import choose, counted, search
+from tests.reports.html.logged import failed_starts
+from tests.support.cluster_data import data_of
 
 pytestmark = pytest.mark.browser
 SPAN = "document.dispatchEvent(new CustomEvent('ha-report:span', {{ detail: {{ from: {0}, to: {1} }} }}))"
@@ -71,7 +75,6 @@ def test_severity_node_and_kind_filter_the_events(browser, pages):
 
 def test_a_span_of_the_timeline_filters_events_and_failures(browser, pages):
     with_logs(browser, pages["334 repeats"])
-    go_to(browser, "cluster")
     browser.execute_script(SPAN.format(BEGIN_MS + 60_000, BEGIN_MS + 120_000))
     assert counted(browser, "events-table") == "7 of 334"
     assert len(rows(browser, "failures-table")) == 1
@@ -81,6 +84,27 @@ def test_a_span_of_the_timeline_filters_events_and_failures(browser, pages):
     assert counted(browser, "events-table") == ""
     browser.execute_script(SPAN.format(BEGIN_MS - 120_000, BEGIN_MS - 60_000))
     assert rows(browser, "failures-table") == []
+
+
+@pytest.fixture(scope="module")
+def twelve_failures(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("failures")
+    with data_of(failed_starts(folder, 12)) as data:
+        return page_of((data, findings_of(data)), folder / "page")
+
+
+def test_the_latest_ten_failures_need_no_click_and_the_rest_one_even_without_scripts(no_scripts, twelve_failures):
+    no_scripts.get(twelve_failures)
+    assert texts(no_scripts, "#failures td b") == [f"app{number}" for number in range(12, 2, -1)]
+    seen(no_scripts, ".all-failures")[0].click()
+    assert len(rows(no_scripts, "failures-table")) == 12
+
+
+def test_a_search_and_a_link_find_a_failure_beyond_the_first_ten(browser, twelve_failures):
+    opened(browser, twelve_failures + "#failure-1")
+    assert texts(browser, "#failures td b")[-2:] == ["app3", "app1"]
+    search(browser, "failures-table", "app2")
+    assert texts(browser, "#failures td b") == ["app2"]
 
 
 def test_plain_tables_filter_by_word_and_by_list(browser, pages):
@@ -113,7 +137,6 @@ def test_a_column_sorts_up_then_down_and_says_so(browser, pages, table, head):
 
 def test_a_proof_leads_to_its_line_even_one_that_was_left_out(browser, pages):
     opened(browser, pages["334 repeats"])
-    go_to(browser, "cluster")
     details = browser.find_element(By.CSS_SELECTOR, "#failures details.sources")
     details.find_element(By.TAG_NAME, "summary").click()
     details.find_elements(By.TAG_NAME, "a")[20].click()
@@ -130,7 +153,6 @@ def test_a_link_to_an_event_opens_the_page_at_it(browser, pages):
 
 def test_a_time_leads_to_its_moment_in_the_timeline(browser, pages):
     opened(browser, pages["one failed start"])
-    go_to(browser, "cluster")
     [link, *_] = seen(browser, "#failures td a.time-link")
     assert link.get_attribute("href").endswith("#t=2026-11-23T02:01:25.575Z/2026-11-23T02:01:45.575Z")
 

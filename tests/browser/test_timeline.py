@@ -7,7 +7,7 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import WebDriverWait
 
-from tests.browser.pages import go_to, open_logs, seen, show_all_views
+from tests.browser.pages import open_logs, seen, show_all_views
 from tests.browser.timelines import drag, found, opened, press, settled, view
 from tests.reports.sample_data import BEGIN
 
@@ -179,7 +179,6 @@ def test_a_link_to_a_moment_shows_what_was_around_it(browser, timelines):
 
 def test_a_time_on_the_page_leads_to_the_timeline(browser, timelines):
     opened_whole(browser, timelines["one failed start"])
-    go_to(browser, "cluster")
     link = found(browser, "#failures .time-link")
     browser.execute_script("arguments[0].scrollIntoView(); arguments[0].click()", link)
     WebDriverWait(browser, 5).until(lambda it: seen(it, "#timeline"))

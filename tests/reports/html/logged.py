@@ -33,6 +33,12 @@ def result(second, resource, operation, outcome):
     )
 
 
+def failed_starts(folder, count):
+    """Write a bundle in which app1, app2 and so on fail to start, a second apart."""
+    log = (result(number, f"app{number}", "start", "error") for number in range(1, count + 1))
+    return write_bundle(folder, {"node01/syslog": "".join(log)})
+
+
 STATUS_OF_TWO_DOWN = """Stack: corosync
 Current DC: node01 (version 2.1.5) - partition with quorum
 Last updated: Mon Nov 23 23:01:00 2026

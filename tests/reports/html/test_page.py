@@ -131,7 +131,7 @@ def test_a_file_that_covers_one_moment_names_it_once_and_one_that_was_skipped_ha
 def test_repeats_are_one_row():
     html = render(build_report(repeating(), [], version=VERSION))
     assert "334×" in html
-    assert re.search(r"334 lines\s+in 1 file", html)
+    assert "<summary>334 lines</summary>" in html
 
 
 def test_a_page_without_a_snapshot_says_so():
