@@ -41,6 +41,7 @@ from reports.exports.json_values import seconds_entry
 from reports.incident_list.model import IncidentEntry
 from reports.text.control_characters import one_line
 
+_MAX_SHOWN_FINDINGS = 5
 _INTEGER_COLUMNS = ("exec_ms", "interval_ms", "call", "rc")
 _CHANGE_COLUMNS = "time since node user command kind effect subject name before after resources text sources".split()
 _INCIDENT_COLUMNS = (
@@ -62,7 +63,7 @@ _FACT_COLUMNS = [
 ]
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Loaded:
     """A cluster's data and findings; each table is a DataFrame, with times in UTC."""
 
@@ -172,6 +173,19 @@ class Loaded:
         for name in ("first_time", "last_time"):
             frame[name] = [utc(getattr(entry, f"{name}_us")) for entry in self.incident.inputs]
         return _with_time_columns(frame, "first_time", "last_time")
+
+    def __repr__(self) -> str:
+        """Return the summary that Python's prompt displays."""
+        cluster = one_line(self.incident.cluster.name or "cluster")
+        lines = [f"<Loaded {cluster}: {len(self.events):,} events, {len(self.failed_operations):,} failed operations>"]
+        lines += (f"  {each.severity}: {one_line(each.title)}" for each in self.conclusions[:_MAX_SHOWN_FINDINGS])
+        if len(self.conclusions) > _MAX_SHOWN_FINDINGS:
+            lines.append(f"  and {len(self.conclusions) - _MAX_SHOWN_FINDINGS} more in .findings")
+        if self.problems:
+            lines.append("  Not everything could be read: see .problems")
+        tables = [name for name, member in vars(Loaded).items() if isinstance(member, cached_property)]
+        lines.append(f"Tables: {', '.join(tables)}")
+        return "\n".join(lines)
 
     def _repr_html_(self) -> str:
         """Return the HTML summary that Jupyter displays."""

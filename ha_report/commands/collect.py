@@ -85,7 +85,8 @@ def _collect(options: CollectOptions) -> None:
             list(job.items_by_node), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose
         )
         manifest = _collect_from_nodes(options, job, login, display)
-    for line in (*manifest.missing(), *manifest.gap_messages(essential=False), *manifest.skipped_item_messages()):
+    notes = (*manifest.gap_messages(essential=False), *manifest.empty_log_messages(), *manifest.skipped_item_messages())
+    for line in (*manifest.missing(), *notes):
         click.echo(f"ha-report: {line}", err=True)
     if not options.quiet:
         for hint in job.hints:

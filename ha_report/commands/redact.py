@@ -2,6 +2,7 @@
 
 import os
 import sys
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -14,8 +15,9 @@ from collectors.archives.recognise import is_archive_file
 from collectors.archives.unpack import unpack
 from collectors.redaction.clean_bundle import EARLIER_REPORT, RECORD, BundleCleaner, files_of
 from collectors.redaction.hidden_words import HiddenWords
-from collectors.redaction.mask_file import Redactor
+from collectors.redaction.mask_file import COMMENT, POSITIONAL_KINDS, Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
+from collectors.redaction.settings.masking import SERVICE_SETTING
 from ha_report.commands import options
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.source_path import SourcePath
@@ -29,6 +31,7 @@ _ARCHIVE_LIKE_SUFFIXES = (*ARCHIVE_SUFFIXES, ".zip", ".7z", ".rar", ".gz", ".bz2
 MAP_SUFFIX = ".map.json"
 UNREAD_WARNING = "ha-report: secrets that only these files identify may remain in the other files. Check the copy before you share it."
 MAX_LISTED, MAX_LISTED_IN_ERROR = 100, 5  # files that were left out
+_PRECAUTIONS = (COMMENT, SERVICE_SETTING, *POSITIONAL_KINDS)
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -193,12 +196,31 @@ def _left_out_lines(left_out: Mapping[str, str]) -> Iterator[str]:
         yield f"{len(left_out) - MAX_LISTED} more are left out; {RECORD} lists them all"
 
 
+def _count_lines(cleaner: BundleCleaner, out: Path) -> Iterator[str]:
+    """Yield how many secrets were found, and how much more was masked only because of where it stands."""
+    secrets_by_file: Counter[str] = Counter()
+    precautions = 0
+    for file, counts in cleaner.redacted.items():
+        for name, count in counts.items():
+            if name in _PRECAUTIONS:
+                precautions += count
+            else:
+                secrets_by_file[file] += count
+    lost = sum(why != EARLIER_REPORT for why in cleaner.left_out.values())
+    rest = f"; {lost} left out" if lost else ""
+    yield f"Wrote {out}: {_counted(secrets_by_file.total(), 'secret')} masked in {_counted(len(secrets_by_file), 'file')}{rest}."
+    if precautions:
+        yield f"Comments, settings of services and arguments that may be private were masked in {_counted(precautions, 'place')}."
+
+
+def _counted(count: int, noun: str) -> str:
+    return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
+
+
 def _print_summary(cleaner: BundleCleaner, out: Path, *, quiet: bool) -> None:
-    masked = sum(sum(counts.values()) for counts in cleaner.redacted.values())
     if not quiet:
-        lost = sum(why != EARLIER_REPORT for why in cleaner.left_out.values())
-        rest = f"; {lost} left out" if lost else ""
-        click.echo(f"Wrote {out}: {masked} secrets masked in {len(cleaner.redacted)} files{rest}.")
+        for line in _count_lines(cleaner, out):
+            click.echo(line)
         if out.is_dir() and out.suffix.lower() in _ARCHIVE_LIKE_SUFFIXES:
             click.echo(f"{out} is a directory. For an archive, end the name in one of: {', '.join(OUTPUT_SUFFIXES)}.")
         if cleaner.pseudonyms:

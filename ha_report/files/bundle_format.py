@@ -264,12 +264,34 @@ class Manifest:
         """Return the paths of the logs that the user asked for."""
         return (*self.asked.get("ha_logs", ()), *self.asked.get("extra_logs", ()))
 
+    def empty_log_messages(self) -> list[str]:
+        """Return a message for each requested log of which a node has no line in the window."""
+        messages = []
+        for path in dict.fromkeys(self.asked_logs()):
+            nodes = [node.name for node in self.nodes if _has_no_line_of(node, path)]
+            if nodes:
+                window = f"{self.begin:%Y-%m-%d %H:%M:%S} to {self.end:%Y-%m-%d %H:%M:%S %z}"
+                messages.append(f"{first_names(nodes)}: {path} is not in the bundle, as it has no lines from {window}")
+        return messages
+
     def _logs_not_found(self) -> Iterator[str]:
         """Yield a message for each requested log that no node has."""
         for path in self.asked_logs():
             items = [item for node in self.nodes for item in node.items if item.command == path]
             if items and all(item.status == MISSING for item in items):
                 yield f"{path} is on no node"
+
+
+def _has_no_line_of(node: NodeRecord, path: str) -> bool:
+    """Return whether a log was read, and neither it nor a rotated file of it had a line in the window."""
+    if not any(item.command == path and item.status == EMPTY for item in node.items):
+        return False
+    name = path.rpartition("/")[2]
+    for item in node.items:
+        file_name = (item.command or "").rpartition("/")[2]
+        if item.is_log and item.status != EMPTY and file_name.startswith((f"{name}.", f"{name}-")):
+            return False
+    return True
 
 
 def _missing_messages(node: NodeRecord) -> list[str]:

@@ -1,5 +1,6 @@
 """`ha_report.load`, for Python and notebooks."""
 
+import dataclasses
 import re
 import subprocess
 import sys
@@ -86,6 +87,21 @@ def test_a_notebook_shows_it_without_running_what_a_log_says(loaded):
     shown = loaded._repr_html_()
     assert shown.startswith(f"<p><b>halab</b>: {len(loaded.events)} events, 1 failed operations</p>")
     assert "<script" not in shown
+
+
+def test_the_prompt_shows_a_summary(loaded):
+    first, *findings, tables = repr(loaded).splitlines()
+    assert first == f"<Loaded halab: {len(loaded.events)} events, 1 failed operations>"
+    assert findings[0].startswith("  error: r_ip could not start")
+    assert tables.startswith("Tables: incidents, events, failed_operations, findings")
+
+
+def test_the_summary_stays_short_and_tells_of_unread_parts(loaded):
+    many = dataclasses.replace(loaded, conclusions=loaded.conclusions[:1] * 100, problems=("damaged",))
+    assert repr(many).splitlines()[6:8] == [
+        "  and 95 more in .findings",
+        "  Not everything could be read: see .problems",
+    ]
 
 
 def test_an_unknown_attribute_raises_the_usual_error():

@@ -74,6 +74,24 @@ def test_a_log_that_was_named_is_missed_only_if_no_node_has_it(option, statuses,
     assert manifest(*nodes, **{option: ["/srv/app.log"]}).missing() == missing
 
 
+@pytest.mark.parametrize(
+    ("statuses", "is_told"),
+    [
+        ({"app.log": "empty"}, True),
+        ({"app.log": "empty", "app.log.1": "empty", "other.log": "ok"}, True),
+        ({"app.log": "empty", "app.log.1": "ok"}, False),
+        ({"app.log": "empty", "app.log-20260504.gz": "timed-out"}, False),
+        ({"app.log": "ok", "other.log": "empty"}, False),
+        ({"app.log": "missing"}, False),
+    ],
+)
+def test_a_named_log_without_a_line_in_the_window_is_mentioned(statuses, is_told):
+    items = [ItemRecord(name, status, command=f"/srv/{name}") for name, status in statuses.items()]
+    messages = manifest(node(*items), ha_logs=["/srv/app.log"]).empty_log_messages()
+    expected = ["node01: /srv/app.log is not in the bundle, as it has no lines"] if is_told else []
+    assert [message.partition(" from ")[0] for message in messages] == expected
+
+
 def test_fields_of_a_later_version_are_ignored(tmp_path):
     written = manifest(node(failed("cib.xml")))
     content = written.as_json()

@@ -29,11 +29,24 @@ def test_a_file_is_cleaned_and_packed_as_it_was(here, packed):
     original = packed(LOG)  # once: gzip writes the time into it
     (here / "ha-log").write_bytes(original)
     done = redact("ha-log", "clean")
-    assert (done.exit_code, done.output) == (0, "Wrote clean: 2 secrets masked in 1 files.\n")
+    assert (done.exit_code, done.output) == (0, "Wrote clean: 2 secrets masked in 1 file.\n")
     unpacked = {bytes: bytes, gzip.compress: gzip.decompress, lzma.compress: lzma.decompress}[packed]
     assert unpacked((here / "clean").read_bytes()) == CLEAN
     assert (here / "clean").stat().st_mode & 0o777 == 0o600
     assert (here / "ha-log").read_bytes() == original
+
+
+def test_comments_and_settings_are_counted_apart_from_secrets(here):
+    (here / "in").mkdir()
+    (here / "in/ha-log").write_bytes(LOG)
+    (here / "in/hosts").write_text("192.0.2.1 ash # rack 7\n")
+    (here / "in/service_config.txt").write_text(
+        "# ha-report: service-config\n==> /etc/shop/shop.conf\n# Ask Ilka first\n# Quorvex needs this\nport = 80\n"
+    )
+    assert redact("in", "clean").output.splitlines() == [
+        "Wrote clean: 2 secrets masked in 1 file.",
+        "Comments, settings of services and arguments that may be private were masked in 3 places.",
+    ]
 
 
 def test_it_goes_into_an_archive_where_that_is_asked_for(here):
