@@ -14,6 +14,7 @@ from ha_report.cluster.cluster_data import FileFacts, Readings
 from ha_report.cluster.model.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
 from ha_report.cluster.model.core import CLUSTER_STOPPED, PARTLY_READ, Evidence, InputFile, Snapshot, Source
 from ha_report.cluster.model.node_system import SystemFacts
+from ha_report.cluster.model.return_codes import is_degraded_result
 from ha_report.placement.cluster_model import ClusterModel
 from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
 from parsers.configuration import cib_sections, cib_tree
@@ -29,6 +30,7 @@ from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
 
+_SYSSTATS = "sysstats.txt"
 _MAX_PADDING_LINES = 5_000_000  # limit on the padding lines for one file; real files need a few hundred thousand
 # Characters of a line of crm_mon that are read, as some regexes take quadratic time.  The beginning of a line is enough to
 # show which operation failed.  Lines of configurations are not shortened, since half a value would be a wrong one.
@@ -148,6 +150,15 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
     if isinstance(facts, NetworkFacts):  # people paste the configuration of an address together with the routes
         document.facts += [reader_of(name)(lines, file) for name in formats_in(body, _CONFIGURATION_FORMATS)[:1]]
     document.facts += pasted_outputs(lines, body, file, known_format)
+    if known_format != "disks" and file.rpartition("/")[2] == _SYSSTATS:
+        document.facts += _disks_in_sysstats(lines, file)
+
+
+def _disks_in_sysstats(lines: Sequence[str], file: str) -> list[Facts]:
+    from parsers.machine.disks import read_last_output  # noqa: PLC0415 - readers are loaded at their first use
+
+    disks = read_last_output(lines, file)
+    return [disks] if disks.file_systems else []
 
 
 def _system_facts(facts: Facts, known_format: str | None, lines: Sequence[str], file: str) -> list[Facts]:
@@ -208,6 +219,7 @@ def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, 
         entry.skipped = f"{PARTLY_READ}: {damage}"
     for snapshot in document.snapshots:
         entry.events += len(snapshot.operations) + len(snapshot.fencings)
+        _set_degraded_results_apart(snapshot)
         entry.first_time_us = entry.first_time_us or snapshot.time_us
         entry.last_time_us = max(filter(None, (entry.last_time_us, snapshot.time_us)), default=None)
         readings.records += snapshot.operations
@@ -219,6 +231,12 @@ def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, 
         readings.facts += _networks_in_session(data, entry.path, document.snapshots[-1])
     entry.undecoded_count += len(document.undecoded)
     entry.undecoded += _undecoded_examples(data, document.undecoded)
+
+
+def _set_degraded_results_apart(snapshot: Snapshot) -> None:
+    records = snapshot.operations
+    snapshot.degraded_results = tuple(record for record in records if is_degraded_result(record.rc, record.status))
+    snapshot.operations = [record for record in records if not is_degraded_result(record.rc, record.status)]
 
 
 def _networks_in_session(data: bytes, file: str, status: Snapshot) -> list[FileFacts]:

@@ -192,6 +192,6 @@ logs_in_use() (
         case "$newline${logins=$(login_logs)}$newline" in *"$newline$path$newline"*) continue ;; esac
         [ $((count += 1)) -le 50 ] || break
         ! (work='' && read_file "$path" tail -c 4194304) </dev/null |
-            grep -a -q -E "^[^ ]+[][ 0-9:.]* ${host%%.*}(\\.[^ ]*)? +($cluster)[ :[]" || printf '%s\n' "$path"
+            grep -a -q -E "^(<[0-9]+>1 )?[^ ]+[][ 0-9:.]* ${host%%.*}(\\.[^ ]*)? +($cluster)[ :[]" || printf '%s\n' "$path"
     done
 ) 2>/dev/null

@@ -6,7 +6,8 @@ from ha_report.cluster.model.configuration import FileSystem, MachineFacts
 from ha_report.cluster.model.core import Source
 from ha_report.common.safe_regex import lazy_compile
 
-_ROW = lazy_compile(r"^\S+(?:\s+\S+){2,3}\s+(?P<free>\S+)\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
+# Without -P, older versions put a long name of a device on a line of its own.
+_ROW = lazy_compile(r"^\S*(?:\s+\S+){2,3}\s+(?P<free>\S+)\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
 _NEXT_TO_NOTHING = lazy_compile(r"\d{1,3}|-\S+|(?P<thousands>[\d.,]+[Kk])")  # a full XFS still shows some kilobytes
 _INODES = lazy_compile(r"^Filesystem\s+(?:Type\s+)?Inodes")
 _HEADING = lazy_compile(r"^Filesystem\s")
@@ -26,3 +27,11 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
                 FileSystem(row["mount"], int(row["used"]), of_inodes, Source(file, number), is_exhausted)
             )
     return MachineFacts(file_systems=tuple(file_systems))
+
+
+def read_last_output(lines: Sequence[str], file: str) -> MachineFacts:
+    """Like `read`, where other outputs come first: crm report, crm_report and hb_report end sysstats.txt with df."""
+    for index, line in enumerate(lines):
+        if _HEADING.match(line) and "Mounted on" in line:
+            return read([*[""] * index, *lines[index:]], file)
+    return MachineFacts()

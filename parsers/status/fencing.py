@@ -14,7 +14,7 @@ from parsers.status.printed_times import read_time
 from parsers.text.xml_tree import XmlElement
 
 _ENTRY = lazy_compile(
-    r"(?P<action>\S+) of (?P<node>\S+) (?:by (?P<by>\S+) )?(?:for \S+ )?(?:last )?(?P<ended>failed|successful)"
+    r"(?P<action>turning off|\S+) of (?P<node>\S+) (?:by (?P<by>\S+) )?(?:for \S+ )?(?:last )?(?P<ended>failed|successful)"
     r"(?: \((?P<reason>[^()]*(?:\([^()]*\)[^()]*)*)\))?(?::| at (?P<time>\d\S* \S+)|$)(?P<more>.*)"
 )
 # The beginning of an entry's second line, if it has one.
@@ -22,6 +22,7 @@ _SECOND_LINE = lazy_compile(r"(?:delegate|client|origin|completed|last-failed|la
 _DELEGATE = lazy_compile(r"\bdelegate=([^\s,]+)")
 _TIME = lazy_compile(r"(?:completed|last-failed|last-successful)='([^']+)'")
 _LATER_SUCCESS = lazy_compile(r"\(a later attempt from (\S+) succeeded\)")
+_ACTION_BY_WORDS = {"turning off": "off", "unfencing": "on"}
 _STATUS_BY_OUTCOME = {"failed": "failed", "successful": "OK", "success": "OK"}
 
 
@@ -41,9 +42,8 @@ def read_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzin
     delegate, time = _DELEGATE.search(match["more"]), _TIME.search(match["more"])
     time_field = time[1] if time else None
     delegate_field = delegate[1] if delegate else None
-    result = _fencing_event(
-        match["node"], match["action"], match["ended"], text, Source(file, lines[position].number)
-    )._replace(
+    action = _ACTION_BY_WORDS.get(match["action"], match["action"])
+    result = _fencing_event(match["node"], action, match["ended"], text, Source(file, lines[position].number))._replace(
         time_us=read_time(match["time"] or time_field, zone),
         reason=match["reason"] or None,
         value=match["by"] or delegate_field,

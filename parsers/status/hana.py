@@ -11,6 +11,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.model.core import Snapshot
 from ha_report.common.safe_regex import lazy_compile
+from parsers.status.hana_angi import add_angi_tables
 
 FORMAT = "hana-attributes"
 _SID = lazy_compile(r"\blpa_(\w+)_lpt\b")
@@ -21,6 +22,7 @@ _SYNC_STATE = lazy_compile(r"(?<!\S)(?:PRIM|SOK|SFAIL|SWAIT)(?!\S)")
 def read(lines: Sequence[str], file: str) -> Snapshot:
     """Return the roles and the sync state of each host, under the names that the cluster gives the attributes."""
     snapshot = Snapshot(file, FORMAT)
+    add_angi_tables(lines, snapshot)
     sid = None
     for line in lines:
         words = line.split()

@@ -297,6 +297,7 @@ class Snapshot:
     resources: list[ResourceState] = field(default_factory=list)
     attributes: dict[str, dict[str, str]] = field(default_factory=dict)  # node -> name -> value
     operations: list[OperationRecord] = field(default_factory=list)  # those that failed, or have a history entry
+    degraded_results: tuple[OperationRecord, ...] = ()  # listed among the failed actions, but successes
     fail_counts: list[FailCount] = field(default_factory=list)
     fencings: list[Event] = field(default_factory=list)  # how fencing ended, as far as crm_mon lists it
     agents: dict[str, str] = field(default_factory=dict)  # resource id -> agent

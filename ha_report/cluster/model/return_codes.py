@@ -66,6 +66,11 @@ def is_failed_result(
     return rc not in _HARMLESS_RC
 
 
+def is_degraded_result(rc: int | None, status: str | None) -> bool:
+    """Say whether an agent reported a service that works but might fail soon; the scheduler takes that for a success."""
+    return rc in (OcfRc.DEGRADED, OcfRc.DEGRADED_PROMOTED) and status in (None, COMPLETE)
+
+
 def is_masked_probe(operation: str, interval_ms: int | None, rc: int | None, status: str | None) -> bool:
     """Say whether Pacemaker takes a probe for one that found the resource stopped, and does not list it as failed.
 

@@ -255,9 +255,17 @@ def _replace_node_state(data: ClusterData, node: str, action: Action) -> Command
 def timeout_parameter(data: ClusterData) -> str | None:
     """Return the parameter with which a device overrides the cluster's fencing timeout; None if this version has none."""
     if accepts(data, Form.DEVICE_TIMEOUTS):
-        return "pcmk_reboot_timeout" if fencing_option(data, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
+        return "pcmk_reboot_timeout" if _fencing_action(data) in (None, "reboot") else "pcmk_off_timeout"
     # The fencer of 1.1.0 to 1.1.7 lists this parameter too, but does not read it.
     return "stonith-timeout" if is_pacemaker_1_0(data) else None
+
+
+def _fencing_action(data: ClusterData) -> str | None:
+    """Return the configured action, or without the properties that of a fencing which a status lists."""
+    if properties_of(data):
+        return fencing_option(data, "action")[1]
+    actions = [fencing.operation for snapshot in data.snapshots for fencing in snapshot.fencings]
+    return "off" if "off" in actions and "reboot" not in actions else None
 
 
 def set_fencing_timeout(data: ClusterData, device: str, value: str) -> tuple[Command, ...]:

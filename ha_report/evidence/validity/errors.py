@@ -67,6 +67,10 @@ _DAEMON_TASKS = (
         lazy_compile(r"The network interface is down"),
         lazy_compile(r"The network interface \[(?!127\.|::1\])[^\]]{1,60}\] is now up"),
     ),
+    _Task(
+        lazy_compile(r"Waiting for startup-trigger"),
+        lazy_compile(r"Received startup-trigger|pacemaker-(?:based|controld|execd|fenced)\b"),
+    ),
 )
 # Such an error ends with the session of the client that went away.
 _LOST_CLIENT = lazy_compile(

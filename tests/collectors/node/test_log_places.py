@@ -31,8 +31,15 @@ def test_an_exported_setting_names_a_log(node, shell):
     assert node.sh(f"log_settings {settings}", shell) == "/srv/p.log\n"
 
 
-def test_a_file_that_syslog_writes_is_a_log_if_it_has_lines_of_this_node_s_cluster(node, shell):
-    line = "Nov  3 01:02:03 red7 pacemaker-controld[5]: notice: x\n"
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Nov  3 01:02:03 red7 pacemaker-controld[5]: notice: x\n",
+        "<29>1 2026-11-03T01:02:03.250118+08:00 red7 pacemaker-controld 5 - -  notice: x\n",
+    ],
+    ids=["traditional", "rfc5424"],
+)
+def test_a_file_that_syslog_writes_is_a_log_if_it_has_lines_of_this_node_s_cluster(node, shell, line):
     texts = dict.fromkeys(["events", "secure", "known", "input"], line)
     texts |= {"peer": line.replace("red7", "blue"), "shop": f"Nov  3 01:02:03 red7 shop: {line}"}
     for name, text in texts.items():

@@ -25,3 +25,39 @@ def test_a_host_with_one_of_the_attributes_is_read_and_text_above_the_table_is_n
         "red": {"hana_sid_roles": "4:P:master1::worker:"},
         "blue": {"hana_sid_sync_state": "SFAIL"},
     }
+
+
+ANGI = """\
+Global cib-update sid topology
+------------------------------
+global 0.412.3    HA1 ScaleUp
+
+Site lss mns  srHook srPoll srr
+-------------------------------
+EAST 4   red         PRIM   P
+WEST 1   blue SFAIL  SFAIL  S
+
+Host clone_state score     site
+-------------------------------
+red  PROMOTED    150       EAST
+blue             -INFINITY WEST
+"""
+
+
+def test_the_tables_of_angi_are_read_under_the_names_of_properties_and_node_attributes():
+    assert text_format(ANGI) == FORMAT
+    snapshot = read(ANGI.splitlines(), "attributes.txt")
+    assert snapshot.attributes == {
+        "red": {"hana_ha1_clone_state": "PROMOTED", "hana_ha1_site": "EAST"},
+        "blue": {"hana_ha1_site": "WEST"},
+    }
+    assert snapshot.properties["hana_ha1_site_srHook_WEST"] == "SFAIL"
+    assert snapshot.properties["hana_ha1_site_srPoll_EAST"] == "PRIM"
+    assert "hana_ha1_site_srHook_EAST" not in snapshot.properties
+
+
+def test_a_shifted_row_of_angi_is_read_only_if_it_has_all_values():
+    lines = [" ".join(line.split()) for line in ANGI.splitlines()]
+    properties = read(lines, "attributes.txt").properties
+    assert properties["hana_ha1_site_srr_WEST"] == "S"
+    assert [name for name in properties if name.endswith("EAST")] == []

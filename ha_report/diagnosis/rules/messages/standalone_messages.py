@@ -26,6 +26,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.symptom_match import FoundSymptom
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import TroubleKind
+from ha_report.evidence.validity.errors import retraction_of
 from ha_report.history.later_recovery import (
     cluster_recovered_after,
     end_of_set_up,
@@ -111,7 +112,7 @@ def _is_still_relevant(data: ClusterData, event: Event) -> bool:
         return False
     if is_about_other_unit(data, event.program, event.text) and not _ends_log_without_cluster(data, event):
         return False
-    if is_cured_by_change(data, event) or is_of_outdated_view(data, event):
+    if is_cured_by_change(data, event) or is_of_outdated_view(data, event) or retraction_of(data, event):
         return False
     source = Source(event.file, event.line)
     return not (
