@@ -25,11 +25,15 @@ CI_PARTS := quick long cases cluster browser
 RELEASE_PARTS := sweeps installers translations
 PARTS = $(if $(COMPLETE),$(CI_PARTS),quick)
 
+# A complete run notes each test here, so that RESUME=1 can continue it.
+JOURNALS := build/journals
+JOURNAL = $(JOURNALS)/$(shell echo $(PARTS) | tr ' ' -)
+
 # Cluster tests mostly wait, so they get two processes in addition to one per core.
-PROCESSES = $(if $(filter cluster,$(PARTS)),$(shell expr $$(nproc) + 2),auto)
+PROCESSES = $(if $(filter cluster sweeps weekly,$(PARTS)),$(shell expr $$(nproc) + 2),auto)
 
 .DEFAULT_GOAL := help
-.PHONY: help venv demo test pytest release-check mutants lint lint-scripts format knowledge docs site translations screenshots findings system-packages truth accuracy bench newest lock audit clean \
+.PHONY: help venv demo test pytest release-check weekly durations mutants lint lint-scripts format knowledge docs site translations screenshots findings system-packages truth accuracy bench newest lock audit clean \
         dist portable web wheelhouse pyz deb rpm
 
 help:
@@ -37,9 +41,11 @@ help:
 	@echo '  make demo              write a report on a sample incident to ha-report-demo/'
 	@echo '  make test              run the linters and the quick tests'
 	@echo '  make test COMPLETE=1   run what CI runs: $(CI_PARTS)'
-	@echo '  make test PARTS=...    run some of these parts, or of: $(RELEASE_PARTS)'
+	@echo '  make test PARTS=...    run some of these parts, or of: $(RELEASE_PARTS) weekly'
 	@echo '  make test ARGS=...     pass options to pytest, such as ARGS="-k archive"'
-	@echo '  make release-check     name any missing programs, then run all parts'
+	@echo '  make release-check     name any missing programs, then run what CI runs, and: $(RELEASE_PARTS)'
+	@echo '  make weekly            run what the release check leaves out; it takes hours'
+	@echo '  ... RESUME=1           repeat one of these complete runs, without the tests that have passed'
 	@echo 'Environment:'
 	@echo '  make venv              create .venv from the pinned requirements-dev.txt; PYTHON=python3.10 selects a version'
 	@echo '  make newest            upgrade .venv to the newest versions that pyproject.toml allows'
@@ -56,6 +62,7 @@ help:
 	@echo '  make site              build the manual as a site in build/site/; a broken link fails it'
 	@echo '  make translations      update the translation catalogues'
 	@echo '  make findings          re-record the expected outputs; review the diff before committing'
+	@echo '  make durations         store the durations of the latest complete runs, which balance the processes'
 	@echo '  make screenshots       retake the screenshots in docs/ (needs Chromium)'
 	@echo 'Measurements:'
 	@echo '  make bench             compare speed with c9c3f06e7 or AGAINST=COMMIT; ARGS=--quick for the main rows'
@@ -100,11 +107,18 @@ test: $(if $(filter quick,$(PARTS)),lint $(if $(COMPLETE),lint-scripts)) pytest
 
 pytest: $(TOOLS)
 	$(BIN)/python -m pytest --numprocesses $(PROCESSES) --dist loadgroup --no-loadscope-reorder \
-	    $(addprefix --part=,$(PARTS)) $(if $(COMPLETE),--complete --durations=40) $(ARGS)
+	    $(addprefix --part=,$(PARTS)) $(if $(COMPLETE),--complete --journal=$(JOURNAL)) $(if $(RESUME),--resume) $(ARGS)
 
 release-check: $(TOOLS)
 	@$(BIN)/python -m tests.support.prerequisites
 	$(MAKE) test COMPLETE=1 PARTS="$(CI_PARTS) $(RELEASE_PARTS)" PYTHON=$(PYTHON)
+
+weekly: $(TOOLS)
+	@$(BIN)/python -m tests.support.prerequisites
+	$(MAKE) test COMPLETE=1 PARTS=weekly PYTHON=$(PYTHON)
+
+durations: $(TOOLS)
+	$(BIN)/python -m tests.support.durations $(or $(FROM),$(wildcard $(JOURNALS)/*))
 
 lint: $(TOOLS)
 	$(BIN)/ruff check .

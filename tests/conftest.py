@@ -20,6 +20,7 @@ from tests.support.paths import ROOT, SHARED, programs_missing
 
 pytest_plugins = [
     "tests.plugins.parts",
+    "tests.plugins.journal",
     "tests.plugins.reading",
     "tests.plugins.scheduling",
     "tests.plugins.suites",
@@ -171,6 +172,14 @@ def latest_case():
 def case(request, latest_case):
     """A diagnosed case, for a test that is parametrized with `each_case`."""
     return latest_case.named(request.param)
+
+
+@pytest.fixture
+def archives(case):
+    """What `share` makes of a case, for a test that is parametrized with `shared_bundles`."""
+    from tests.support.shared_archives import archives_of  # noqa: PLC0415 - it loads the whole product
+
+    return archives_of(case)
 
 
 def pytest_addoption(parser):

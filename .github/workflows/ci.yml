@@ -51,7 +51,7 @@ jobs:
   part:
     name: ${{ matrix.part }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     container:
       image: debian:12
       options: --privileged --init --shm-size 4g # the tests create namespaces and mount small disks
@@ -84,3 +84,42 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run PARTS=${{ matrix.part }}
+
+  weekly:
+    name: what the release check leaves out
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    container:
+      image: debian:12
+      options: --privileged --init --shm-size 4g
+    env:
+      LANG: C.UTF-8
+    steps:
+      - name: Install what the actions need
+        run: |
+          apt-get update -q
+          apt-get install -q --yes --no-install-recommends bzip2 ca-certificates git zstd
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+          git config --system --add safe.directory "$GITHUB_WORKSPACE/.git"
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - run: .ci/system-packages
+      # "Re-run failed jobs" continues where the last attempt ended.
+      - uses: actions/cache/restore@v4
+        with:
+          path: build/journals
+          key: weekly-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: weekly-${{ github.run_id }}-
+      - run: make weekly RESUME=1 PYTHON=/usr/bin/python3
+        timeout-minutes: 330 # leaves time to save the journal
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: build/journals
+          key: weekly-${{ github.run_id }}-${{ github.run_attempt }}

@@ -27,8 +27,11 @@ def faults_of_forms(whole, bundle, scratch):
             yield f"{name} is vague"
 
 
+ONLY_CIB_HAS_STARTS = "field/second-night/12-left-unmanaged"
+
+
 @pytest.mark.long
-@sampled_cases(BUNDLES, always=["field/second-night/12-left-unmanaged"])  # only its CIB has the starts
+@sampled_cases(BUNDLES, "fewer-files", always=[ONLY_CIB_HAS_STARTS])
 def test_no_form_of_a_bundle_contradicts_the_whole(case):
     with case.copy() as folder, TemporaryDirectory() as scratch:  # tmp_path would keep all forms of every bundle
         unpack_archives(folder)

@@ -2,9 +2,7 @@
 
 import json
 import re
-import tempfile
 from collections import Counter
-from pathlib import Path
 
 import pytest
 
@@ -12,17 +10,10 @@ from ha_report.answer.double_promotions import double_promotion_warnings
 from ha_report.copies.data_warnings import data_warnings
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.service_state import service_state
-from tests.commands.sharing import run
-from tests.support.all_cases import FOLDERS, STAGED, each_case, sampled_cases, zone_of
 from tests.support.exceptions import excepted_cases, hold_to_list
 from tests.support.outside import LISTED
-from tests.support.sample import LARGE_FOR_SHARE
+from tests.support.shared_archives import BUNDLES, shared_bundles
 
-BUNDLES = [
-    name
-    for name, folder in (FOLDERS | STAGED).items()
-    if any(any(folder.glob(pattern)) for pattern in ("*.tar*", "*.t?z", "**/cib.xml"))
-]
 # Its weight rests on two addresses that differ in one digit, which their pseudonyms do only by chance.
 LESS_CERTAIN = "address-outside-network"
 CUT_IN_CI = "database_night/05-planned-switchover"
@@ -63,24 +54,16 @@ def story(diagnosed, names):
     return Counter(rows)
 
 
-def shared_story(case, *options):
-    """Return the story of a case's archive; None if `share` writes none."""
-    zone = [f"--timezone={zone_of(case.name)}"] if zone_of(case.name) else []
-    with tempfile.TemporaryDirectory() as scratch:
-        run("share", case.folder, "--logs=none", "-o", scratch, *zone, *options)
-        if not (archive := Path(scratch, "bug-report.tar.gz")).exists():
-            return None
-        with case.read(archive) as shared:
-            return story(shared, real_names(Path(scratch, "bug-report.map.json")))
+def shared_story(archive):
+    return story(archive.diagnosed, real_names(archive.pseudonym_map))
 
 
 @pytest.mark.long
-@sampled_cases(BUNDLES, large=LARGE_FOR_SHARE)
-def test_the_archive_tells_the_story_of_its_source(case):
-    after = shared_story(case)
-    assert (after is None) == (case.data is None)
-    if after is not None:
-        before = story(case, {})
+@shared_bundles(BUNDLES)
+def test_the_archive_tells_the_story_of_its_source(case, archives):
+    assert (archives.whole is None) == (case.data is None)
+    if archives.whole:
+        before, after = story(case, {}), shared_story(archives.whole)
         lost, new = [f"lost: {row}" for row in before - after], [f"new: {row}" for row in after - before]
         hold_to_list("share", case.name, lost + new)
 
@@ -93,12 +76,10 @@ def claims_of(rows):
 
 
 @pytest.mark.long
-@each_case(BUNDLES, in_sweeps=lambda name: name != CUT_IN_CI)
-def test_the_archive_of_one_incident_keeps_the_state_and_invents_nothing(case):
-    incidents = incidents_of(case.data) if case.data else []
-    if len(incidents) > 1:  # a lone one has nothing after it that a cut could leave half told
-        before = claims_of(story(case, {}))
-        after = claims_of(shared_story(case, "--incident", incidents[(len(incidents) - 1) // 2].number))
+@shared_bundles(BUNDLES, always=[CUT_IN_CI])
+def test_the_archive_of_one_incident_keeps_the_state_and_invents_nothing(case, archives):
+    if archives.cut:
+        before, after = claims_of(story(case, {})), claims_of(shared_story(archives.cut))
         assert after - before == set()
         assert {row for row in before - after if row[0] in ("counts", "placed", "down")} == set()
 

@@ -11,7 +11,7 @@ from ha_report.commands.main import main
 from tests.collectors.fake_ssh import collector_in
 from tests.masking import written_configurations as written
 from tests.masking.outputs import data_of
-from tests.support.sample import ONE_IN, Turn
+from tests.support.sample import ONE_IN, Turn, Turns
 
 pytestmark = [pytest.mark.commands, pytest.mark.long]
 
@@ -62,8 +62,10 @@ def contents_of(folder):
 def samples():
     tools = (written.by_pcs, written.by_crm, written.by_cibadmin)
     for tenth in range(ONE_IN):
-        for turn in Turn(tenth, ONE_IN).split(len(tools)):
-            yield pytest.param(tools[turn.remainder % len(tools)], tenth, marks=turn.mark)
+        for number in range(len(tools)):
+            place = tenth + ONE_IN * number
+            turns = Turns(Turn(place, ONE_IN * len(tools)), release=Turn(place, len(tools)))
+            yield pytest.param(tools[(tenth + number) % len(tools)], tenth, marks=turns.mark)
 
 
 @pytest.mark.parametrize(("tool", "tenth"), [*samples()])

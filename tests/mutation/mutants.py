@@ -37,7 +37,7 @@ from tests.support.paths import SHARED
 
 ROOT = Path(__file__).resolve().parents[2]
 QUICK = (
-    "not (long or cluster or commands or browser or sweeps or installers or translations)"
+    "not (long or cluster or commands or browser or sweeps or weekly or installers or translations)"
     " and not (bulk and (corpus or field or lab))"
 )
 TOO_SLOW = (

@@ -70,7 +70,7 @@ def gained_harm(case, plan):
 
 
 @pytest.mark.long
-@sampled_cases(BUNDLES, always=[FIX_OR_STANDBY, "field/services/order-missing"])
+@sampled_cases(BUNDLES, "no-cibs", always=[FIX_OR_STANDBY, "field/services/order-missing"])
 def test_without_its_cibs_a_plan_gains_no_command_that_interrupts_or_destroys(case):
     if case.data and case.data.cibs:
         hold_to_list("no-cibs", case.name, gained_harm(case, plan_without(case, "*cib*", "pe-*")))

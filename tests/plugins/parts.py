@@ -1,6 +1,6 @@
 """A plugin that splits the suite into parts by markers.  Each test is in exactly one part.
 
-A costly check is in the part "cases" if the run's sample has its case, and otherwise in "sweeps".
+A costly check that CI's sample leaves out is in "sweeps" if the release check's sample has it, and otherwise in "weekly".
 """
 
 import shlex
@@ -9,17 +9,20 @@ import pytest
 from hypothesis import is_hypothesis_test
 
 from tests.support.parts import PARTS, part_with
+from tests.support.sample import LAST_RELEASE
 
 SAMPLE = pytest.StashKey[int]()
 
 
 def pytest_addoption(parser):
     parser.addoption("--part", action="append", choices=PARTS, help="run only this part of the suite; may be repeated")
-    parser.addoption("--sample", type=int, metavar="NUMBER", help="the sample of the costly checks", default=0)
+    parser.addoption(
+        "--sample", type=int, metavar="NUMBER", help="the sample of the costly checks", default=LAST_RELEASE
+    )
 
 
 def pytest_configure(config):
-    config.addinivalue_line("markers", "sampled(turn): a costly check of a case, which only some samples have")
+    config.addinivalue_line("markers", "sampled(turns): a costly check of a case, which only some samples have")
     config.stash[SAMPLE] = config.getoption("sample")
 
 
@@ -32,9 +35,8 @@ def pytest_runtest_makereport(item):
     """Say beside a failure how to repeat it."""
     report = yield
     if report.failed and item.get_closest_marker("sampled"):
-        test = f"{item.parent.nodeid}::{item.name}"  # pytest-xdist appends its group to the item's own id
         advice = (
-            f"Repeat the check:  pytest {shlex.quote(test)}\n"
+            f"Repeat the check:  pytest {shlex.quote(item.nodeid)}\n"
             f"Repeat the sample: make test PARTS={part_of(item)} ARGS=--sample={item.config.stash[SAMPLE]}"
         )
         report.sections.append(("how to repeat it", advice))
@@ -52,8 +54,9 @@ def part_of(item):
 def pytest_collection_modifyitems(config, items):
     """Come before `-m`, and before Hypothesis, which parses all our modules for constants if it sees one of its tests."""
     for item in items:
-        if (sampled := item.get_closest_marker("sampled")) and not sampled.args[0].is_in(config.stash[SAMPLE]):
-            item.add_marker("sweeps")
+        for sampled in list(item.iter_markers("sampled")):
+            if marker := sampled.args[0].marker_in(config.stash[SAMPLE]):
+                item.add_marker(marker)
     if parts := config.getoption("part"):
         others = {item for item in items if part_of(item) not in parts}
         items[:] = [item for item in items if item not in others]

@@ -37,13 +37,13 @@ def test_a_report_has_no_flaw_but_those_that_are_known(case):
 
 
 @pytest.mark.long
-@sampled_cases(STAGED, always=NIGHTS)
+@sampled_cases(STAGED, "proofreading", always=NIGHTS)
 def test_a_report_on_a_bundle_without_a_label_has_no_new_flaw(case):
     proofread(case)
 
 
 @pytest.mark.long
-@sampled_cases(LOOSE)
+@sampled_cases(LOOSE, "proofreading")
 def test_a_report_on_any_other_stored_archive_has_no_new_flaw(case):
     proofread(case)
 

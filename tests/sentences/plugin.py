@@ -15,7 +15,7 @@ RECORDING = Path(__file__).with_name("recording")
 # What these tests emit depends on timing, on the examples that a version of Hypothesis draws, or on the sample.
 UNREPEATABLE = ("cluster", "hypothesis", "sampled")
 # `.ci/run` leaves these out, and must reach the same verdict as `make release-check`.
-RELEASE_ONLY = ("sweeps", "installers", "translations")
+RELEASE_ONLY = ("sweeps", "installers", "translations", "weekly")
 COUNTED_PARTS = set(PARTS).difference(RELEASE_ONLY)
 SELECTING_OPTIONS = (
     "keyword",
@@ -69,6 +69,11 @@ def pytest_addoption(parser):
 def pytest_configure(config):
     if hasattr(config, "workerinput"):
         config.stash[RECORD] = config.workerinput[VARIABLE]
+    elif journal := config.getoption("journal", None):
+        record = journal.resolve() / "emitted-templates.txt"
+        if not (config.getoption("resume") and record.exists()):
+            record.write_bytes(b"")
+        config.stash[RECORD] = str(record)
     elif is_whole_suite(config) or config.getoption("unemitted"):
         file = tempfile.NamedTemporaryFile(prefix="emitted-templates-")  # noqa: SIM115 - open for the whole run
         config.add_cleanup(file.close)

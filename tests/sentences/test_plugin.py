@@ -15,7 +15,7 @@ pytestmark = pytest.mark.long
 
 ROOT = Path(__file__).resolve().parents[2]
 CONFTEST = """
-pytest_plugins = ["tests.plugins.parts", "tests.sentences.plugin"]
+pytest_plugins = ["tests.plugins.parts", "tests.plugins.journal", "tests.sentences.plugin"]
 def pytest_addoption(parser):
     parser.addoption("--complete", action="store_true")
 """
@@ -105,7 +105,7 @@ def test_a_test_that_ci_leaves_out_does_not_count(run, marker):
 
 @pytest.mark.parametrize("sample", [0, 1])
 def test_a_sampled_check_does_not_count_in_any_sample(run, sample):
-    marked = "from tests.support.sample import Turn\n@Turn(0, 2).mark"
+    marked = "from tests.support.sample import Turn, Turns\n@Turns(Turn(0, 2)).mark"
     done = run("--complete", f"--sample={sample}", tests=f"{TESTS}{marked}{THE_REST}")
     assert (done.returncode, listed(done.stdout)) == (1, UNEMITTED)
 
@@ -118,6 +118,15 @@ def test_a_complete_run_passes_if_all_templates_are_emitted(run):
 def test_a_selection_is_not_judged_but_can_write_the_list(run, tmp_path, selection):
     assert run("--complete", "--unemitted=list", selection).returncode == 0
     assert listed((tmp_path / "list").read_text()) == UNEMITTED
+
+
+@pytest.mark.parametrize(("rest", "unemitted"), [(THE_REST, set()), ("", UNEMITTED)], ids=["all", "not all"])
+def test_a_resumed_run_is_judged_together_with_the_run_before(run, rest, unemitted):
+    options = ("--complete", "--journal=journal")
+    assert run(*options, tests=f"{TESTS}{rest}\ndef test_mended(): assert False").returncode == 1
+    done = run(*options, "--resume", tests=f"{TESTS}{rest}\ndef test_mended(): pass")
+    assert "1 passed" in done.stdout
+    assert (done.returncode, listed(done.stdout)) == (1 if unemitted else 0, unemitted)
 
 
 def test_a_run_that_skips_tests_is_not_judged(run):

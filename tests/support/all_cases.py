@@ -22,10 +22,11 @@ from ha_report.reading.build import build
 from ha_report.reading.read_sources import read_cluster_data
 from tests.support import small_cases
 from tests.support.cluster_data import DATA, copied
+from tests.support.exceptions import failed_cases
 from tests.support.outputs_agree import full_report
 from tests.support.outside import LISTED, outside_cases, outside_files
 from tests.support.paths import SHARED
-from tests.support.sample import LARGE, turns_of
+from tests.support.sample import turns_of
 
 FIELD = {f"field/{name}": case / "in" for name, case in cases_in(INCLUDED).items()}
 FIELD |= {path.parent.relative_to(SHARED).as_posix(): path for path in outside_files("field", "in")}
@@ -71,13 +72,14 @@ def size_of(name):
     return sum(path.stat().st_size for path in (folder, *folder.rglob("*")) if path.is_file())
 
 
-def turns_of_cases(names, large=LARGE):
-    return turns_of({name: size_of(name) for name in names}, large)
+def turns_of_cases(names, *checks, variant=""):
+    """Return the turns of the cases in a costly check, which has these names in tests/data/exceptions.txt."""
+    return turns_of({name: size_of(name) for name in names}, failed_cases(*checks), variant=variant)
 
 
-def sampled_cases(names, always=(), large=LARGE):
-    """Like `each_case`, for a costly check: the cases outside the run's sample go to the part "sweeps"."""
-    turns = turns_of_cases([name for name in names if name not in always], large)
+def sampled_cases(names, *checks, always=()):
+    """Like `each_case`, for a costly check: CI and the release check each take a sample, and those in `always`."""
+    turns = turns_of_cases([name for name in names if name not in always], *checks)
     parameters = [case_parameter(name, marks=[turns[name].mark] if name in turns else []) for name in names]
     return pytest.mark.parametrize("case", parameters, indirect=True)
 
@@ -121,7 +123,7 @@ class Case(Diagnosed):
     """A case as it is stored.  Tests share it, so they change only copies of its files."""
 
     def __init__(self, name, cleanup):
-        self.name = name
+        self.name, self.cleanup = name, cleanup
         folder = cleanup.enter_context(self.copy())
         with mock.patch("ha_report.reading.read_sources.build", self._build):
             read = cleanup.enter_context(self.read(folder))

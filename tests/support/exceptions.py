@@ -5,9 +5,10 @@ from typing import NamedTuple
 
 import pytest
 
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, listed_in
 
 FILE = "tests/data/exceptions.txt"
+FAILED = "failed_cases.txt"
 VERDICTS = ("right", "vaguer", "wrong")
 INVARIANTS = ("read", "agree", "quotes", "wording", "names", "redact", "heal", "cut", "earlier", "file", "routine")
 DISTRIBUTIONS = ("rhel8", "rhel9", "sles15")
@@ -55,6 +56,16 @@ ENTRIES = entries_in((ROOT / FILE).read_text(encoding="utf-8"))
 
 def excepted_cases(*checks):
     return {entry.case for entry in ENTRIES if entry.check in checks}
+
+
+def failed_cases(*checks):
+    """Return the cases that are exceptions to these checks, or have ever failed one."""
+    cases = excepted_cases(*checks)
+    for line in listed_in(FAILED):
+        check, _, case = line.partition(" | ")
+        if check in checks:
+            cases.add(case)
+    return cases
 
 
 def entries_for(check, case):

@@ -1,11 +1,11 @@
 """The parts of the suite."""
 
-PARTS = ("quick", "long", "cases", "cluster", "browser", "sweeps", "installers", "translations")
+PARTS = ("quick", "long", "cases", "cluster", "browser", "sweeps", "installers", "translations", "weekly")
 
 
 def part_with(markers):
     """Return the part of a test that has these markers."""
-    for part in ("translations", "installers", "sweeps", "cluster", "browser"):
+    for part in ("translations", "installers", "weekly", "sweeps", "cluster", "browser"):
         if part in markers:
             return part
     if "commands" in markers:

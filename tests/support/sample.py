@@ -1,4 +1,7 @@
-"""The sample of cases on which CI runs a costly check.  Samples are numbered, and CI always takes the first."""
+"""The samples of cases on which CI and the release check run a costly check.  `make weekly` runs the rest.
+
+Samples are numbered like the releases, so each release brings other cases, and any run can be repeated.
+"""
 
 import zlib
 from collections import defaultdict
@@ -6,23 +9,41 @@ from typing import NamedTuple
 
 import pytest
 
-ONE_IN = 10
+from tests.contracts.releases import RELEASES
+
+LAST_RELEASE = len(RELEASES)  # its serial number
+ONE_IN = 10  # parameters of a costly test
+CASES_IN_CI = 20  # one in so many
+CASES_IN_RELEASE = 4
 LARGE = 400_000  # bytes
+LARGE_FOR_CI = 150_000
 LARGE_FOR_SHARE = 100_000  # `share` reads a bundle several times
 
 
 class Turn(NamedTuple):
-    """A place in the rotation: the samples whose number leaves this remainder."""
+    """A place in a rotation: the samples whose number leaves the same remainder as this place."""
 
-    remainder: int
+    place: int
     period: int
 
     def is_in(self, sample):
-        return sample % self.period == self.remainder
+        return sample % self.period == self.place % self.period
 
-    def split(self, count):
-        """Return the turns of several checks that take this turn one after the other."""
-        return [Turn(self.remainder + self.period * number, self.period * count) for number in range(count)]
+
+ALWAYS = Turn(0, 1)
+
+
+class Turns(NamedTuple):
+    """When CI runs a test, if ever, and when the release check runs it otherwise."""
+
+    ci: Turn | None
+    release: Turn = ALWAYS
+
+    def marker_in(self, sample):
+        """Return the marker that takes the test out of CI; None if CI runs it."""
+        if self.ci and self.ci.is_in(sample):
+            return None
+        return "sweeps" if self.release.is_in(sample) else "weekly"
 
     @property
     def mark(self):
@@ -33,33 +54,46 @@ def checksum(text):
     return zlib.crc32(text.encode())
 
 
-def kind_of(name):
-    """Return the file of a paste, or the folder that holds similar cases."""
-    if ": " in name:
-        return name.partition(": ")[0]
-    if name.startswith(("rules/", "symptoms/")):
-        return name.partition("/")[0]
-    return name.rpartition("/")[0]
+def turns_of(sizes, failed=(), large=LARGE_FOR_CI, variant=""):
+    """Return the turns of each case, given its size.
 
-
-def turns_of(sizes, large=LARGE):
-    """Return the turn of each case, given its size.
-
-    The cases of a kind are dealt out from the smallest up, so the first sample is the quickest.  Each sample has a tenth
-    of each kind, and at least one case.  The exception is a kind's first turn, whose large cases move to the second.
+    The name decides, so a new case moves no other.  A case that has failed the check is in every sample.  CI leaves
+    the large cases to the release check, but always takes the smallest case, so that it runs each check.
+    A `variant` of a check, such as one distribution, has turns of its own, which come half as often.
     """
-    kinds = defaultdict(list)
-    for name in sorted(sizes, key=lambda name: (sizes[name], name)):
-        kinds[kind_of(name)].append(name)
+    rarity = 2 if variant else 1
+    smallest = min(sorted(sizes), key=sizes.get, default=None)
     turns = {}
-    for names in kinds.values():
-        period = min(len(names), ONE_IN)
-        turns |= {name: Turn(place % period, period) for place, name in enumerate(names)}
-        turns |= {name: Turn(1, max(period, 2)) for name in names[::period] if sizes[name] > large}
+    for name, size in sizes.items():
+        if name == smallest:
+            turns[name] = Turns(ALWAYS)
+        elif name in failed:
+            turns[name] = Turns(ALWAYS if size <= large else None)
+        else:
+            place = checksum(name + variant)
+            in_ci = Turn(place, CASES_IN_CI * rarity) if size <= large else None
+            turns[name] = Turns(in_ci, Turn(place, CASES_IN_RELEASE * rarity))
     return turns
 
 
-def in_turns(values):
-    """Return the parameters of a costly test, of which each sample takes a tenth, and at least one."""
-    period = min(len(values), ONE_IN)
-    return [pytest.param(value, marks=Turn(place % period, period).mark) for place, value in enumerate(values)]
+def one_of_each_folder(names):
+    """Return a turn for each case, so that a sample has one case of each folder."""
+    folders = defaultdict(list)
+    for name in sorted(names):
+        folders[name.rpartition("/")[0]].append(name)
+    turns = {}
+    for cases in folders.values():
+        for place, name in enumerate(cases):
+            turns[name] = Turn(place, len(cases))
+    return turns
+
+
+def in_turns(values, one_in=ONE_IN):
+    """Return the parameters of a costly test, of which CI takes a tenth, and at least one.  A release takes all."""
+    period = min(len(values), one_in)
+    return [pytest.param(value, marks=Turns(Turn(place, period)).mark) for place, value in enumerate(values)]
+
+
+def in_some_releases(name, one_in):
+    """Return the mark of a test that is too slow for CI, and for most release checks."""
+    return Turns(None, Turn(checksum(name), one_in)).mark

@@ -11,6 +11,7 @@ from tests.collectors.profiles.contents import MARKS
 from tests.collectors.profiles.judge import COMPARED_BY_LINE, contents_of, judge
 from tests.collectors.profiles.node import running_node
 from tests.collectors.profiles.profiles import PROFILES, Profile
+from tests.support.sample import Turn, Turns
 
 pytestmark = [pytest.mark.profiles, pytest.mark.long, pytest.mark.xdist_group("profiles")]
 
@@ -65,8 +66,7 @@ def test_the_judge_sees_a_silent_loss(collect, plain):
     assert f"silent: rotated lacks {MARKS['rotated']}, such as '0'" in verdict.reasons
 
 
-@pytest.mark.sweeps
-@pytest.mark.parametrize("seed", range(50))
+@pytest.mark.parametrize("seed", [pytest.param(seed, marks=Turns(None, Turn(seed, 5)).mark) for seed in range(50)])
 def test_bash_4_4_crashes_in_no_environment(collect, plain, seed):
     """Whether a damaged heap shows depends on its layout, and so on the environment."""
     chance = random.Random(seed)  # noqa: S311 - reproducible

@@ -30,9 +30,7 @@ from tests.support.all_cases import case_parameter, each_case, turns_of_cases
 from tests.support.cluster_data import set_date, unpack_archives
 from tests.support.exceptions import excepted_cases, hold_to_list
 from tests.support.outside import LISTED
-from tests.support.sample import checksum
 
-TURNS = 4  # a sample has each form of a quarter of its bundles
 SILENT = (FactKind.ABSENT, FactKind.STALLED, FactKind.HUNG)
 COVERED = re.compile(r"(?<= cover )[\d :-]+")  # the noise begins before the logs
 LINE_NUMBER = re.compile(r"(?<=log|txt):\d+")
@@ -142,9 +140,10 @@ FORMS = {"noise": changed_by_noise, "blemishes": changed_by_blemishes}
 
 
 def parameters():
-    for name, turn in turns_of_cases(name for name in LAB_BUNDLES if not name.startswith("field/busy/")).items():
-        for place, form in enumerate(FORMS, checksum(name)):
-            row = case_parameter(name, form, marks=[turn.split(TURNS)[place % TURNS].mark])
+    names = [name for name in LAB_BUNDLES if not name.startswith("field/busy/")]
+    for form in FORMS:
+        for name, turns in turns_of_cases(names, form, variant=form).items():
+            row = case_parameter(name, form, marks=[turns.mark])
             yield row._replace(id=f"{name}-{form}")
 
 

@@ -27,13 +27,12 @@ JOB = re.compile(r'(?:after|while) (?:\S+\.service|"[^"]+") (?:started|was runni
 
 
 def parameters():
-    """Yield each bundle in each distribution, east and west in turn.  A sample has one distribution of its bundles."""
-    for name, turn in turns_of_cases(LAB_BUNDLES).items():
-        turns = turn.split(len(DISTRIBUTIONS))
-        first = checksum(name[::-1])  # the zone must not depend on the sample, or the known differences would
-        for place, distribution in enumerate(DISTRIBUTIONS, first):
-            zone = ZONES[place % len(ZONES)]
-            row = case_parameter(name, distribution, zone, marks=[turns[place % len(turns)].mark])
+    """Yield each bundle in each distribution, east and west in turn."""
+    for number, distribution in enumerate(DISTRIBUTIONS):
+        for name, turns in turns_of_cases(LAB_BUNDLES, distribution, variant=distribution).items():
+            # The zone must not depend on the sample, or the known differences would.
+            zone = ZONES[(checksum(name[::-1]) + number) % len(ZONES)]
+            row = case_parameter(name, distribution, zone, marks=[turns.mark])
             yield row._replace(id=f"{name}-{distribution}")
 
 

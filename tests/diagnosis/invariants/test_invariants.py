@@ -92,7 +92,7 @@ def test_the_invariants_hold_for_a_case_as_it_is_stored(case, pytestconfig):
 
 
 @pytest.mark.long
-@sampled_cases(NAMES, always=EXCEPTED)
+@sampled_cases(NAMES, "read", *INVARIANTS, always=EXCEPTED)
 def test_the_invariants_hold_when_a_case_is_changed(case, pytestconfig):
     check(case, INVARIANTS.keys() - AS_STORED, pytestconfig)
 

@@ -163,6 +163,6 @@ def test_the_laws_hold(case):
 
 
 @pytest.mark.long
-@sampled_cases(STAGED)
+@sampled_cases(STAGED, "laws")
 def test_the_laws_hold_on_the_bundles_from_the_lab(case):
     assert not [breach for law in LAWS for breach in law(case)]

@@ -10,17 +10,15 @@ from benchmarks.field.cases import INCLUDED, cases_in
 from benchmarks.proofread.times import time_flaws
 from ha_report.cluster.cluster_data import Window
 from ha_report.history.coverage.collected_period import covered_period
-from ha_report.incidents.all_incidents import incidents_of
 from ha_report.reading.build import build
-from tests.commands.sharing import run
 from tests.incidents.bundle_forms import forms_of
 from tests.incidents.segments.laws import contradictions_of, gaps_and_overlaps, reversals, times_outside_period
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.world import World
-from tests.support.all_cases import FOLDERS, OWN, STAGED, Diagnosed, sampled_cases, zone_of
+from tests.support.all_cases import FOLDERS, OWN, STAGED, Diagnosed, sampled_cases
 from tests.support.cluster_data import data_of, unpack_archives
 from tests.support.exceptions import hold_to_list
-from tests.support.sample import LARGE_FOR_SHARE
+from tests.support.shared_archives import shared_bundles
 
 pytestmark = pytest.mark.bulk
 
@@ -49,7 +47,9 @@ def test_no_segment_contradicts_the_recording(case):
 
 @pytest.mark.long
 @sampled_cases(
-    [name for name in BUNDLES if (STORED[name] / "bundle.tar.xz").exists()], always=["sles_night/12-ban-standby"]
+    [name for name in BUNDLES if (STORED[name] / "bundle.tar.xz").exists()],
+    "segments",
+    always=["sles_night/12-ban-standby"],
 )
 def test_fewer_files_only_turn_values_into_unknown(case):
     faults = []
@@ -63,7 +63,7 @@ def test_fewer_files_only_turn_values_into_unknown(case):
 
 
 @pytest.mark.long
-@sampled_cases(BUNDLES)
+@sampled_cases(BUNDLES, "views")
 def test_all_views_agree_on_the_whole_period_and_on_its_second_half(case):
     flaws = flaws_in(case) if case.data else []
     if period := case.data and covered_period(case.data, case.data.asked):
@@ -73,13 +73,8 @@ def test_all_views_agree_on_the_whole_period_and_on_its_second_half(case):
 
 
 @pytest.mark.long
-@sampled_cases(BUNDLES, large=LARGE_FOR_SHARE)
-def test_all_views_agree_on_the_archive_of_the_first_of_several_incidents(case):
+@shared_bundles(BUNDLES)
+def test_all_views_agree_on_the_archive_of_one_of_several_incidents(archives):
     """An archive that is not cut tells the story of its source: see tests/masking/test_same_story.py."""
-    if not case.data or len(incidents_of(case.data)) < 2:
-        return
-    with TemporaryDirectory() as scratch:
-        zone = [f"--timezone={zone_of(case.name)}"] if zone_of(case.name) else []
-        run("share", case.folder, "--logs=none", "--incident", 1, "-o", scratch, *zone)
-        with case.read(Path(scratch, "bug-report.tar.gz")) as shared:
-            assert flaws_in(shared) == []
+    if archives.cut:
+        assert flaws_in(archives.cut.diagnosed) == []

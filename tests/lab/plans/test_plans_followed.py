@@ -10,6 +10,7 @@ from tests.lab.plans import driver, of_first_day, of_halab, of_histories, of_kin
 from tests.lab.plans.cluster import Cluster
 from tests.lab.plans.driver import Driver
 from tests.lab.plans.labs import Labs
+from tests.support.sample import in_some_releases
 
 pytestmark = pytest.mark.cluster
 
@@ -32,11 +33,12 @@ def shell_for(name):
 
 
 def marks_of(name):
-    """The scenarios take most of the release check's time, so both processes with clusters get a share."""
+    """The scenarios take longer than all other live tests, so both processes with clusters get a share."""
     if name in IN_CI:
         return ()
     is_of_a_lab = name.startswith(("halab", "unitlab"))
-    return pytest.mark.sweeps, pytest.mark.xdist_group("other clusters" if is_of_a_lab else "cluster of two")
+    group = "other clusters" if is_of_a_lab else "cluster of two"
+    return in_some_releases(name, one_in=6), pytest.mark.xdist_group(group)
 
 
 def plan_of(*commands):

@@ -15,6 +15,7 @@ from tests.plan.layouts.matrix import RECIPES, SERVERS
 from tests.plan.layouts.node import Node
 from tests.reading.sources import write
 from tests.support.cluster_data import data_of
+from tests.support.sample import in_some_releases
 from tests.support.timed_logs import logs
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.long]
@@ -39,13 +40,14 @@ HALF_DONE = {
 }
 
 
-def cases(*, refused, first_server_only=False, in_ci=IN_CI):
+def cases(*, refused, first_server_only=False, in_ci=IN_CI, one_in=3):
     for script, recipe in RECIPES.items():
         for server in SERVERS[script][: 1 if first_server_only else None]:
             for name, layout in recipe.layouts.items():
                 if bool(layout.refusal) == refused:
                     is_in_ci = server == "postgresql" and (script, name) in in_ci
-                    yield pytest.param(script, server, name, marks=() if is_in_ci else pytest.mark.sweeps)
+                    marks = () if is_in_ci else in_some_releases(f"{script} {server} {name}", one_in)
+                    yield pytest.param(script, server, name, marks=marks)
 
 
 @pytest.fixture(scope="module")
@@ -94,7 +96,9 @@ def test_an_untested_layout_is_named_and_nothing_changes(staged, script, server,
     assert_refused(staged(script, server, layout), RECIPES[script].layouts[layout].refusal)
 
 
-@pytest.mark.parametrize(("script", "server", "layout"), [*cases(refused=False, first_server_only=True, in_ci=())])
+@pytest.mark.parametrize(
+    ("script", "server", "layout"), [*cases(refused=False, first_server_only=True, in_ci=(), one_in=8)]
+)
 def test_a_script_can_be_killed_at_each_statement_and_run_again(staged, script, server, layout):
     """Statements between which no file changes are one case."""
     node = staged(script, server, layout)
