@@ -1,20 +1,20 @@
 """Finds the troubles of an answer that have one cause, so that it is told once."""
 
-from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect, Basis, Finding
-from reports.summary.answer_data import AlikeTroubles, Answer
+from reports.summary.answer_data import AlikeTroubles
 
 _MAX_TOLD_APART = 5  # failures with the same ending may still have different causes
 
 
-def alike_troubles(answer: Answer) -> Iterator[AlikeTroubles]:
+def alike_troubles(findings: Sequence[Finding], other_troubles: Sequence[Finding]) -> Iterator[AlikeTroubles]:
     """Yield the other troubles that repeat an earlier finding for other resources."""
-    besides = {finding.number for finding in answer.other_troubles}
-    for first, *later in by_cause(answer.findings):
+    besides = {finding.number for finding in other_troubles}
+    for first, *later in by_cause(findings):
         if others := tuple(each for each in later if each.number in besides and each.resource != first.resource):
             names = listed([str(each.resource) for each in others], len(others))
             sentence = Phrase("{names} failed in the same way as {resource}", names=names, resource=first.resource)

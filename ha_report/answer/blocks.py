@@ -5,8 +5,10 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import NamedTuple
 
-from ha_report.answer.alike_troubles import by_cause
+from ha_report.answer.alike_troubles import alike_troubles, by_cause
+from ha_report.answer.causes import Causes
 from ha_report.answer.headline import finding_on_fault, headline_of, headline_on
+from ha_report.answer.node_lines import node_lines_of
 from ha_report.answer.outage_names import service_name
 from ha_report.answer.past_outages import recovered_lines
 from ha_report.answer.present_obstacle import present_obstacle
@@ -19,8 +21,8 @@ from ha_report.common.translation import Phrase
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Basis, Finding
-from ha_report.results.step import Purpose, Step
-from reports.summary.answer_data import Answer, Block, Headline, RelatedTrouble
+from ha_report.results.step import Purpose, Step, Steps
+from reports.summary.answer_data import Block, Headline, NodeLines, RelatedTrouble
 
 _OUT_OF_SERVICE = ("down", "not promoted")
 MAX_BLOCKS = 20  # further causes get a line each
@@ -57,17 +59,22 @@ def _work_in(step: Step) -> Sequence[Hashable]:
     return step.actions or (step.sentence,)
 
 
-def with_blocks(data: ClusterData, choice: Choice, answer: Answer, state: ServiceState) -> Answer:
-    """Add the block of the headline, and then the others in the order in which the plan restores them."""
-    division, own = _Division(data, choice, answer), choice.subject.down_resources
+def blocks_of(
+    data: ClusterData, choice: Choice, causes: Causes, state: ServiceState, plan: Steps
+) -> tuple[tuple[Block, ...], bool]:
+    """Return the blocks, and whether they leave out a service that is down.
+
+    That of the headline comes first, and then the others in the order in which the plan restores them.
+    """
+    division, own = _Division(data, choice, causes, plan), choice.subject.down_resources
     down = _down_services(data, state)
     wanted = [service for service in down if service.resources & own] if choice.is_chosen else down
     for service in wanted:
         division.add(service)
     division.share_out_troubles()
     division.share_out_steps()
-    blocks = tuple(_block(data, choice, answer, draft) for draft in division.in_order())
-    return answer._replace(blocks=blocks, omits_outages=wanted != down)
+    blocks = tuple(_block(data, choice, causes, state, draft) for draft in division.in_order())
+    return blocks, wanted != down
 
 
 def findings_that_need_clues(data: ClusterData, choice: Choice) -> list[Finding]:
@@ -101,17 +108,18 @@ def _key_of(cause: Finding | Subject) -> Hashable:
 class _Division:
     """Gives each service, trouble and step of an answer to the block of its cause."""
 
-    def __init__(self, data: ClusterData, choice: Choice, answer: Answer) -> None:
-        self._data, self._choice, self._answer = data, choice, answer
-        self._leading = _Draft(answer.headline, answer.incident)
-        self._by_cause = {_key_of(answer.headline.finding or choice.subject): self._leading}
+    def __init__(self, data: ClusterData, choice: Choice, causes: Causes, plan: Steps) -> None:
+        self._data, self._choice, self._causes, self._plan = data, choice, causes, plan
+        incident = choice.subject.incident
+        self._leading = _Draft(causes.headline, incident.number if incident else None)
+        self._by_cause = {_key_of(causes.headline.finding or choice.subject): self._leading}
         self._by_resource: dict[str, _Draft] = {}
-        self._findings = answer.findings
+        self._findings = causes.of_outages
         self._positions: dict[str, int] = {}  # of the first finding that keeps a resource down
         for position, finding in enumerate(self._findings):
             for name in finding.claim.outages:
                 self._positions.setdefault(name, position)
-        self._first_alike = {other.number: first for first, *others in by_cause(answer.findings) for other in others}
+        self._first_alike = {other.number: first for first, *others in by_cause(causes.findings) for other in others}
 
     def add(self, service: _DownService) -> None:
         """Put a service into the block of its cause."""
@@ -126,16 +134,16 @@ class _Division:
         if self._follows_from_headline(finding):
             return self._leading
         numbers = [incident.number for incident in incidents_about(self._data, finding)]
-        number = self._answer.incident if self._choice.is_chosen else next(reversed(numbers), None)
+        number = self._leading.incident if self._choice.is_chosen else next(reversed(numbers), None)
         return self._draft_for(finding, _Draft(headline_on(finding), number))
 
     def _follows_from_headline(self, finding: Finding) -> bool:
         """Say whether the headline caused a trouble, or has no outage but those of the later troubles of its incident."""
-        leading, cause = self._answer.headline.finding, finding.claim.links.caused_by
+        leading, cause = self._causes.headline.finding, finding.claim.links.caused_by
         if cause is not None and cause == (leading.number if leading else None):
             return True
         has_own_outage = leading and leading.claim.outages
-        return not has_own_outage and any(finding is each.finding for each in self._answer.related_troubles)
+        return not has_own_outage and any(finding is each.finding for each in self._causes.related_troubles)
 
     def _draft_of_incident(self, service: _DownService) -> _Draft | None:
         """Return the block for a service that no finding claims to keep down."""
@@ -145,7 +153,7 @@ class _Division:
             return self._leading
         if not service.is_surely_down:
             return None
-        if not self._answer.keeps_down and not self._choice.subject.down_resources:
+        if not self._findings and not self._choice.subject.down_resources:
             return self._leading  # its headline was chosen as the possible cause of that outage
         headline = headline_of(self._data, subject)
         if headline is None or subject.incident is None:
@@ -159,23 +167,26 @@ class _Division:
 
     def share_out_troubles(self) -> None:
         """Put each trouble that heads no block beside the cause of the service that it also keeps down."""
-        explained = {finding.number for finding in self._findings if finding.basis.names_cause} - {None}
-        for related in self._answer.related_troubles:
+        explained = {finding.number for finding in self._causes.findings if finding.basis.names_cause} - {None}
+        for related in self._causes.related_troubles:
             if _is_bare_node_trouble(related.finding) and related.finding.claim.links.caused_by in explained:
                 continue  # it would call unknown the cause that stands beside it
             if related.finding.number not in self._by_cause:
                 drafts = self._drafts_of(related.finding.claim.outages) or [self._leading]
                 drafts[0].related_troubles.append(related)
-        for finding in self._answer.distinct_troubles:
-            if finding.number not in self._by_cause and (drafts := self._drafts_of(finding.claim.outages)):
+        alike = alike_troubles(self._causes.findings, self._causes.other_troubles)
+        told = {finding.number for group in alike for finding in group.others}
+        for finding in self._causes.other_troubles:
+            drafts = self._drafts_of(finding.claim.outages)
+            if drafts and finding.number not in self._by_cause and finding.number not in told:
                 drafts[0].related_troubles.append(RelatedTrouble(Phrase("Also"), finding))
 
     def share_out_steps(self) -> None:
         """Give each block the steps that protect data, restore its services and repair its faults."""
         advised = {draft: draft.advised_work() for draft in self._by_cause.values()}
         # A recipe holds its copy back during the repairs, so they stay together.
-        has_recipe = any(step.rejoin for step in self._answer.plan)
-        for step in self._answer.plan:
+        has_recipe = any(step.rejoin for step in self._plan)
+        for step in self._plan:
             if step.purpose is Purpose.PROTECT:
                 drafts = [*advised]
             elif step.restores:
@@ -189,7 +200,7 @@ class _Division:
 
     def in_order(self) -> list[_Draft]:
         """Return the leading block, those with steps, and the rest."""
-        restored = (draft for step in self._answer.plan for draft in self._drafts_of(step.restores))
+        restored = (draft for step in self._plan for draft in self._drafts_of(step.restores))
         return list(dict.fromkeys((self._leading, *restored, *self._by_cause.values())))
 
     def _drafts_of(self, resources: Sequence[str]) -> list[_Draft]:
@@ -202,9 +213,9 @@ def _is_bare_node_trouble(finding: Finding) -> bool:
     return finding.basis is Basis.NONE and not is_about_service
 
 
-def _block(data: ClusterData, choice: Choice, answer: Answer, draft: _Draft) -> Block:
+def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceState, draft: _Draft) -> Block:
     states = outage_lines(data, [outage for service in draft.services for outage in service.outages])
-    is_later_trouble = answer.first_fault is not None and answer.data_loss is None  # it did not cause that outage
+    is_later_trouble = causes.first_fault is not None and causes.data_loss is None  # it did not cause that outage
     has_own_subject = draft.services or is_later_trouble
     if not has_own_subject and choice.subject.incident:
         states = recovered_lines(data, choice.subject.incident, is_healthy=False)
@@ -216,4 +227,16 @@ def _block(data: ClusterData, choice: Choice, answer: Answer, draft: _Draft) -> 
         related_troubles=tuple(draft.related_troubles),
         steps=tuple(draft.steps),
         resources=tuple(sorted(name for service in draft.services for name in service.resources)),
+        node_lines=_node_lines(data, causes, state, draft),
     )
+
+
+def _node_lines(data: ClusterData, causes: Causes, state: ServiceState, draft: _Draft) -> NodeLines | None:
+    """Return the lines on the nodes of a block's first service that needs them."""
+    names = {service.name for service in draft.services}
+    for own in causes.services:
+        if own.service.name in names:
+            lines = node_lines_of(data, own, state, causes.findings, draft.headline.finding)
+            if lines:
+                return lines
+    return None

@@ -1,187 +1,280 @@
-"""Shortens an account to the few events of an answer."""
+"""Puts the events of an answer together: those of its incident, the failures on record, and what stands on the nodes."""
 
-from collections.abc import Collection, Iterator, Sequence
-from itertools import islice
+from collections.abc import Iterable, Sequence
+from enum import IntEnum
+from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.model.changes import COMMAND
-from ha_report.cluster.time_tolerances import SETTLED
-from ha_report.common.times import microseconds
-from ha_report.facts.all_facts import fact_with_id
-from ha_report.facts.effects import TRANSFERS
-from ha_report.facts.model import FactKind, order_of
-from ha_report.facts.of_changes_and_jobs import change_of
-from ha_report.history.time_bounds import is_later
-from ha_report.incidents.account.interventions import trigger_links
-from ha_report.incidents.account.model import (
-    AccountLink,
-    ExplainedLink,
-    IncidentAccount,
-    LinkRole,
-    Tie,
-    end_link,
-    link_of,
-    main_links,
-    position_of,
+from ha_report.answer.causes import Causes
+from ha_report.answer.failures_on_record import failures_with_steps, recent_failures_on_record
+from ha_report.answer.incident_events import incident_events, unnoticed_events
+from ha_report.answer.node_obstacles import ObstacleKind, ServiceObstacles
+from ha_report.answer.planned_events import planned_events
+from ha_report.answer.subject import Choice
+from ha_report.answer.surrounding_events import (
+    RETURNS,
+    is_about,
+    last_turn_links,
+    lasting_stop_link,
+    links_around,
+    origin_link,
 )
-from ha_report.incidents.account.of_lapses import client_service_name, lapse_links, rests_on, services_named_by
-from ha_report.incidents.account.responses import run_after
-from ha_report.incidents.all_incidents import planned_work_of
-from ha_report.incidents.cause_objects import objects_of_cause
-from ha_report.incidents.lapses import lapses_of
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import SLOW_COMMAND
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.model import BanCause
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, link_of, position_of
+from ha_report.incidents.account.trouble_links import links_for_failures
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Basis, Finding, Topic
-from ha_report.wording.statements import describe_start, group_similar
-from ha_report.wording.times import is_vague
-from reports.summary.answer_data import StateLine
+from ha_report.wording.statements import describe_facts
+from reports.summary.answer_data import Block, StateLine
 
-MAX_EVENTS = 6  # one for each role, if the outcome is the cluster's only response
-_RETURNS = (FactKind.RAN, FactKind.PROMOTED, *TRANSFERS)
+MAX_ROWS = 8
 
 
-def events_of(
-    data: ClusterData, account: IncidentAccount, state_lines: Sequence[StateLine], shown: Sequence[Finding]
+class Events(NamedTuple):
+    """The rows of an answer."""
+
+    rows: tuple[AccountLink, ...]  # in order of time, and then the states that hold now
+    undated_failures: tuple[AccountLink, ...]
+
+
+class _Need(IntEnum):
+    """How much a row is needed.  If there are too many, the oldest of the least needed goes."""
+
+    CONTEXT = 0  # what surrounds a trouble of another incident
+    ON_RECORD = 1  # a failure that gets no step
+    OF_INCIDENT = 2
+    HAS_STEP = 3
+    ESSENTIAL = 4  # the fault, the outcome, the origin of an obstacle, the last stop or move
+
+
+class _Row(NamedTuple):
+    link: AccountLink
+    need: _Need
+
+
+def events_of_answer(
+    data: ClusterData,
+    choice: Choice,
+    causes: Causes,
+    account: IncidentAccount | None,
+    state_lines: Sequence[StateLine],
+    blocks: Sequence[Block],
+) -> Events:
+    """Return the events.  An incident that is over, and that the user has asked for, gets only its own."""
+    incident = choice.subject.incident
+    own = _events_of_subject(data, causes, account, state_lines)
+    undated_links = [link for link in own if link.kind is FactKind.FAILED and link.time.time_us is None]
+    table = _Table(data, [link for link in own if link not in undated_links])
+    is_about_past = choice.is_chosen and incident is not None and not incident.lasts
+    failures: dict[Fact, _Need] = {}
+    if not (is_about_past or causes.headline.is_healthy):
+        failures = _failures_to_tell(data, choice, causes, blocks)
+        _add_surroundings(data, table, incident, causes.services, failures)
+        table.restate_bans(causes.services, blocks)
+    undated = [fact for fact in (*(incident.troubles if incident else ()), *failures) if _is_undated_failure(fact)]
+    return Events(table.shortened(), _undated_failures(data, causes, undated, undated_links))
+
+
+def _events_of_subject(
+    data: ClusterData, causes: Causes, account: IncidentAccount | None, state_lines: Sequence[StateLine]
 ) -> tuple[AccountLink, ...]:
-    """Return the main links, without what the state lines and the findings `shown` above them say."""
-    stated = {fact for line in state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
-    shown_numbers = {finding.number for finding in shown}
-    links = [
-        link if _adds_cause(link, finding, shown_numbers) else link._replace(title=None)
-        for link, finding in _without_strangers(data, account)
-        if not _is_said_above(ExplainedLink(link, finding), stated, shown_numbers)
-    ]
-    is_fault_alone = [link.role for link in links] == [LinkRole.FAULT]
-    if is_fault_alone and is_vague(links[0].time):
-        return ()  # it would repeat the headline, and not even date it
-    events = main_links(links, MAX_EVENTS)
-    return tuple(link for link in events if not _repeats_request(data, link, events))
+    if account:
+        return incident_events(data, account, state_lines, causes.findings)
+    if unnoticed := unnoticed_events(data, causes.headline.finding):
+        return unnoticed
+    if causes.headline.severity == "error":
+        return ()
+    return planned_events(data, causes.headline.finding)
 
 
-def with_lasting_stop(incident: Incident, events: tuple[AccountLink, ...]) -> tuple[AccountLink, ...]:
-    """Add the stop that lasts, if the events would otherwise end with its service running."""
-    dated = (link for link in events if link.time.time_us)
-    turns = [link for link in dated if link.kind in _RETURNS or link.role is LinkRole.FAULT]
-    if not turns or turns[-1].kind not in _RETURNS:
-        return events
-    told = {fact for link in events if link.time.time_us for fact in link.statement.facts}
-    lasting = (fact for outage in incident.outages for fact in outage.facts if fact.lasts and fact.id not in told)
-    back_us, _ = position_of(turns[-1])
-    stops = [fact for fact in lasting if fact.kind is FactKind.DOWN and is_later(fact.time_us, back_us)]
-    if not stops:
-        return events
-    facts = group_similar(sorted(stops, key=order_of))[0]
-    stop = link_of(LinkRole.FAULT, facts[0].begin, describe_start(facts, None), facts)
-    position = sum(position_of(link) <= position_of(stop) for link in events)
-    return *events[:position], stop, *events[position:]
+def _failures_to_tell(data: ClusterData, choice: Choice, causes: Causes, blocks: Sequence[Block]) -> dict[Fact, _Need]:
+    """Return the failures that are on record, that a step cleans up, or that bar a node."""
+    resources = _resources_of(causes.services)
+    needs = {}
+    for fact in recent_failures_on_record(data):
+        if not choice.is_chosen or fact.resource in resources:
+            needs[fact] = _Need.ON_RECORD
+    for block in blocks:
+        needs |= dict.fromkeys(failures_with_steps(data, block.steps), _Need.HAS_STEP)
+    for own in causes.services:
+        for obstacle in own.obstacles:
+            if obstacle.origin.kind is FactKind.FAILED:
+                needs[obstacle.origin] = _Need.ESSENTIAL
+    return needs
 
 
-def _without_strangers(data: ClusterData, account: IncidentAccount) -> list[ExplainedLink]:
-    """If all causes are known, leave out the supposed repairs that share an object with none of them, except commands."""
-    causes = [objects_of_cause(data, finding) for _, finding in account.explained_links if finding]
-    known = [objects for objects in causes if objects]
-    if account.fault.finding is None or len(known) < len(causes):
-        return list(account.explained_links)
+def _add_surroundings(
+    data: ClusterData,
+    table: "_Table",
+    incident: Incident | None,
+    services: Sequence[ServiceObstacles],
+    failures: dict[Fact, _Need],
+) -> None:
+    troubles = sorted((fact for fact in failures if fact.time_us is not None), key=order_of)
+    table.add_failures(troubles, failures)
+    for own in services:
+        for obstacle in own.obstacles:
+            if link := origin_link(data, own, obstacle):
+                table.add([link], _Need.ESSENTIAL)
+                troubles.append(obstacle.fact)
+    table.add(links_around(data, troubles[-MAX_ROWS:], _resources_of(services), incident), _Need.CONTEXT)
+    if incident is None or not table.rows:
+        return
+    for own in services[:MAX_ROWS]:
+        table.add(last_turn_links(data, own, incident), _Need.ESSENTIAL)
+        back_us = table.final_return_us(own)
+        if back_us is not None and (stop := lasting_stop_link(data, own, back_us)):
+            table.add([stop], _Need.ESSENTIAL)
 
-    def is_stranger(link: AccountLink) -> bool:
-        if (link.role, link.tie, link.kind) != (LinkRole.REPAIR, Tie.TIME, FactKind.CHANGED):
+
+def _resources_of(services: Sequence[ServiceObstacles]) -> set[str]:
+    return {resource for own in services for resource in own.service.resources}
+
+
+def _is_undated_failure(fact: Fact) -> bool:
+    return fact.kind is FactKind.FAILED and fact.time_us is None
+
+
+def _undated_failures(
+    data: ClusterData, causes: Causes, failures: Sequence[Fact], titled: Sequence[AccountLink]
+) -> tuple[AccountLink, ...]:
+    """Return rows for all failures without a time, unless the findings above them tell each."""
+    explained: set[str] = set()
+    for finding in causes.findings:
+        explained.update(finding.claim.facts, finding.claim.failures)
+    if all(fact.id in explained for fact in failures):
+        return ()
+    titles = {link.statement.facts: link for link in titled if link.title}
+    links = links_for_failures(data, list(dict.fromkeys(failures)))
+    return tuple(titles.get(link.statement.facts, link) for link in links[:MAX_ROWS])
+
+
+class _Table:
+    """The rows, each fact once."""
+
+    def __init__(self, data: ClusterData, own: Sequence[AccountLink]) -> None:
+        self._data = data
+        self.rows = []
+        first_fault = next((link for link in own if link.role is LinkRole.FAULT), None)
+        for link in own:
+            is_essential = link is first_fault or link.brief or link.holds or link.is_decisive
+            self.rows.append(_Row(link, _Need.ESSENTIAL if is_essential else _Need.OF_INCIDENT))
+
+    def add(self, links: Iterable[AccountLink], need: _Need) -> None:
+        """Put dated links in their places.  If a row tells one already, that row is needed as much."""
+        for link in links:
+            position = self._position_of_same(link)
+            if position is None:
+                self._insert(link, need)
+            else:
+                self._raise_need(position, need)
+
+    def add_failures(self, failures: Sequence[Fact], needs: dict[Fact, _Need]) -> None:
+        """Add the failures that no row tells."""
+        positions: dict[str, int] = {}
+        for position, row in enumerate(self.rows):
+            if row.link.kind is FactKind.FAILED:
+                positions |= dict.fromkeys(row.link.statement.facts, position)
+        untold = {}
+        for fact in failures:
+            if fact.id in positions:
+                self._raise_need(positions[fact.id], max(needs[fact], _Need.OF_INCIDENT))
+            else:
+                untold[fact.id] = fact
+        links = links_for_failures(self._data, list(untold.values()))
+        weighed = [(max(needs[untold[each]] for each in link.statement.facts), link) for link in links]
+        weighed.sort(key=lambda pair: (pair[0], position_of(pair[1])))
+        for need, link in weighed[-MAX_ROWS:]:
+            self._insert(link, need)
+
+    def final_return_us(self, own: ServiceObstacles) -> int | None:
+        """Return when a service came back, if the rows on it end with that."""
+        for link, _ in reversed(self.rows):
+            if link.time.time_us is None:
+                continue
+            if link.kind in RETURNS and is_about(self._data, link, own.service.resources):
+                return link.time.time_us
+            is_loss_of_node = link.role is LinkRole.FAULT and link.kind is not FactKind.FAILED
+            is_failure = link.kind is FactKind.FAILED and link.role is LinkRole.FAULT
+            if is_loss_of_node or (is_failure and is_about(self._data, link, own.service.resources)):
+                return None
+        return None
+
+    def restate_bans(self, services: Sequence[ServiceObstacles], blocks: Sequence[Block]) -> None:
+        """Have one set of rows for the bans by failures, of whichever incident, and none for what a node's line says."""
+        on_nodes: set[str] = set()
+        for block in blocks:
+            for line in block.node_lines.lines if block.node_lines else ():
+                on_nodes.update(line.facts)
+        bans = {}
+        for own in services:
+            for obstacle in own.obstacles:
+                is_blocked = self._tells_block(obstacle.fact)
+                if obstacle.kind is ObstacleKind.FAILURES and obstacle.fact.id not in on_nodes and not is_blocked:
+                    bans[obstacle.fact.id] = obstacle.fact
+        kept = []
+        for row in self.rows:
+            facts = set(row.link.statement.facts)
+            is_replaced = row.link.time.time_us is None and facts <= on_nodes | bans.keys()
+            if not is_replaced:
+                kept.append(row)
+        stated = {fact for row in kept if row.link.time.time_us is None for fact in row.link.statement.facts}
+        dated = [row for row in kept if row.link.time.time_us is not None]
+        states = [row for row in kept if row.link.time.time_us is None]
+        untold = [ban for ban in bans.values() if ban.id not in stated]
+        self.rows = [*dated, *self._ban_rows(untold, services), *states]
+
+    def shortened(self) -> tuple[AccountLink, ...]:
+        """Return the links, without the least needed of those beyond `MAX_ROWS`."""
+        dispensable = [position for position, row in enumerate(self.rows) if row.need is not _Need.ESSENTIAL]
+        dispensable.sort(key=lambda position: self.rows[position].need)
+        dropped = set(dispensable[: max(0, len(self.rows) - MAX_ROWS)])
+        return tuple(row.link for position, row in enumerate(self.rows) if position not in dropped)
+
+    def _ban_rows(self, bans: Sequence[Fact], services: Sequence[ServiceObstacles]) -> list[_Row]:
+        down = _resources_of([own for own in services if own.is_down])
+        rows = []
+        for statement in describe_facts(bans, None)[:MAX_ROWS]:
+            facts = [fact_with_id(self._data, fact_id) for fact_id in statement.facts]
+            role = LinkRole.OBSTACLE if facts[0].resource in down else LinkRole.AFTERMATH
+            link = link_of(role, Bounds(), statement, facts)._replace(holds=True, states_time=True)
+            rows.append(_Row(link, _Need.ESSENTIAL))
+        return rows
+
+    def _tells_block(self, ban: Fact) -> bool:
+        """Say whether a row has the resource blocked on that node, which says more than its ban."""
+        if ban.ban_cause is BanCause.CONSTRAINT:
             return False
-        change = change_of(data, fact_with_id(data, link.statement.facts[0]))
-        return change.kind != COMMAND and not any(objects.shares_change(change) for objects in known)
-
-    return [each for each in account.explained_links if not is_stranger(each.link)]
-
-
-def _repeats_request(data: ClusterData, link: AccountLink, events: Sequence[AccountLink]) -> bool:
-    """Say whether a link only says that a node is still in the standby that another event put it in."""
-    is_lasting_standby = link.kind is FactKind.STANDBY and link.time.time_us is None
-    if not is_lasting_standby or link.claim is not None:
+        for link, _ in self.rows:
+            if link.kind is FactKind.HELD and link.node == ban.node and is_about(self._data, link, [str(ban.resource)]):
+                return True
         return False
-    began = fact_with_id(data, link.statement.facts[0]).begin
-    requests = (each for each in events if each.kind in (FactKind.CHANGED, FactKind.STANDBY) and each.time.time_us)
-    return any(
-        (request.node, request.time) == (link.node, began)
-        or not set(request.statement.sources).isdisjoint(link.statement.sources)
-        for request in requests
-        if request.node in (link.node, None)
-    )
 
+    def _position_of_same(self, link: AccountLink) -> int | None:
+        """Return the dated row that tells the same.  A request may be told as a command, or as the change that it made."""
+        for position, (other, _) in enumerate(self.rows):
+            if other.time.time_us is None or other.is_about_end != link.is_about_end:
+                continue
+            if link.statement.facts[0] in other.statement.facts or other.statement.facts[0] in link.statement.facts:
+                return position
+            are_requests = link.role is other.role is LinkRole.TRIGGER and other.kind is FactKind.CHANGED
+            if are_requests and link.kind is FactKind.STANDBY and other.time.is_near(link.time, SLOW_COMMAND):
+                return position
+        return None
 
-def _is_said_above(explained: ExplainedLink, stated: set[str], shown_numbers: Collection[int | None]) -> bool:
-    link, finding = explained
-    is_dated = link.time.time_us is not None
-    if link.role is LinkRole.FAULT and is_dated:
-        return False
-    if finding and finding.number in shown_numbers:
-        return not is_dated or _is_worded_as_finding(link)
-    if is_dated:
-        return False
-    if link.role is LinkRole.FAULT:  # without a time, it only repeats the headline
-        return True
-    return link.is_restated or stated.issuperset(link.statement.facts)
+    def _raise_need(self, position: int, need: _Need) -> None:
+        row = self.rows[position]
+        self.rows[position] = row._replace(need=max(row.need, need))
 
-
-def _is_worded_as_finding(link: AccountLink) -> bool:
-    return link.kind in (None, FactKind.FENCING_NOTIFIED)
-
-
-def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Collection[int | None]) -> bool:
-    """Say whether the title of a link's finding says more than the link, and is not shown above it."""
-    if finding is None or finding.number in shown_numbers:
-        return False
-    has_reason = finding.basis is not Basis.NONE or finding.open_question is not None
-    return has_reason and not _is_worded_as_finding(link)
-
-
-def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
-    """Return the events of a finding's outage that the cluster has not noticed, if they add to the headline."""
-    if finding is None:
-        return ()
-    services = services_named_by(data, finding) if finding.claim.outages else set()
-    lasting = [each for each in lapses_of(data) if each.end is None]
-    stated = [each for each in lasting if client_service_name(data, each.resource) in services]
-    own = stated or [each for each in lasting if rests_on(finding, each.sources)]
-    if not own:
-        return ()
-    links = lapse_links(data, own[0])
-    is_told_by_state = bool(stated) and len(links) == 1
-    return () if is_told_by_state else tuple(main_links(links, MAX_EVENTS))
-
-
-def planned_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
-    """Return the latest requests for planned work, and the end of each standby, maintenance or shutdown.
-
-    Below a trouble with a known cause, they are only the work that it began in or rests on.
-    """
-    works = planned_work_of(data)
-    if finding and finding.basis.names_cause:
-        works = [work for work in works if _bears_on(work, finding)]
-    links = [link for work in works[-MAX_EVENTS:] for link in _work_links(data, work)]
-    dated = {link.statement: link for link in links if link and link.time.time_us}
-    return tuple(sorted(dated.values(), key=position_of)[-MAX_EVENTS:])
-
-
-def _bears_on(work: Incident, finding: Finding) -> bool:
-    claim = finding.claim
-    facts = {*claim.facts, *claim.stated, *claim.reasoning.triggers}
-    if any(fact and fact.id in facts for fact in (work.request, *work.facts)):
-        return True
-    if finding.time is None:
-        return False
-    (begin_us, end_us), (asked_us, ended_us) = work.span, work.request.span if work.request else work.span
-    if ended_us != END_OF_TIME or claim.topic is Topic.HELD_BACK:
-        end_us = max(end_us, ended_us)
-    return min(begin_us, asked_us) <= microseconds(finding.time) <= end_us + SETTLED
-
-
-def _work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | None]:
-    yield from islice(trigger_links(data, work, None), 1)
-    if work.request is None and work.main_outage:
-        stops = work.main_outage.facts[:1]
-        yield link_of(LinkRole.TRIGGER, stops[0].begin, describe_start(stops, None), stops)
-    if work.request and work.request.end != work.request.begin:
-        yield end_link(LinkRole.TRIGGER, [work.request])
-    elif work.main_outage:
-        stop = work.main_outage.facts[0]
-        if stop.is_intended and (start := run_after(data, stop)):
-            yield link_of(LinkRole.RESPONSE, start.begin, describe_start([start], None), [start])
+    def _insert(self, link: AccountLink, need: _Need) -> None:
+        """Put a link before the first row that is later.  A state of which it tells the beginning needs no row."""
+        told = set(link.statement.facts)
+        self.rows = [row for row in self.rows if row.link.time.time_us or not told.issuperset(row.link.statement.facts)]
+        position = 0
+        while position < len(self.rows) and position_of(self.rows[position].link) <= position_of(link):
+            position += 1
+        outside = link._replace(is_outside_incident=True, brief=None, holds=False)
+        self.rows.insert(position, _Row(outside, need))

@@ -3,31 +3,31 @@
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 
+from ha_report.answer.causes import Causes
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CAUSE_TO_EFFECT
 from ha_report.common.times import microseconds
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding, Topic
-from reports.summary.answer_data import Answer
 
 
-def gaps_for(answer: Answer, incident: Incident | None, findings: Sequence[Finding]) -> Iterator[str]:
+def gaps_for(causes: Causes, incident: Incident | None, findings: Sequence[Finding]) -> Iterator[str]:
     """Yield the titles of the gaps that the answer does not tell otherwise."""
-    if answer.headline.is_healthy:
+    if causes.fault.is_healthy:
         return
-    shown = {finding.number for finding in answer.findings}
+    shown = {finding.number for finding in causes.findings}
     for gap in (each for each in findings if each.claim.topic is Topic.MISSING_DATA):
         is_told = gap.number in shown or gap.claim.scope.repeats_caveat
-        if is_told or _is_beside_the_point(gap, answer):
+        if is_told or _is_beside_the_point(gap, causes):
             continue
-        if bears_on(gap, filter(None, [incident]), answer.findings):
+        if bears_on(gap, filter(None, [incident]), causes.findings):
             yield gap.title
 
 
-def _is_beside_the_point(gap: Finding, answer: Answer) -> bool:
+def _is_beside_the_point(gap: Finding, causes: Causes) -> bool:
     """Say whether the causes are certain, and a gap is in the files of a node that none of them is about."""
-    if gap.node is None or answer.headline.finding is None:
+    if gap.node is None or causes.fault.finding is None:
         return False
-    return all(each.is_cause_certain and gap.node not in (each.node, *each.claim.nodes) for each in answer.findings)
+    return all(each.is_cause_certain and gap.node not in (each.node, *each.claim.nodes) for each in causes.findings)
 
 
 def bears_on(gap: Finding, incidents: Iterable[Incident], findings: Iterable[Finding] = ()) -> bool:

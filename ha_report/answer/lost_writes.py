@@ -13,29 +13,23 @@ from ha_report.copies.setbacks import Setback, setbacks_of
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding
 from ha_report.wording.times import time_formatter
-from reports.summary.answer_data import Answer, DataLoss, Headline, RelatedTrouble
+from reports.summary.answer_data import DataLoss, Headline
 
 
-def led_by_lost_writes(data: ClusterData, incident: Incident | None, answer: Answer) -> Answer:
-    """Make the first loss of an incident the headline, unless something is down, and tell the fault below it."""
-    if incident is None or answer.keeps_down:
-        return answer
+def lost_writes_headline(
+    data: ClusterData, incident: Incident, fault: Finding | None, findings: Sequence[Finding]
+) -> tuple[Headline, DataLoss] | None:
+    """Return the headline on the first loss of an incident; None if something is down, or its fault is that loss."""
+    if any(finding.claim.outages for finding in findings):
+        return None
     setback = _first_setback(data, incident)
     if setback is None or any(outage.end is None for outage in incident.outages):
-        return answer
-    warning, fault = setback_warning(data, setback), answer.headline.finding
-    if answer.first_fault or is_about_promotion_of(warning, fault):
-        return answer
-    headline = _headline(data, setback, warning, answer.findings)
-    beginning = [RelatedTrouble(Phrase("How it began"), fault)] if fault else []  # or else the events tell it
-    later = (each for each in answer.related_troubles if each.finding is not headline.finding)
-    return answer._replace(
-        headline=headline,
-        first_fault=answer.headline,
-        data_loss=DataLoss(warning.text, Phrase("Possible data loss in {resource}", resource=setback.resource)),
-        related_troubles=(*beginning, *later),
-        other_troubles=tuple(each for each in answer.other_troubles if each is not headline.finding),
-    )
+        return None
+    warning = setback_warning(data, setback)
+    if is_about_promotion_of(warning, fault):
+        return None
+    brief = Phrase("Possible data loss in {resource}", resource=setback.resource)
+    return _headline(data, setback, warning, findings), DataLoss(warning.text, brief)
 
 
 def _first_setback(data: ClusterData, incident: Incident) -> Setback | None:

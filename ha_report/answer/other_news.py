@@ -1,10 +1,13 @@
 """What the headline's story would hide: an outage that has just ended, the bans that are left, an earlier failure."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
+from ha_report.answer.causes import Causes
+from ha_report.answer.headline import headline_of
 from ha_report.answer.outage_names import service_name
 from ha_report.answer.past_outages import ended_outages, outage_lines_of
-from ha_report.answer.subject import Choice
+from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import START_OF_TIME
@@ -17,35 +20,102 @@ from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.history.model import BanCause
 from ha_report.history.service_state_model import ServiceState
 from ha_report.history.time_bounds import is_same_or_later
+from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
-from ha_report.incidents.their_findings import incidents_about
+from ha_report.incidents.their_findings import findings_by_number, incidents_about
 from ha_report.results.finding import Finding
-from reports.summary.answer_data import Answer, StateLine
+from ha_report.wording.times import time_formatter
+from reports.summary.answer_data import Block, StateLine
 from reports.text.formatting import list_text
 
 
-def with_other_news(data: ClusterData, choice: Choice, answer: Answer, state: ServiceState) -> Answer:
-    """Add that news to a whole answer, unless the user has asked for one incident."""
+class OtherNews(NamedTuple):
+    """What an answer says of the things outside its incident."""
+
+    lines: tuple[StateLine, ...]
+    other_troubles: tuple[Finding, ...]
+    other_incidents: str | None  # a sentence on the latest outage among them, or on the only one
+    is_of_excerpt: bool  # the whole logs may give other incidents other numbers and lengths
+
+
+class Told(NamedTuple):
+    """The parts of an answer that the other news must not repeat."""
+
+    causes: Causes
+    state_lines: Sequence[StateLine]
+    blocks: Sequence[Block]
+    events: Sequence[AccountLink]
+
+    def has_row_for(self, incident: Incident) -> bool:
+        """Say whether the events have the first trouble of an incident."""
+        first_ids = {fact.id for fact in incident.troubles[:1]}
+        return any(not first_ids.isdisjoint(link.statement.facts) for link in self.events)
+
+
+def other_news_of(
+    data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState, told: Told
+) -> OtherNews:
+    """Return that news.  Whoever asks for one incident gets no more than a pointer to the other."""
+    is_excerpt = choice.has_old_failures or _has_unread_periods(data)
+    pointer = None if is_excerpt else _only_other_incident(data, choice, findings, told)
     if choice.is_chosen or not state.has_status:
-        return answer
-    news = [*_ban_lines(data, answer)]
-    if last := _recent_outage(data, answer, state):
-        label = Phrase("Recent outage (incident {number})", number=str(last.number))
-        for line in outage_lines_of(data, label, [last]):
-            if any(line.facts == each.facts for each in answer.state_lines):
-                continue
-            told = line._replace(is_of_other_incident=True)
-            pointer = Phrase("Recent outage: {text} (--incident {number}).", text=line.text, number=str(last.number))
-            if answer.is_of_excerpt:
-                services = list_text(list(dict.fromkeys(each.service for each in ended_outages(data, [last]))))
-                told = told._replace(label=Phrase("Recent outage"), text=services)
-                pointer = Phrase("Recent outage: {text}.", text=services)
-            news.append(told)
-            answer = answer._replace(other_incidents=pointer)
-    others = tuple(_dated_if_earlier(data, finding, answer.headline.finding) for finding in answer.other_troubles)
-    return answer._replace(risk_lines=(*answer.risk_lines, *news), other_troubles=others)
+        return OtherNews((), told.causes.other_troubles, pointer, is_excerpt)
+    lines = list(_ban_lines(data, told))
+    recent = _recent_outage(data, told.blocks, state)
+    if recent and (line := _recent_outage_line(data, recent, told.state_lines, is_excerpt=is_excerpt)):
+        lines.append(line)
+        if is_excerpt:
+            pointer = Phrase("Recent outage: {text}.", text=line.text)
+        elif not told.has_row_for(recent):
+            pointer = Phrase("Recent outage: {text} (--incident {number}).", text=line.text, number=str(recent.number))
+    leading = told.causes.headline.finding
+    others = tuple(_dated_if_earlier(data, finding, leading) for finding in told.causes.other_troubles)
+    return OtherNews(tuple(lines), others, pointer, is_excerpt)
+
+
+def _has_unread_periods(data: ClusterData) -> bool:
+    return any(manifest.not_examined and manifest.not_examined.periods for manifest in data.manifests.values())
+
+
+def _only_other_incident(data: ClusterData, choice: Choice, findings: Sequence[Finding], told: Told) -> str | None:
+    """Return the headline of the only other incident, unless the answer has that."""
+    own = choice.subject.incident
+    others = [each for each in incidents_of(data) if own is None or each.number != own.number]
+    if len(others) != 1 or others[0].lasts:  # the state lines have one that lasts
+        return None
+    other = others[0]
+    if other.begin.time_us is None:
+        return None
+    headline = headline_of(data, Subject(other, findings_by_number(data, findings).get(other.number, ())))
+    if headline is None:
+        return None
+    shown = {each.number for finding in told.causes.findings for each in (finding, *finding.claim.links.repeats)}
+    if headline.finding and headline.finding.number in shown:
+        return None
+    if told.has_row_for(other) and not (headline.finding and headline.finding.basis.names_cause):
+        return None
+    return Phrase(
+        "Another incident, at {time}: {title} (--incident {number}).",
+        time=time_formatter(data)(other.begin.time_us),
+        title=headline.sentence,
+        number=str(other.number),
+    )
+
+
+def _recent_outage_line(
+    data: ClusterData, incident: Incident, state_lines: Sequence[StateLine], *, is_excerpt: bool
+) -> StateLine | None:
+    label = Phrase("Recent outage (incident {number})", number=str(incident.number))
+    line = next(outage_lines_of(data, label, [incident]), None)
+    if line is None or any(line.facts == each.facts for each in state_lines):
+        return None
+    line = line._replace(is_of_other_incident=True)
+    if not is_excerpt:
+        return line
+    services = dict.fromkeys(outage.service for outage in ended_outages(data, [incident]))
+    return line._replace(label=Phrase("Recent outage"), text=list_text(list(services)))
 
 
 def _dated_if_earlier(data: ClusterData, finding: Finding, leading: Finding | None) -> Finding:
@@ -63,7 +133,7 @@ def _dated_if_earlier(data: ClusterData, finding: Finding, leading: Finding | No
     return finding._replace(outcome=outcome)
 
 
-def _recent_outage(data: ClusterData, answer: Answer, state: ServiceState) -> Incident | None:
+def _recent_outage(data: ClusterData, blocks: Sequence[Block], state: ServiceState) -> Incident | None:
     """Return the last incident with an outage, if that ended in the last minutes of the files and no block has it."""
     if state.time_us is None:
         return None
@@ -71,17 +141,19 @@ def _recent_outage(data: ClusterData, answer: Answer, state: ServiceState) -> In
     ended = (each for each in incidents_of(data) if each.troubles and not each.lasts)
     ended = (each for each in ended if each.outages and (each.end_us or START_OF_TIME) >= since_us)
     last = max(ended, key=lambda incident: incident.end_us or START_OF_TIME, default=None)
-    told = {block.incident for block in answer.blocks}
+    told = {block.incident for block in blocks}
     return last if last and last.number not in told else None
 
 
-def _ban_lines(data: ClusterData, answer: Answer) -> Iterator[StateLine]:
+def _ban_lines(data: ClusterData, told: Told) -> Iterator[StateLine]:
     """Yield the nodes that a running service cannot fail over to, because of its failures or of a manual ban."""
     present = present_state(data)
-    told = {fact for link in answer.events for fact in link.statement.facts}
-    told.update(fact for finding in answer.findings for fact in (*finding.claim.facts, *finding.claim.stated))
-    failed = {(name, each.node) for each in answer.findings for name in (each.resource, *each.claim.resources)}
-    untold = (ban for ban in present.facts(FactKind.BANNED) if ban.id not in told)
+    told_ids = {fact for link in told.events for fact in link.statement.facts}
+    failed: set[tuple[str | None, str | None]] = set()
+    for finding in told.causes.findings:
+        told_ids.update(finding.claim.facts, finding.claim.stated)
+        failed.update((name, finding.node) for name in (finding.resource, *finding.claim.resources))
+    untold = (ban for ban in present.facts(FactKind.BANNED) if ban.id not in told_ids)
     bans = [ban for ban in untold if (ban.resource, ban.node) not in failed and _is_left_behind(data, ban)]
     by_service = grouped(bans, lambda ban: service_name(data, str(ban.resource)))
     down = {service_name(data, name) for name in present.impaired}

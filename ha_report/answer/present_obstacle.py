@@ -3,11 +3,10 @@
 from collections.abc import Sequence
 from operator import itemgetter
 
-from ha_report.answer.headline import finding_on_fault, headline_on
+from ha_report.answer.headline import finding_on_fault
 from ha_report.answer.subject import Choice
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.times import microseconds
-from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.model import order_of
 from ha_report.history.operations.address_failures import monitor_found_stopped
@@ -19,8 +18,9 @@ from ha_report.incidents.account.fault import cause_key, explanatory_findings, r
 from ha_report.incidents.account.in_the_way import stands_in_the_way
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.model import Incident
+from ha_report.incidents.survived_troubles import was_survived
 from ha_report.results.finding import Basis, Depth, Finding, Topic
-from reports.summary.answer_data import Answer, RelatedTrouble
+from reports.summary.answer_data import RelatedTrouble
 
 
 def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
@@ -44,12 +44,19 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     is_present_state = fault and fault.resource and fault.claim.depth is Depth.STATE
     if is_present_state:
         return None
+    return _obstacle_of_outage(data, choice, incident, fault)
+
+
+def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, fault: Finding | None) -> Finding | None:
+    """Return what keeps an incident's services down instead of its fault.  A trouble that they had survived cannot."""
+    own = choice.subject.findings
     down = {fact.resource for outage in incident.outages for fact in outage.facts}
     # An obstacle can be left over from an earlier incident, as a ban is.
     earlier = [each for each in choice.considered if not down.isdisjoint(each.claim.outages)]
-    candidates = [each for group in (own, earlier) for each in explanatory_findings(group) if each.claim.outages]
+    best_first = [*explanatory_findings(own), *explanatory_findings(earlier)]
+    candidates = [each for each in best_first if each.claim.outages and not was_survived(data, each)]
     standing = [each for each in candidates if stands_in_the_way(data, each)]
-    if fault and fault.claim.outages:
+    if fault and fault.claim.outages and not was_survived(data, fault):
         if stands_in_the_way(data, fault):
             return None
         candidates = [each for each in standing if _is_other_trouble(data, each, fault)]
@@ -58,7 +65,8 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     if not candidates or _follows_from_setup(candidates[0], fault):
         return None
     root = root_of(candidates[0], own)
-    obstacle = root if root.claim.outages or _is_standing_cause(root) else candidates[0]
+    still_matters = (root.claim.outages or _is_standing_cause(root)) and not was_survived(data, root)
+    obstacle = root if still_matters else candidates[0]
     return None if obstacle is fault else obstacle
 
 
@@ -130,17 +138,24 @@ def _is_new_attempt(data: ClusterData, later: Finding, fault: Finding) -> bool:
     return are_starts and not is_repeat(data, before[0].operations[-1], after[0].first)
 
 
+def is_fault_over(data: ClusterData, incident: Incident, obstacle: Finding) -> bool:
+    """Say whether the first fault of an incident is only history beside the obstacle that leads."""
+    if incident.lasts:
+        return _had_recovered(incident)
+    return not _keeps_replica_out(data, obstacle)
+
+
 def _had_recovered(incident: Incident) -> bool:
     """Say whether what went down first was running again before the present outage began."""
     facts = [fact for outage in incident.outages for fact in outage.facts]
     return bool(facts) and all(facts[0].span[1] < order_of(fact) for fact in facts if fact.lasts)
 
 
-def _had_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
+def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
     """Say whether another resource only failed a monitor, and ran again before the obstacle arose."""
     failures, blocking = explained_failures(data, finding), explained_failures(data, obstacle)
     is_linked = finding.resource == obstacle.resource or obstacle.claim.links.caused_by == finding.number
-    if is_linked or finding.claim.outages:
+    if is_linked or finding.claim.outages or not obstacle.basis.names_cause:
         return False
     if not blocking or {each.operation for each in failures} != {"monitor"}:
         return False
@@ -149,34 +164,11 @@ def _had_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
     return any(is_later(begin_us, failed_us) and is_later(blocking[0].time_us, begin_us) for begin_us in starts)
 
 
-def _is_the_news(answer: Answer, obstacle: Finding) -> bool:
+def is_the_news(fault: Finding | None, obstacle: Finding, related: Sequence[RelatedTrouble]) -> bool:
     """Say whether the first fault is certain and lasts, while the obstacle below it only describes the cluster's state."""
-    fault = answer.headline.finding
     if fault is None or fault.resource is not None:
         return False
     is_certain_and_lasts = fault.is_cause_certain and fault.claim.over_us is None
-    is_listed = any(each.finding is obstacle for each in answer.related_troubles)
+    is_listed = any(each.finding is obstacle for each in related)
     only_describes = is_listed and obstacle.claim.topic is Topic.HELD_BACK
     return is_certain_and_lasts and only_describes
-
-
-def led_by_obstacle(data: ClusterData, choice: Choice, answer: Answer) -> Answer:
-    """Make an obstacle the headline of an answer, and tell the first fault below it."""
-    obstacle, incident = present_obstacle(data, choice), choice.subject.incident
-    if obstacle is None or incident is None:
-        return answer
-    fault = answer.headline.finding
-    is_past = _had_recovered(incident) if incident.lasts else not _keeps_replica_out(data, obstacle)
-    if not is_past and _is_the_news(answer, obstacle):
-        return answer
-    label = Phrase("Earlier") if is_past else Phrase("How it began")
-    beginning = [RelatedTrouble(label, fault)] if fault else []  # or else the events tell it
-    later = [each for each in answer.related_troubles if each.finding is not obstacle]
-    if is_past and obstacle.basis.names_cause:
-        later = [each for each in later if not _had_passed(data, each.finding, obstacle)]
-    return answer._replace(
-        headline=headline_on(obstacle),
-        first_fault=answer.headline,
-        related_troubles=(*beginning, *later),
-        other_troubles=tuple(each for each in answer.other_troubles if each is not obstacle),
-    )

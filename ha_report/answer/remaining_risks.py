@@ -1,8 +1,9 @@
 """Builds the extra lines of the first screen: what still runs, and which redundancy is lost."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.answer.hana_takeover import takeover_lines
+from ha_report.answer.node_obstacles import ObstacleKind, ServiceObstacles
 from ha_report.answer.outage_names import service_name
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
@@ -45,13 +46,47 @@ def remaining_risk_lines(
     )
 
 
-def spare_node_lines(finding: Finding | None) -> Iterator[StateLine]:
-    """Yield the resource of a finding, if it runs on the only node that has not failed to start it."""
-    if finding is None or not finding.resource:
-        return
-    if any(part.lacks_spare for part in finding.parts):
+def spare_node_lines(
+    data: ClusterData, state: ServiceState, finding: Finding | None, services: Sequence[ServiceObstacles]
+) -> Iterator[StateLine]:
+    """Yield what runs on its last node: all others have failed to start it, are offline, in standby or banned."""
+    label = Phrase("No node left to fail over to")
+    if finding and finding.resource and any(part.lacks_spare for part in finding.parts):
         clause = Phrase("{resource} has no node left to fail over to", resource=finding.resource)
-        yield StateLine("doubtful", Phrase("No node left to fail over to"), finding.resource, clause=clause)
+        yield StateLine("doubtful", label, finding.resource, clause=clause)
+        return
+    if not state.has_status or state.members.is_split:
+        return
+    last_nodes = {own.service.name: node for own in services if (node := _last_node(data, own))}
+    if not last_nodes:
+        return
+    names, nodes = list_text(list(last_nodes)), list_text(sorted(set(last_nodes.values())))
+    text = Phrase("{names}, running on {nodes}", names=names, nodes=nodes)
+    clause = Phrase.counted(
+        "{names} has no node left to fail over to from {nodes}",
+        "{names} have no node left to fail over to from {nodes}",
+        len(last_nodes),
+        names=names,
+        nodes=nodes,
+    )
+    yield StateLine("doubtful", label, text, clause=clause)
+
+
+def _last_node(data: ClusterData, own: ServiceObstacles) -> str | None:
+    """Return the node that runs a whole service, if every other has an obstacle, and not only by design."""
+    present, resources = present_state(data), own.service.resources
+    if own.is_down or not multi_node_resources(data).isdisjoint(resources):
+        return None
+    locations = {frozenset(present.location(name).running) for name in resources}
+    if len(locations) != 1 or not present.unreachable.isdisjoint(resources):
+        return None
+    running = locations.pop()
+    if len(running) != 1:
+        return None
+    obstacles = [own.main_obstacle(node) for node in own.nodes if node not in running]
+    if None in obstacles or all(each and each.kind is ObstacleKind.CONFIGURED_BAN for each in obstacles):
+        return None
+    return next(iter(running))
 
 
 def resources_without_replica(data: ClusterData) -> list[str]:

@@ -23,6 +23,7 @@ from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
+from ha_report.incidents.survived_troubles import was_survived
 from ha_report.incidents.their_findings import findings_by_number, incidents_about
 from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.results.step import LOCK_NOTICE, Purpose
@@ -235,7 +236,8 @@ class _Candidates:
         """The errors outside all incidents.  For a mere state, such as a stopped resource, a lesser finding will do."""
         yield from self.errors_outside_incidents()
         if unexplained.lasts and not unexplained.troubles:  # a known obstacle says more than a bare outage
-            yield from self._of(each for each in self._present() if each.claim.outages)
+            obstacles = (each for each in self._present() if each.claim.outages)
+            yield from self._of(each for each in obstacles if not was_survived(self._data, each))
         if all(fact.onset is Onset.UNKNOWN for fact in unexplained.troubles):
             lesser = chain(self.other_present_troubles(), self.notices())
             yield from (subject for subject in lesser if subject.incident is None)

@@ -392,6 +392,12 @@ def _bans_from_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
             yield _ban_observation(event, BanCause.FAILURES)
 
 
+def migration_threshold(data: ClusterData, resource: str) -> int | None:
+    """Return the migration-threshold at the end of the files, as `_migration_threshold` does."""
+    counts = [count for count in data.fail_counts if base_name(count.resource) == resource]
+    return _migration_threshold(data, resource, counts)
+
+
 def _migration_threshold(data: ClusterData, resource: str, counts: list[FailCount]) -> int | None:
     """Return the migration-threshold, where 0 means none; None if neither a configuration nor a status shows it."""
     in_status = next((count.threshold for count in counts if count.threshold), None)

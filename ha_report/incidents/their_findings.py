@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.common.times import microseconds
 from ha_report.incidents.all_incidents import incidents_of, is_in_window
 from ha_report.incidents.model import Incident
+from ha_report.incidents.survived_troubles import was_survived
 from ha_report.results.finding import Finding, Topic
 
 
@@ -32,7 +33,8 @@ def is_asked_for(whole: ClusterData, finding: Finding) -> bool:
 def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[int | None, list[Finding]]:
     """Return the findings of each incident in their order, and their causes; under None, those of no incident.
 
-    An outage that has neither a trouble nor a finding of its own gets the findings that keep its services down.
+    An outage that has neither a trouble nor a finding of its own gets the findings that keep its services down,
+    unless these have run since.
     """
     by_number: dict[int | None, list[Finding]] = {}
     for finding in findings:
@@ -45,7 +47,8 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
         is_bare_outage = incident.lasts and not incident.troubles  # a service is down, although nothing failed
         if is_bare_outage and incident.number not in by_number:
             down = {fact.resource for outage in incident.outages for fact in outage.facts}
-            by_number[incident.number] = [each for each in findings if not down.isdisjoint(each.claim.outages)]
+            obstacles = (each for each in findings if not down.isdisjoint(each.claim.outages))
+            by_number[incident.number] = [each for each in obstacles if not was_survived(data, each)]
     by_claim = {finding.number: finding for finding in findings}
     for number, own_findings in by_number.items():
         if number is not None:

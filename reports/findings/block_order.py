@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.common.translation import Phrase
 from ha_report.results.step import Purpose
 from reports.findings.remedy_steps import FURTHER_STEPS_HEADING, RemedyStep
 from reports.summary.answer_data import Answer, Block, StateLine
@@ -40,18 +39,10 @@ def divided_plan(blocks: Sequence[Block], plan: Sequence[RemedyStep]) -> Divided
 
 
 def block_heading(block: Block, answer: Answer) -> str:
-    """Return the state of one of several blocks, with its incident if they have different ones."""
+    """Return the state of one of several blocks as its heading."""
     if len(answer.blocks) == 1 or block.state is None:
         return ""
-    text = block.state.short_text
-    if block.incident is None or has_one_incident(answer):
-        return text
-    return Phrase("#{number} {text}", number=block.incident, text=text)
-
-
-def has_one_incident(answer: Answer) -> bool:
-    """Say whether the events of an answer are those of all its blocks."""
-    return all(block.incident in (answer.incident, None) for block in answer.blocks)
+    return block.state.short_text
 
 
 def state_above_blocks(answer: Answer) -> tuple[StateLine, ...]:

@@ -17,7 +17,7 @@ from reports.findings.evidence_parts import with_clues
 from reports.findings.further_troubles import related_worth_listing
 from reports.findings.labelled_parts import LabelledParts, parts_not_in_account, parts_not_in_state_lines, without_parts
 from reports.findings.repeated_messages import without_repeated_messages
-from reports.summary.answer_data import Block, Headline
+from reports.summary.answer_data import Block, Headline, NodeLine
 from reports.summary.summary_data import Summary
 from reports.text.formatting import list_text
 
@@ -223,6 +223,16 @@ def needed_quotation(related: Finding, block: Block) -> Part | None:
         return None
     earlier = _findings_before(related, block)
     return None if any(part.words == other.words for finding in earlier for other in finding.parts) else part
+
+
+def quotation_on_node(line: NodeLine) -> Part | None:
+    """Return the message that the cause in the line on a node rests on, unless the line has its words."""
+    if line.finding is None or not line.tells_cause:
+        return None
+    part = _quotation(line.finding)
+    if part is None or part.words in line.finding.gist.told_messages or line.finding.basis is Basis.QUOTED:
+        return None
+    return part
 
 
 def _quotation(finding: Finding | None) -> Part | None:

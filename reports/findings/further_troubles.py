@@ -11,9 +11,10 @@ MAX_OUTAGE_FINDINGS = 20
 
 def related_worth_listing(block: Block, answer: Answer) -> tuple[list[RelatedTrouble], int]:
     """Return the further troubles of a block that matter, and how many of those are left out for lack of room."""
-    listed, omitted_count = worth_listing([related.finding for related in block.related_troubles], answer)
+    troubles = block.troubles_beside_nodes
+    listed, omitted_count = worth_listing([related.finding for related in troubles], answer)
     numbers = {finding.number for finding in listed}
-    return [related for related in block.related_troubles if related.finding.number in numbers], omitted_count
+    return [related for related in troubles if related.finding.number in numbers], omitted_count
 
 
 def worth_listing(findings: Sequence[Finding], answer: Answer) -> tuple[list[Finding], int]:

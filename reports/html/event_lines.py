@@ -41,7 +41,7 @@ def event_lines(view: Report, block: Block, changes: Sequence[DatedChange]) -> I
 
 
 def _role_of(link: AccountLink, block: Block) -> str:
-    if block.incident is None:
+    if block.incident is None or link.is_outside_incident:
         return "separate"  # such as a piece of planned work
     if link.tie is Tie.TIME:
         return "bare"

@@ -12,10 +12,12 @@ from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import AccountLink
 from ha_report.results.finding import DatedChange
 from ha_report.wording.times import TimeFormatter, is_vague, when_phrase
+from reports.summary.answer_data import Answer
 from reports.summary.summary_data import Summary
 from reports.text.formatting import common_day
 
 MAX_LINKS = 14
+UNDATED_HEADING = Phrase("Failures whose time is not known")
 
 
 class AccountRow(NamedTuple):
@@ -38,6 +40,11 @@ def account_row(link: AccountLink, clock: TimeFormatter) -> AccountRow:
 def event_rows(summary: Summary) -> list[AccountRow]:
     """Return the events of the answer."""
     return rows_with_changes(summary, summary.answer.events, ())
+
+
+def undated_rows(answer: Answer) -> list[AccountRow]:
+    """Return the failures of the answer that have no time."""
+    return [AccountRow("", link.title or link.statement.text) for link in answer.undated_failures]
 
 
 def rows_with_changes(

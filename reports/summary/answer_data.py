@@ -91,6 +91,23 @@ class DataLoss(NamedTuple):
     brief: str  # what stands for that warning above the headline
 
 
+class NodeLine(NamedTuple):
+    """What keeps a service off one node, or off several for one reason."""
+
+    nodes: tuple[str, ...]
+    text: str
+    facts: tuple[str, ...] = ()  # ids of the facts that it states
+    finding: Finding | None = None  # on the failure or the loss behind it
+    tells_cause: bool = False  # that of the finding, which is then not the headline
+
+
+class NodeLines(NamedTuple):
+    """Why no node runs a service, where its nodes are out for different reasons."""
+
+    heading: str
+    lines: tuple[NodeLine, ...]
+
+
 class Block(NamedTuple):
     """One cause, with the services that it keeps down and their steps."""
 
@@ -101,11 +118,25 @@ class Block(NamedTuple):
     related_troubles: tuple[RelatedTrouble, ...] = ()
     steps: Steps = ()  # in the order of the plan; a step is in each block that needs it
     resources: tuple[str, ...] = ()  # those that are down, or may be
+    node_lines: NodeLines | None = None
 
     @property
     def findings(self) -> tuple[Finding, ...]:
         """The findings that it shows, the headline's first."""
-        return *filter(None, [self.headline.finding]), *(related.finding for related in self.related_troubles)
+        related = (each.finding for each in self.troubles_beside_nodes)
+        return *filter(None, [self.headline.finding]), *related, *self.causes_on_nodes
+
+    @property
+    def causes_on_nodes(self) -> list[Finding]:
+        """The findings whose causes the lines on its nodes tell."""
+        lines = self.node_lines.lines if self.node_lines else ()
+        return [line.finding for line in lines if line.finding and line.tells_cause]
+
+    @property
+    def troubles_beside_nodes(self) -> list[RelatedTrouble]:
+        """The related troubles that no line on a node tells."""
+        told = {finding.number for finding in self.causes_on_nodes}
+        return [related for related in self.related_troubles if related.finding.number not in told]
 
 
 class Answer(NamedTuple):
@@ -119,9 +150,11 @@ class Answer(NamedTuple):
     other_troubles: tuple[Finding, ...] = ()  # that hold now, outside the incident
     first_fault: Headline | None = None  # if the headline is on a later trouble
     data_loss: DataLoss | None = None  # if that trouble is one
+    survived: frozenset[int | None] = frozenset()  # the numbers of the findings whose services have run since
     # A monitoring plugin needs none of the following.
     data_warnings: tuple[str, ...] = ()
     events: tuple[AccountLink, ...] = ()  # a link keeps its `title` only if that is to be printed
+    undated_failures: tuple[AccountLink, ...] = ()  # the events of the failures that have no time
     notes: tuple[tuple[str, str], ...] = ()  # labels and texts: a fence race, the replicas
     plan: Steps = ()
     other_incidents: str | None = None  # a sentence on the latest outage among them, or on the only one
@@ -187,12 +220,13 @@ class Answer(NamedTuple):
     def leading_finding(self) -> Finding | None:
         """The finding on the first fault.  If no rule explains that, the one on what came of it."""
         answer = self.from_first_fault
-        return answer.headline.finding or next((related.finding for related in answer.related_troubles), None)
+        later = (each.finding for each in answer.related_troubles if each.finding.number not in self.survived)
+        return answer.headline.finding or next(later, None)
 
     @property
     def keeps_down(self) -> Finding | None:
-        """The first of its findings that keeps a service down."""
-        return next((finding for finding in self.findings if finding.claim.outages), None)
+        """The first of its findings that keeps a service down, and does not just bar one of its nodes."""
+        return next((each for each in self.findings if each.claim.outages and each.number not in self.survived), None)
 
 
 def finding_of(subject: Headline | Finding) -> Finding | None:

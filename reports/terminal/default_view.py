@@ -14,14 +14,14 @@ from ha_report.files.bundle_format import MANIFEST
 from ha_report.results.finding import DatedChange
 from ha_report.results.step import Purpose, Step
 from reports.content.report_data import Report
-from reports.findings.block_order import divided_plan, has_one_incident, state_above_blocks
+from reports.findings.block_order import divided_plan, state_above_blocks
 from reports.findings.block_parts import explanation_of, shown_messages, without_changes
 from reports.findings.further_troubles import worth_listing
 from reports.findings.labelled_parts import row_title
 from reports.findings.remedy_steps import RemedyStep, numbered
 from reports.findings.step_layout import first_screen_items, has_open_choices, step_items, without_repeated_sentences
-from reports.incident_list.account_rows import rows_with_changes
-from reports.summary.answer_data import Answer, Block, StateLine
+from reports.incident_list.account_rows import UNDATED_HEADING, rows_with_changes, undated_rows
+from reports.summary.answer_data import Answer, StateLine
 from reports.summary.told_state import without_told_state
 from reports.summary.unread_files import notes_on_answer
 from reports.terminal.block_lines import block_lines, omitted_count_lines
@@ -95,27 +95,19 @@ def _head_lines(report: Report, terminal: Terminal) -> list[str]:
 def _body_lines(
     report: Report, terminal: Terminal, plan: Sequence[RemedyStep], layout: StepLayout = step_items
 ) -> Iterator[str]:
-    """Yield each block with its events and steps.  The events of several blocks of one incident come after them."""
+    """Yield the blocks, the events and the steps.  Each of several blocks has the steps that restore its services."""
     answer, terminal = report.answer, terminal._replace(folder=_folder_of_bundle(report))
     steps = divided_plan(answer.blocks, plan)
-    share_events = len(answer.blocks) > 1 and has_one_incident(answer)
-    shared_changes: list[DatedChange] = []
+    changes: list[DatedChange] = []
     for block, own_steps in zip(answer.blocks, steps.by_block, strict=True):
-        explanation, changes = without_changes(explanation_of(block, report, MOST_CLUES))
+        explanation, own_changes = without_changes(explanation_of(block, report, MOST_CLUES))
+        changes += own_changes
         if not answer.maintenance:
             yield from block_lines(block, explanation, report, terminal)
-        if share_events:
-            shared_changes += changes
-        else:
-            yield from _event_lines(block, changes, report, terminal)
-        if own_steps and not share_events:
-            yield ""
         yield from plan_lines(without_repeated_sentences(own_steps), terminal, layout, spaced=False)
     if not steps.closing:
         yield from closing_lines(plan, terminal)
-    if share_events:
-        rows = rows_with_changes(report, answer.events, dict.fromkeys(shared_changes))
-        yield from event_lines(rows, answer.notes, terminal, terminal.say("What happened"))
+    yield from _event_lines(report, list(dict.fromkeys(changes)), terminal)
     if others := list(_other_trouble_lines(answer, terminal)):
         yield from ("", *others)
     if steps.closing:
@@ -123,13 +115,13 @@ def _body_lines(
         yield from ("", *closing, *closing_lines(plan, terminal))
 
 
-def _event_lines(block: Block, changes: Sequence[DatedChange], report: Report, terminal: Terminal) -> Iterator[str]:
+def _event_lines(report: Report, changes: Sequence[DatedChange], terminal: Terminal) -> Iterator[str]:
     answer = report.answer
-    if block is not answer.blocks[0]:
-        return event_lines(rows_with_changes(report, (), changes), (), terminal)
+    yield from event_lines(undated_rows(answer), (), terminal, terminal.say(UNDATED_HEADING))
     if answer.maintenance and [link.kind for link in answer.events] == [FactKind.MAINTENANCE]:
-        return iter(())
-    return event_lines(rows_with_changes(report, answer.events, changes), answer.notes, terminal)
+        return
+    title = terminal.say("What happened") if len(answer.blocks) > 1 else None
+    yield from event_lines(rows_with_changes(report, answer.events, changes), answer.notes, terminal, title)
 
 
 def _folder_of_bundle(report: Report) -> str:

@@ -8,13 +8,15 @@ from ha_report.diagnosis.claims.resolved import is_lifted_lock, is_outdated_atte
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains
 from ha_report.diagnosis.reason_chain.origins import latest_answers
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
-from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.episodes import lasting_absence
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import Operation
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.history.run_gaps import is_superseded
 from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.incidents.present_state import present_state
+from ha_report.incidents.survived_troubles import have_run_since
 from ha_report.results.finding import Depth, Finding, Topic
 
 _NEEDS_FENCING = ("node-lost", "node-lost-for-good", "waits-for-fencing")
@@ -35,6 +37,8 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
     if claim.topic == Topic.LOST_NODE:
         names |= _resources_queued_behind(data, names)
     outages = tuple(sorted((names & down) | present_state(data).unreachable.intersection(claim.outages)))
+    if have_run_since(data, outages, finding) and _bars_no_node(data, finding):
+        return finding
     last = (
         fact for name in outages for fact in facts_of_resource(data, name, FactKind.DOWN, FactKind.NOT_PROMOTED)[-1:]
     )
@@ -52,6 +56,19 @@ def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
     if claim.topic == Topic.HELD_BACK:  # even a notice, as of a resource that somebody disabled
         return not claim.scope.is_mere_preference
     return finding.severity != "notice" and not _has_run_since(data, finding)
+
+
+def _bars_no_node(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a claim is only about failed monitors, and its resource is not known to be banned where they failed."""
+    failures = [fact_with_id(data, fact_id) for fact_id in finding.claim.failures]
+    if not failures or any(fact.operation is not Operation.MONITOR for fact in failures):
+        return False
+    present = present_state(data)
+    for failure in failures:
+        bans = present.facts_of_resource(str(failure.resource), FactKind.BANNED, FactKind.HELD)
+        if any(ban.node in (failure.node, None) and not ban.is_intended for ban in bans):
+            return False
+    return True
 
 
 def _resources_queued_behind(data: ClusterData, names: set[str]) -> set[str]:

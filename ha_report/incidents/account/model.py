@@ -81,6 +81,7 @@ class AccountLink(NamedTuple):
     proof: tuple[Evidence, ...] = ()  # of the title; masking needs the lines that it quotes
     was_in_vain: bool = False  # of a repair: the resource failed again
     is_setback: bool = False  # the later trouble that prolonged the outage; an account has at most one
+    is_outside_incident: bool = False  # an answer has it among its events, but its role is one in another incident
 
     @property
     def is_outage(self) -> bool:

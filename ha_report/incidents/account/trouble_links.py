@@ -157,6 +157,12 @@ def _later_links(data: ClusterData, incident: Incident, groups: Sequence[list[Fa
     return [_trouble_link(data, roles.of(facts[0]), facts) for facts in _with_similar_joined(groups)]
 
 
+def links_for_failures(data: ClusterData, failures: Sequence[Fact]) -> list[AccountLink]:
+    """Return links for failures of any incidents.  Repeats share one, and so do those of several resources at once."""
+    repeats = grouped(failures, lambda fact: (fact.resource, fact.node, fact.initial_specifics))
+    return [_trouble_link(data, LinkRole.FAULT, facts) for facts in _with_similar_joined(list(repeats.values()))]
+
+
 def _with_similar_joined(groups: Sequence[list[Fact]]) -> list[list[Fact]]:
     """Join the single troubles that hit several resources or nodes at once."""
     similar = group_similar(group[0] for group in groups if len(group) == 1)

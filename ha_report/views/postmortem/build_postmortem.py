@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.answer.events import MAX_EVENTS
 from ha_report.answer.headline import headline_on
+from ha_report.answer.incident_events import MAX_EVENTS
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import TimeWord

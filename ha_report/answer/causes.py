@@ -1,0 +1,204 @@
+"""Decides what an answer says about causes: the headline, the troubles beside it, and the obstacles on each node."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ha_report.answer.headline import finding_on_fault, headline_of, headline_on, related_troubles_of
+from ha_report.answer.healthy_headline import no_failure_headline
+from ha_report.answer.lost_writes import lost_writes_headline
+from ha_report.answer.node_obstacles import ObstacleKind, ServiceObstacles, obstacles_of_services
+from ha_report.answer.present_obstacle import has_passed, is_fault_over, is_the_news, present_obstacle
+from ha_report.answer.subject import Choice, Subject
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import Evidence
+from ha_report.common.translation import Phrase
+from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.client_services import ClientService, service_of
+from ha_report.incidents.present_state import present_state
+from ha_report.incidents.survived_troubles import was_survived
+from ha_report.results.finding import Finding
+from reports.summary.answer_data import DataLoss, Headline, RelatedTrouble
+
+ALSO_BLOCKING = Phrase("Also blocking")
+
+
+class Causes(NamedTuple):
+    """The findings that an answer shows, each in its role."""
+
+    headline: Headline
+    fault: Headline  # on how the subject began; it is the headline, too, unless something else is more urgent
+    related_troubles: tuple[RelatedTrouble, ...]  # of the same incident, or in the way of the same services
+    other_troubles: tuple[Finding, ...]
+    data_loss: DataLoss | None
+    services: tuple[ServiceObstacles, ...]  # those of the incident, and all that are down
+    survived: frozenset[int | None]  # the numbers of the findings whose services have run since
+
+    @property
+    def first_fault(self) -> Headline | None:
+        """The fault, if the headline is on a later trouble."""
+        return None if self.fault is self.headline else self.fault
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        """All of them, the headline's first."""
+        return _findings_in(self.headline, self.related_troubles, self.other_troubles)
+
+    @property
+    def of_outages(self) -> list[Finding]:
+        """The findings that say why something is down, and not just why one of its nodes is out."""
+        return [each for each in self.findings if each.claim.outages and each.number not in self.survived]
+
+
+class _Lead(NamedTuple):
+    """What stands before the first fault, and the label with which that follows."""
+
+    headline: Headline
+    fault_label: str
+    data_loss: DataLoss | None = None
+    passed: tuple[Finding, ...] = ()  # troubles in between, which no longer matter
+
+
+def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Causes:
+    """Return the causes for a choice.  `findings` are those of all incidents."""
+    fault = headline_of(data, choice.subject) or no_failure_headline(data, choice.considered, findings, state)
+    services = obstacles_of_services(data, _services_of(data, choice), findings)
+    related = list(related_troubles_of(data, choice.subject, fault.finding))
+    others = _other_troubles(data, choice, fault, related)
+    for finding in _earlier_obstacles(data, choice, services, others):
+        if choice.subject.down_resources.isdisjoint(finding.claim.outages):
+            others.append(finding)
+        else:
+            related.append(RelatedTrouble(ALSO_BLOCKING, finding))
+    lead = _lead(data, choice, fault, related, others)
+    if lead:
+        related = [each for each in related if not _is_among(each.finding, (lead.headline.finding, *lead.passed))]
+        if fault.finding:  # or else the events tell it
+            related.insert(0, RelatedTrouble(lead.fault_label, fault.finding))
+    headline = lead.headline if lead else fault
+    placed = {finding.number for finding in _findings_in(headline, related, ())}
+    others = list({each.number: each for each in others if each.number not in placed}.values())
+    survived = [each for each in _findings_in(headline, related, others) if was_survived(data, each)]
+    return Causes(
+        headline=headline,
+        fault=fault,
+        related_troubles=tuple(related),
+        other_troubles=tuple(others),
+        data_loss=lead.data_loss if lead else None,
+        services=services,
+        survived=frozenset(each.number for each in survived if each is not headline.finding),
+    )
+
+
+def _findings_in(
+    headline: Headline, related: Sequence[RelatedTrouble], others: Sequence[Finding]
+) -> tuple[Finding, ...]:
+    leading = [headline.finding] if headline.finding else []
+    return *leading, *(each.finding for each in related), *others
+
+
+def _is_among(finding: Finding, findings: Sequence[Finding | None]) -> bool:
+    return any(finding is each for each in findings)
+
+
+def _services_of(data: ClusterData, choice: Choice) -> list[ClientService]:
+    """Return the services whose present state belongs to the answer."""
+    incident = choice.subject.incident
+    if choice.is_chosen:
+        resources = sorted(choice.subject.down_resources)
+    else:
+        resources = [fact.resource for fact in incident.facts if fact.resource] if incident else []
+        resources += sorted(present_state(data).unintended_outages)
+    services: dict[str, ClientService] = {}
+    for name in dict.fromkeys(resources):
+        if service := service_of(data, name):
+            services.setdefault(service.name, service)
+    return list(services.values())
+
+
+def _lead(
+    data: ClusterData, choice: Choice, fault: Headline, related: Sequence[RelatedTrouble], others: Sequence[Finding]
+) -> _Lead | None:
+    """Return what keeps a service down, or else a loss of data; None if the first fault leads."""
+    incident = choice.subject.incident
+    if incident is None:
+        return None
+    if obstacle := present_obstacle(data, choice):
+        if is_fault_over(data, incident, obstacle):
+            passed = tuple(each.finding for each in related if has_passed(data, each.finding, obstacle))
+            return _Lead(headline_on(obstacle), Phrase("Earlier"), passed=passed)
+        if not is_the_news(fault.finding, obstacle, related):
+            return _Lead(headline_on(obstacle), Phrase("How it began"))
+    if loss := lost_writes_headline(data, incident, fault.finding, _findings_in(fault, related, others)):
+        headline, data_loss = loss
+        return _Lead(headline, Phrase("How it began"), data_loss)
+    return None
+
+
+def _earlier_obstacles(
+    data: ClusterData, choice: Choice, services: Sequence[ServiceObstacles], others: Sequence[Finding]
+) -> list[Finding]:
+    """Return the findings outside the incident that keep a service down: a leftover ban, or a failure that bars a node."""
+    own = {finding.number for finding in choice.subject.findings}
+    found = [each for each in others if was_survived(data, each)]
+    for service in services:
+        for obstacle in service.obstacles:
+            is_ban = service.is_down and obstacle.kind is ObstacleKind.FAILURES
+            if is_ban and obstacle.finding and obstacle.finding.claim.outages:
+                found.append(obstacle.finding)
+    restored: set[str] = set()
+    for finding in (*choice.subject.findings, *others):
+        if finding.restores_service and not was_survived(data, finding):
+            restored.update(finding.claim.outages)
+    for finding in choice.considered:
+        is_off_topic = choice.is_chosen and choice.subject.down_resources.isdisjoint(finding.claim.outages)
+        if finding.restores_service and not is_off_topic and not restored.issuperset(finding.claim.outages):
+            restored.update(finding.claim.outages)
+            found.append(finding)
+    return list({each.number: each for each in found if each.number not in own}.values())
+
+
+def _other_troubles(
+    data: ClusterData, choice: Choice, fault: Headline, related: Sequence[RelatedTrouble]
+) -> list[Finding]:
+    """Return the causes of the other troubles that go on.  If nothing is the headline, any finding may be the clue."""
+    if choice.subject == Subject() and not fault.is_healthy:
+        return [each for each in choice.considered if not each.claim.is_about_future]
+    own = {finding.number for finding in choice.subject.findings}
+    shown = set(fault.evidence)
+    for trouble in related:
+        shown.update(trouble.finding.evidence)
+    others = []
+    for subject in choice.others:
+        for finding in _main_causes(data, subject):
+            is_told = finding.number in own or _rests_on(finding, shown)
+            if not is_told and not _is_earlier_effect(finding, fault.finding):
+                others.append(finding)
+    return others
+
+
+def _is_earlier_effect(finding: Finding, leading: Finding | None) -> bool:
+    """Say whether a replica fell behind an earlier primary for the reason that the headline gives for the same node."""
+    is_past_gap = finding.claim.scope.is_about_replicas and finding.resource is None
+    if leading is None or not is_past_gap:
+        return False
+    return finding.symptom is not None and (finding.symptom, finding.node) == (leading.symptom, leading.node)
+
+
+def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:
+    """Say whether a warning rests on a line that already proves the headline or what followed it."""
+    has_nothing_to_do = finding.severity == "warning" and not finding.steps
+    is_mere_warning = finding.claim.at_end.is_live_warning or has_nothing_to_do
+    return is_mere_warning and not shown.isdisjoint(finding.evidence)
+
+
+def _main_causes(data: ClusterData, subject: Subject) -> list[Finding]:
+    """Return the findings of a subject that keep a service down, its obstacle first, or else the first that is not over."""
+    fault = finding_on_fault(data, subject)
+    findings = [fault] if fault else []
+    findings += [related.finding for related in related_troubles_of(data, subject, fault)]
+    unresolved = [finding for finding in findings if finding.claim.over_us is None]
+    with_outages = [finding for finding in unresolved if finding.claim.outages]
+    if not with_outages:
+        return unresolved[:1]
+    obstacle = present_obstacle(data, Choice(subject))
+    return sorted(with_outages, key=lambda finding: finding is not obstacle)

@@ -1,0 +1,43 @@
+"""Chooses the failed operations that an answer owes a row: people look for them first."""
+
+from collections.abc import Iterable
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.time_tolerances import RECENT_PAST
+from ha_report.facts.model import Fact
+from ha_report.facts.of_failures import failed_facts
+from ha_report.history.operations.folded_failures import failures_of_resource
+from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.knowledge.actions import Verb
+from ha_report.results.step import Step
+
+
+def failures_with_steps(data: ClusterData, steps: Iterable[Step]) -> list[Fact]:
+    """Return the failures that some steps clean up: on each node, the latest of each operation."""
+    latest: dict[tuple[str, str | None, str], Fact] = {}
+    for step in steps:
+        for action in step.actions:
+            if action.verb is not Verb.CLEAR_FAILURES or action.resource is None:
+                continue
+            for resource in primitives_in(data, action.resource):
+                for failure in failures_of_resource(data, resource):
+                    if action.node in (None, failure.node) and not is_cleaned_up(data, failure):
+                        latest[resource, failure.node, failure.operation] = failed_facts(data)[failure]
+    return list(latest.values())
+
+
+def recent_failures_on_record(data: ClusterData) -> list[Fact]:
+    """Return the failures of the last day, or without a time, that are not known to have been cleaned up.
+
+    A probe that fails where its resource is not meant to run does no harm, and an agent's error need be no failure.
+    """
+    since_us = (data.window_us[1] or 0) - RECENT_PAST
+    facts = []
+    for failure, fact in failed_facts(data).items():
+        if failure.is_probe or not failure.has_result or fact.span[1] < since_us:
+            continue
+        is_asked_for = fact.time_us is None or data.asked.meets(*fact.span)
+        if is_asked_for and not is_cleaned_up(data, failure):
+            facts.append(fact)
+    return facts

@@ -1,0 +1,116 @@
+"""Shortens the account of an incident, or of an outage that the cluster has not noticed, to a few events."""
+
+from collections.abc import Collection, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.changes import COMMAND
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import FactKind
+from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.incidents.account.model import (
+    AccountLink,
+    ExplainedLink,
+    IncidentAccount,
+    LinkRole,
+    Tie,
+    main_links,
+)
+from ha_report.incidents.account.of_lapses import client_service_name, lapse_links, rests_on, services_named_by
+from ha_report.incidents.cause_objects import objects_of_cause
+from ha_report.incidents.lapses import lapses_of
+from ha_report.results.finding import Basis, Finding
+from ha_report.wording.times import is_vague
+from reports.summary.answer_data import StateLine
+
+MAX_EVENTS = 6  # one for each role, if the outcome is the cluster's only response
+
+
+def incident_events(
+    data: ClusterData, account: IncidentAccount, state_lines: Sequence[StateLine], shown: Sequence[Finding]
+) -> tuple[AccountLink, ...]:
+    """Return the main links, without what the state lines and the findings `shown` above them say."""
+    stated = {fact for line in state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
+    shown_numbers = {finding.number for finding in shown}
+    links = []
+    for explained in _without_strangers(data, account):
+        if _is_said_above(explained, stated, shown_numbers):
+            continue
+        link, finding = explained
+        links.append(link if _adds_cause(link, finding, shown_numbers) else link._replace(title=None))
+    is_fault_alone = [link.role for link in links] == [LinkRole.FAULT]
+    if is_fault_alone and is_vague(links[0].time):
+        return ()  # it would repeat the headline, and not even date it
+    events = main_links(links, MAX_EVENTS)
+    return tuple(link for link in events if not _repeats_request(data, link, events))
+
+
+def _without_strangers(data: ClusterData, account: IncidentAccount) -> list[ExplainedLink]:
+    """If all causes are known, leave out the supposed repairs that share an object with none of them, except commands."""
+    causes = [objects_of_cause(data, finding) for _, finding in account.explained_links if finding]
+    known = [objects for objects in causes if objects]
+    if account.fault.finding is None or len(known) < len(causes):
+        return list(account.explained_links)
+
+    def is_stranger(link: AccountLink) -> bool:
+        if (link.role, link.tie, link.kind) != (LinkRole.REPAIR, Tie.TIME, FactKind.CHANGED):
+            return False
+        change = change_of(data, fact_with_id(data, link.statement.facts[0]))
+        return change.kind != COMMAND and not any(objects.shares_change(change) for objects in known)
+
+    return [each for each in account.explained_links if not is_stranger(each.link)]
+
+
+def _repeats_request(data: ClusterData, link: AccountLink, events: Sequence[AccountLink]) -> bool:
+    """Say whether a link only says that a node is still in the standby that another event put it in."""
+    is_lasting_standby = link.kind is FactKind.STANDBY and link.time.time_us is None
+    if not is_lasting_standby or link.claim is not None:
+        return False
+    began = fact_with_id(data, link.statement.facts[0]).begin
+    requests = (each for each in events if each.kind in (FactKind.CHANGED, FactKind.STANDBY) and each.time.time_us)
+    return any(
+        (request.node, request.time) == (link.node, began)
+        or not set(request.statement.sources).isdisjoint(link.statement.sources)
+        for request in requests
+        if request.node in (link.node, None)
+    )
+
+
+def _is_said_above(explained: ExplainedLink, stated: set[str], shown_numbers: Collection[int | None]) -> bool:
+    link, finding = explained
+    is_dated = link.time.time_us is not None
+    if link.role is LinkRole.FAULT and is_dated:
+        return False
+    if finding and finding.number in shown_numbers:
+        return not is_dated or _is_worded_as_finding(link)
+    if is_dated:
+        return False
+    if link.role is LinkRole.FAULT:  # without a time, it only repeats the headline
+        return True
+    return link.is_restated or stated.issuperset(link.statement.facts)
+
+
+def _is_worded_as_finding(link: AccountLink) -> bool:
+    return link.kind in (None, FactKind.FENCING_NOTIFIED)
+
+
+def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Collection[int | None]) -> bool:
+    """Say whether the title of a link's finding says more than the link, and is not shown above it."""
+    if finding is None or finding.number in shown_numbers:
+        return False
+    has_reason = finding.basis is not Basis.NONE or finding.open_question is not None
+    return has_reason and not _is_worded_as_finding(link)
+
+
+def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
+    """Return the events of a finding's outage that the cluster has not noticed, if they add to the headline."""
+    if finding is None:
+        return ()
+    services = services_named_by(data, finding) if finding.claim.outages else set()
+    lasting = [each for each in lapses_of(data) if each.end is None]
+    stated = [each for each in lasting if client_service_name(data, each.resource) in services]
+    own = stated or [each for each in lasting if rests_on(finding, each.sources)]
+    if not own:
+        return ()
+    links = lapse_links(data, own[0])
+    is_told_by_state = bool(stated) and len(links) == 1
+    return () if is_told_by_state else tuple(main_links(links, MAX_EVENTS))

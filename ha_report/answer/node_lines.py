@@ -1,0 +1,171 @@
+"""Words why no node runs a service, if its nodes are out for different reasons.
+
+With one reason for all, or a cause that holds in the whole cluster, the headline says it, and such lines would mislead.
+"""
+
+from collections.abc import Hashable, Sequence
+from typing import NamedTuple
+
+from ha_report.answer.node_obstacles import NodeObstacle, ObstacleKind, ServiceObstacles
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import is_promotable, multi_node_resources
+from ha_report.cluster.grouping import grouped
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains, promotion_obstacles
+from ha_report.facts.model import FactKind, ids_of
+from ha_report.facts.of_failures import migration_threshold
+from ha_report.facts.specifics import Operation
+from ha_report.history.changes.earlier_settings import was_fencing_off
+from ha_report.history.model import BanCause
+from ha_report.history.pending_operations import operations_under_way
+from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.account.fault import cause_key
+from ha_report.incidents.present_state import present_state
+from ha_report.placement.reasons.reason import Reason
+from ha_report.results.finding import Finding, Topic
+from ha_report.wording.statements import describe_facts
+from reports.summary.answer_data import NodeLine, NodeLines
+
+MAX_LINES = 4
+_NO_NEWS = (ObstacleKind.STANDBY, ObstacleKind.CONFIGURED_BAN)  # the state has the one, and the other is by design
+_HOLD_EVERYWHERE = (FactKind.NO_QUORUM, FactKind.SPLIT, FactKind.FENCING_FAILED, FactKind.MAINTENANCE)
+_REASONS_EVERYWHERE = ("ticket", "stop-all", "starts", "waits-for-fencing", "waits-for-node")
+_REASONS_OF_ONE_NODE = ("promotion-ban", "location", "left-by-move", "health")
+
+
+class _Reasons(NamedTuple):
+    """The nodes of a service, by what is known to keep it off them."""
+
+    with_obstacle: list[NodeObstacle]
+    by_scheduler: list[Reason]  # no fact states these, such as a rule or a ban from promotion
+    unexplained: list[str]
+
+
+def node_lines_of(
+    data: ClusterData, own: ServiceObstacles, state: ServiceState, findings: Sequence[Finding], headline: Finding | None
+) -> NodeLines | None:
+    """Return the lines on a service, given the `findings` that the answer shows; None if it needs none."""
+    present = present_state(data)
+    unpromoted = [name for name in own.service.resources if name in present.unpromoted]
+    down = [name for name in own.service.resources if name in present.down and present.is_down(name)]
+    if not (down or unpromoted) or _has_cause_everywhere(data, own, state):
+        return None
+    if any(name in multi_node_resources(data) and not is_promotable(data, name) for name in down):
+        return None
+    reasons = _reasons_of(data, own, down, unpromoted)
+    alike = list(grouped(reasons.with_obstacle, _reason_key).values())
+    count = len(reasons.by_scheduler) + sum(group[0].kind not in _NO_NEWS for group in alike)
+    if reasons.unexplained:
+        if unpromoted or not _is_beyond_the_files(data, own, state, findings):
+            return None
+        count += 1
+    if count < 2:  # noqa: PLR2004
+        return None
+    lines = [_obstacle_line(data, group, headline) for group in alike]
+    lines += [NodeLine((str(reason.node),), reason.text) for reason in reasons.by_scheduler]
+    lines.sort(key=lambda line: line.finding is None or line.finding is not headline)
+    if reasons.unexplained:
+        text = Phrase("These files do not show what keeps it off {nodes}", nodes=listed(reasons.unexplained))
+        lines.append(NodeLine(tuple(reasons.unexplained), text))
+    if len(lines) > MAX_LINES:
+        return None
+    return NodeLines(_heading(own, unpromoted), tuple(lines))
+
+
+def _has_cause_everywhere(data: ClusterData, own: ServiceObstacles, state: ServiceState) -> bool:
+    """Say whether the cluster would start the service on no node, or is still busy, whatever their obstacles are."""
+    present, resources = present_state(data), own.service.resources
+    if present.facts(*_HOLD_EVERYWHERE) or present.facts_of_services(resources, FactKind.HELD):
+        return True
+    if any(ban.node is None for ban in present.facts_of_services(resources, FactKind.BANNED)):
+        return True
+    is_node_unclean = any(not node.is_confirmed_down for node in state.members.down)
+    if operations_under_way(data) or (is_node_unclean and not was_fencing_off(data, None)):
+        return True
+    chains = outage_chains(data)
+    return any(reason.kind in _REASONS_EVERYWHERE for name in resources for reason in chains.get(name, ()))
+
+
+def _reasons_of(data: ClusterData, own: ServiceObstacles, down: Sequence[str], unpromoted: Sequence[str]) -> _Reasons:
+    blocking = promotion_obstacles(data, unpromoted[0]) if unpromoted else obstacles(data).get(down[0])
+    by_node: dict[str | None, Reason] = {}
+    for reason in blocking.roots if blocking else ():
+        if reason.kind in _REASONS_OF_ONE_NODE:
+            by_node.setdefault(reason.node, reason)
+    reasons = _Reasons([], [], [])
+    for node in own.nodes:
+        if obstacle := own.main_obstacle(node):
+            reasons.with_obstacle.append(obstacle)
+        elif node in by_node:
+            reasons.by_scheduler.append(by_node[node])
+        else:
+            reasons.unexplained.append(node)
+    return reasons
+
+
+def _is_beyond_the_files(
+    data: ClusterData, own: ServiceObstacles, state: ServiceState, findings: Sequence[Finding]
+) -> bool:
+    """Say whether a status shows the service stopped beside a banned node, and nothing else could explain another node."""
+    bans = [each for each in own.obstacles if each.kind in (ObstacleKind.FAILURES, ObstacleKind.MANUAL_BAN)]
+    if not (bans and state.has_status and data.fail_counts):
+        return False
+    resources = set(own.service.resources)
+    if any(name in outage_chains(data) and outage_chains(data)[name] for name in resources):
+        return False  # the CIB has a reason
+    if not resources.isdisjoint(obstacles(data)):
+        return False
+    explained = {obstacle.finding.number for obstacle in own.obstacles if obstacle.finding}
+    for finding in findings:
+        keeps_it_down = not resources.isdisjoint(finding.claim.outages)
+        if keeps_it_down and (finding.number not in explained or finding.claim.topic is Topic.HELD_BACK):
+            return False
+    return True
+
+
+def _reason_key(obstacle: NodeObstacle) -> Hashable:
+    """Return a key that is the same for the nodes that one line can tell of."""
+    cause = cause_key(obstacle.finding) if obstacle.finding else None
+    if obstacle.kind is ObstacleKind.FAILURES:
+        return obstacle.kind, obstacle.fact.resource, obstacle.origin.operation, cause
+    if obstacle.kind is ObstacleKind.AWAY:
+        return obstacle.kind, cause
+    return obstacle.kind, obstacle.fact.resource
+
+
+def _obstacle_line(data: ClusterData, alike: Sequence[NodeObstacle], headline: Finding | None) -> NodeLine:
+    """Return the line on the nodes with one obstacle.  It has the cause, unless the headline is about that."""
+    first, nodes = alike[0], [obstacle.node for obstacle in alike]
+    facts = [obstacle.fact for obstacle in alike]
+    if first.kind is ObstacleKind.FAILURES:
+        text: str = _ban_sentence(data, first, nodes)
+    elif first.kind is ObstacleKind.AWAY:
+        text = Phrase.counted("{nodes} is offline", "{nodes} are offline", len(nodes), nodes=listed(nodes))
+    else:
+        text = Phrase.joined([statement.text for statement in describe_facts(facts, None)], "; ")
+    finding = first.finding if first.kind in (ObstacleKind.FAILURES, ObstacleKind.AWAY) else None
+    if finding is None:
+        return NodeLine(tuple(nodes), text, ids_of(*facts))
+    if headline is not None and finding.number == headline.number:
+        return NodeLine(tuple(nodes), text, ids_of(*facts), headline)
+    if finding.claim.chosen_clauses:
+        text = Phrase("{label}: {text}", label=text, text=finding.claim.chosen_clauses[0])
+    return NodeLine(tuple(nodes), text, ids_of(*facts), finding, tells_cause=True)
+
+
+def _ban_sentence(data: ClusterData, obstacle: NodeObstacle, nodes: Sequence[str]) -> Phrase:
+    resource = str(obstacle.fact.resource)
+    words = {"resource": resource, "nodes": listed(nodes)}
+    if obstacle.origin.operation is Operation.START:
+        return Phrase("{resource} is banned from {nodes} after a failed start", **words)
+    is_by_count = obstacle.origin.operation is Operation.MONITOR and obstacle.fact.ban_cause is BanCause.FAILURES
+    if is_by_count and migration_threshold(data, resource) == 1:
+        return Phrase("{resource} is banned from {nodes} after one failure (migration-threshold=1)", **words)
+    return Phrase("{resource} is banned from {nodes} after failing there", **words)
+
+
+def _heading(own: ServiceObstacles, unpromoted: Sequence[str]) -> Phrase:
+    if unpromoted:
+        return Phrase("Why {resource} is promoted on no node", resource=unpromoted[0])
+    return Phrase("Why no node runs {service}", service=own.service.name)

@@ -1,0 +1,63 @@
+"""The events of an answer that is about no incident: the latest planned work."""
+
+from collections.abc import Iterator
+from itertools import islice
+
+from ha_report.answer.incident_events import MAX_EVENTS
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.times import microseconds
+from ha_report.incidents.account.interventions import trigger_links
+from ha_report.incidents.account.model import (
+    AccountLink,
+    LinkRole,
+    end_link,
+    link_of,
+    position_of,
+)
+from ha_report.incidents.account.responses import run_after
+from ha_report.incidents.all_incidents import planned_work_of
+from ha_report.incidents.model import Incident
+from ha_report.results.finding import Finding, Topic
+from ha_report.wording.statements import describe_start
+
+
+def planned_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
+    """Return the latest requests for planned work, and the end of each standby, maintenance or shutdown.
+
+    Below a trouble with a known cause, they are only the work that it began in or rests on.
+    """
+    works = planned_work_of(data)
+    if finding and finding.basis.names_cause:
+        works = [work for work in works if _bears_on(work, finding)]
+    links = [link for work in works[-MAX_EVENTS:] for link in work_links(data, work)]
+    dated = {link.statement: link for link in links if link and link.time.time_us}
+    return tuple(sorted(dated.values(), key=position_of)[-MAX_EVENTS:])
+
+
+def _bears_on(work: Incident, finding: Finding) -> bool:
+    claim = finding.claim
+    facts = {*claim.facts, *claim.stated, *claim.reasoning.triggers}
+    if any(fact and fact.id in facts for fact in (work.request, *work.facts)):
+        return True
+    if finding.time is None:
+        return False
+    (begin_us, end_us), (asked_us, ended_us) = work.span, work.request.span if work.request else work.span
+    if ended_us != END_OF_TIME or claim.topic is Topic.HELD_BACK:
+        end_us = max(end_us, ended_us)
+    return min(begin_us, asked_us) <= microseconds(finding.time) <= end_us + SETTLED
+
+
+def work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | None]:
+    """Yield the request for planned work, and how that ended."""
+    yield from islice(trigger_links(data, work, None), 1)
+    if work.request is None and work.main_outage:
+        stops = work.main_outage.facts[:1]
+        yield link_of(LinkRole.TRIGGER, stops[0].begin, describe_start(stops, None), stops)
+    if work.request and work.request.end != work.request.begin:
+        yield end_link(LinkRole.TRIGGER, [work.request])
+    elif work.main_outage:
+        stop = work.main_outage.facts[0]
+        if stop.is_intended and (start := run_after(data, stop)):
+            yield link_of(LinkRole.RESPONSE, start.begin, describe_start([start], None), [start])

@@ -1,0 +1,115 @@
+"""The events outside an answer's incident that bear on its services.
+
+They reach back to the oldest obstacle that still stands, and on to the last stop or move.
+"""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from ha_report.answer.node_obstacles import NodeObstacle, ObstacleKind, ServiceObstacles
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.time_tolerances import RECENT_PAST
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.effects import TRANSFERS
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.nodes.absences import Onset
+from ha_report.history.time_bounds import is_later
+from ha_report.incidents.account.consequences import consequences_of
+from ha_report.incidents.account.interventions import trigger_links
+from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
+from ha_report.incidents.all_incidents import incidents_of, planned_work_of
+from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.nowhere_to_run import change_at
+from ha_report.incidents.service_downtime import service_outages
+from ha_report.wording.statements import describe_start, group_similar, statement_of
+
+RETURNS = (FactKind.RAN, FactKind.PROMOTED, *TRANSFERS)
+_RESPONSES_ON_NODES = (FactKind.FENCED, FactKind.ABSENT)
+
+
+def origin_link(data: ClusterData, own: ServiceObstacles, obstacle: NodeObstacle) -> AccountLink | None:
+    """Return when a node went away, or somebody put it in standby or banned the service; None if that is not known.
+
+    Beside a running service, only the recent loss of a node is worth a row.
+    """
+    fact = obstacle.fact
+    if fact.time_us is None or obstacle.kind in (ObstacleKind.FAILURES, ObstacleKind.CONFIGURED_BAN):
+        return None
+    if obstacle.kind is ObstacleKind.AWAY:
+        is_recent = fact.time_us >= (data.window_us[1] or 0) - RECENT_PAST
+        if fact.onset is Onset.UNKNOWN or not (own.is_down or (is_recent and fact.onset is not Onset.REQUEST)):
+            return None
+        return link_of(LinkRole.FAULT, fact.begin, describe_start([fact], None), [fact])
+    if not own.is_down or fact.begin.earliest_us is None:
+        return None
+    change = change_at(data, fact.time_us, fact.constraint) or fact
+    statement = statement_of(describe_start([change], None).text, list(dict.fromkeys([change, fact])))
+    return link_of(LinkRole.TRIGGER, fact.begin, statement, [fact])
+
+
+def links_around(
+    data: ClusterData, troubles: Sequence[Fact], resources: Collection[str], subject: Incident | None
+) -> list[AccountLink]:
+    """Return what set off some troubles of other incidents, and how the cluster brought the `resources` back."""
+    ids = {fact.id for fact in troubles if fact.resource is None or fact.resource in resources}
+    links: list[AccountLink] = []
+    if not ids:
+        return links
+    for incident in incidents_of(data):
+        is_subject = subject is not None and incident.number == subject.number
+        if is_subject or not any(trouble.id in ids for trouble in incident.troubles):
+            continue
+        links += trigger_links(data, incident, None)
+        links += _responses(data, incident, resources)
+    return [link for link in links if link.time.time_us]
+
+
+def last_turn_links(data: ClusterData, own: ServiceObstacles, subject: Incident) -> list[AccountLink]:
+    """Return how a service came to run where it does, with the request for that if it came after the `subject`."""
+    outage = _last_outages(data).get(own.service.name)
+    if outage is None or order_of(outage.facts[0]) < subject.span[0]:
+        return []
+    if any(each is outage for each in subject.outages):
+        return list(_responses(data, subject, own.service.resources, RETURNS))[-1:] if outage.end else []
+    for later in reversed([*incidents_of(data), *planned_work_of(data)]):
+        if any(each is outage for each in later.outages):
+            requests = [link for link in trigger_links(data, later, None) if link.time.time_us]
+            arrivals = list(_responses(data, later, own.service.resources, RETURNS)) if outage.end else []
+            return [*requests[-1:], *arrivals[-1:]]
+    return []
+
+
+def lasting_stop_link(data: ClusterData, own: ServiceObstacles, after_us: int) -> AccountLink | None:
+    """Return the stop of a service that lasts, if it came after a time."""
+    outage = _last_outages(data).get(own.service.name)
+    if outage is None:
+        return None
+    lasting = [fact for fact in outage.facts if fact.kind is FactKind.DOWN and fact.lasts]
+    stops = [fact for fact in lasting if is_later(fact.time_us, after_us)]
+    if not stops:
+        return None
+    facts = group_similar(sorted(stops, key=order_of))[0]
+    return link_of(LinkRole.FAULT, facts[0].begin, describe_start(facts, None), facts)
+
+
+def is_about(data: ClusterData, link: AccountLink, resources: Collection[str]) -> bool:
+    """Say whether a link states a fact about one of some resources."""
+    return any(fact_with_id(data, fact_id).resource in resources for fact_id in link.statement.facts)
+
+
+def _responses(
+    data: ClusterData,
+    incident: Incident,
+    resources: Collection[str],
+    kinds: Collection[FactKind] = (*RETURNS, *_RESPONSES_ON_NODES),
+) -> Iterator[AccountLink]:
+    for link in consequences_of(data, incident).links:
+        if link.role is not LinkRole.RESPONSE or link.kind not in kinds or link.time.time_us is None:
+            continue
+        if link.kind in _RESPONSES_ON_NODES or is_about(data, link, resources):
+            yield link
+
+
+@per_cluster
+def _last_outages(data: ClusterData) -> dict[str, ServiceOutage]:
+    by_time = sorted(service_outages(data), key=lambda outage: (outage.end is None, order_of(outage.facts[0])))
+    return {outage.service: outage for outage in by_time}

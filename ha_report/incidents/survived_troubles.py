@@ -1,0 +1,52 @@
+"""Tells the troubles after which a service ran again.  They did not end its last run, though they may still bar a node."""
+
+from collections.abc import Collection
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import is_promotable, multi_node_resources
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.facts.all_facts import fact_with_id, facts_of_resource
+from ha_report.facts.model import FactKind
+from ha_report.results.finding import Finding, Topic
+
+
+def was_survived(data: ClusterData, finding: Finding) -> bool:
+    """Say whether all that a finding keeps down has run since its trouble."""
+    return have_run_since(data, finding.claim.outages, finding)
+
+
+def have_run_since(data: ClusterData, resources: Collection[str], finding: Finding) -> bool:
+    """Say whether each resource was started, or promoted, after the last failure or loss that a finding is about."""
+    if not resources or finding.claim.topic not in (Topic.FAULT, Topic.LOST_NODE):
+        return False
+    trouble_us = _last_trouble_us(data, finding)
+    if trouble_us is None:
+        return False
+    return all(_last_start_us(data, name) > trouble_us for name in resources)
+
+
+def _last_trouble_us(data: ClusterData, finding: Finding) -> int | None:
+    """Return None unless the finding is about failures or absences, and all of them are dated."""
+    times_us = []
+    for fact_id in (*finding.claim.failures, *finding.claim.facts):
+        fact = fact_with_id(data, fact_id)
+        if fact.kind not in (FactKind.FAILED, FactKind.ABSENT):
+            continue
+        time_us = fact.span[1] if fact.kind is FactKind.FAILED else fact.time_us
+        if time_us is None or time_us == END_OF_TIME:
+            return None
+        times_us.append(time_us)
+    return max(times_us, default=None)
+
+
+def _last_start_us(data: ClusterData, resource: str) -> int:
+    """Return 0 if no start is logged.  The start of one instance says nothing about a clone."""
+    kind = FactKind.RAN
+    if resource in multi_node_resources(data):
+        if not is_promotable(data, resource):
+            return 0
+        kind = FactKind.PROMOTED
+    for run in reversed(facts_of_resource(data, resource, kind)):
+        if run.was_started and run.time_us is not None:
+            return run.time_us
+    return 0
