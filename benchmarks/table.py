@@ -1,6 +1,6 @@
 """Compares the times of the same commands in this checkout and in earlier commits.
 
-python benchmarks/table.py c9c3f06e7
+python benchmarks/table.py 545354531
 python benchmarks/table.py HEAD --quick
 python benchmarks/table.py HEAD --only small,debug
 python benchmarks/table.py --only packages        what each package of the extra `fast` saves

@@ -4,7 +4,7 @@ import subprocess
 
 import pytest
 
-from tests.contracts.releases import releases_missing
+from tests.contracts.releases import RELEASES, releases_missing
 from tests.contracts.shapes import broken_fields
 
 
@@ -26,5 +26,5 @@ def test_a_field_may_be_added_but_neither_removed_nor_given_another_type(new, br
 def test_a_clone_without_the_releases_is_told_how_to_get_them(tmp_path):
     assert "no clone" in releases_missing(tmp_path)
     subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
-    assert "lacks the commits of 0.9.0, 0.8.0" in releases_missing(tmp_path)
+    assert f"lacks the commits of {', '.join(RELEASES)};" in releases_missing(tmp_path)
     assert "git fetch --unshallow" in releases_missing(tmp_path)

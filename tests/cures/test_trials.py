@@ -15,9 +15,11 @@ from ha_report.knowledge.tried_cures import tried_cures
 from tests.cures.sandbox import HERE
 from tests.cures.trial import TABLES, trials_in
 from tests.support.paths import ROOT
+from tests.support.sample import Turn, Turns
 
 TRIALS = [trial for table in TABLES for trial in trials_in(table)]
 TRIED = {name for trial in TRIALS if not trial.known for name in trial.tries}
+LARGE_TABLES = ("repairs", "rows", "ipaddr2")
 CHANGING_ADVICE = ("set_", "delete_", "correct_", "install_", "move_", "shorten_", "start_after", "allow_more_time")
 
 
@@ -32,9 +34,18 @@ def test_the_cure_of_each_row_and_rule_of_ipaddr2_works():
     run_bench(HERE / "trials/ipaddr2.toml", "--tries")
 
 
+def tables():
+    """Every release check has the trials of harm, and one of the large tables."""
+    for table in TABLES:
+        if table.stem in LARGE_TABLES:
+            mark = Turns(None, Turn(LARGE_TABLES.index(table.stem), len(LARGE_TABLES))).mark
+        else:
+            mark = pytest.mark.sweeps
+        yield pytest.param(table, id=table.stem, marks=mark)
+
+
 @pytest.mark.cluster
-@pytest.mark.sweeps
-@pytest.mark.parametrize("table", TABLES, ids=lambda table: table.stem)
+@pytest.mark.parametrize("table", [*tables()])
 def test_all_trials_pass(table):
     run_bench(table)
 

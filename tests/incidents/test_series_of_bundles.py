@@ -15,8 +15,9 @@ from ha_report.incidents.course import course_of
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Basis, Topic
-from tests.support.exceptions import hold_to_list
+from tests.support.exceptions import failed_cases, hold_to_list
 from tests.support.paths import SHARED
+from tests.support.sample import in_some_releases
 
 pytestmark = [pytest.mark.field, pytest.mark.cases, pytest.mark.long]
 
@@ -137,7 +138,12 @@ def differences(views, whole):
     yield from (f"cites a line that is not there: {line}" for line in whole.false_citations[:3])
 
 
-@pytest.mark.parametrize("name", [*PARTS, *(pytest.param(name, marks=pytest.mark.sweeps) for name in WHOLE)])
+def whole_series(name):
+    has_failed = name.split()[0] in failed_cases("together")
+    return pytest.param(name, marks=in_some_releases(name, one_in=1 if has_failed else 4))
+
+
+@pytest.mark.parametrize("name", [*PARTS, *map(whole_series, WHOLE)])
 def test_each_incident_keeps_the_cause_that_its_own_bundle_gave(name):
     series, *numbers = name.split()
     views = [view_of(series, number) for number in numbers]

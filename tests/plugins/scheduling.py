@@ -93,11 +93,11 @@ def is_build(item):
 def place_in_group(item):
     """Return what sorts the tests of each diagnosed case together.
 
-    A sampled check comes last for its case.  It does not count for the sentence check, so it must not be the one that
-    diagnoses the case for the others.
+    A check that is sampled, or that CI leaves out, comes last for its case.  It does not count for the sentence check,
+    so it must not be the one that diagnoses the case for the others.
     """
-    is_sampled = item.get_closest_marker("sampled") is not None
-    return case_name_of(item), is_sampled, item.get_closest_marker("long") is None
+    is_uncounted = any(item.get_closest_marker(marker) for marker in ("sampled", "sweeps"))
+    return case_name_of(item), is_uncounted, item.get_closest_marker("long") is None
 
 
 @pytest.hookimpl(wrapper=True)

@@ -15,8 +15,7 @@ LAST_RELEASE = len(RELEASES)  # its serial number
 ONE_IN = 10  # parameters of a costly test
 CASES_IN_CI = 20  # one in so many
 CASES_IN_RELEASE = 4
-LARGE = 400_000  # bytes
-LARGE_FOR_CI = 150_000
+LARGE_FOR_CI = 150_000  # bytes
 LARGE_FOR_SHARE = 100_000  # `share` reads a bundle several times
 
 
@@ -88,9 +87,9 @@ def one_of_each_folder(names):
     return turns
 
 
-def in_turns(values, one_in=ONE_IN):
+def in_turns(values):
     """Return the parameters of a costly test, of which CI takes a tenth, and at least one.  A release takes all."""
-    period = min(len(values), one_in)
+    period = min(len(values), ONE_IN)
     return [pytest.param(value, marks=Turns(Turn(place, period)).mark) for place, value in enumerate(values)]
 
 

@@ -10,8 +10,9 @@ from ha_report.cluster.requested_window import AskedWindow
 from ha_report.incidents.decided_troubles import decided_troubles
 from ha_report.reading.read_sources import read_cluster_data
 from tests.support.all_cases import FIELD, case_parameter, each_case, size_of, zone_of
-from tests.support.exceptions import hold_verdict_to_list
+from tests.support.exceptions import failed_cases, hold_verdict_to_list
 from tests.support.outside import in_current_words
+from tests.support.sample import in_some_releases
 
 pytestmark = pytest.mark.bulk
 
@@ -20,9 +21,15 @@ SLOW_TO_READ = [name for name in LABELLED if size_of(name) > 30_000]
 NO_WINDOW = AskedWindow()
 
 
-@pytest.mark.parametrize(
-    "name", [case_parameter(name, marks=[pytest.mark.sweeps] if name in SLOW_TO_READ else []) for name in LABELLED]
-)
+def parameters():
+    """CI reads each large case once, in the test below.  Here, every command reads it again."""
+    failed = failed_cases("text")
+    for name in LABELLED:
+        marks = [in_some_releases(name, one_in=1 if name in failed else 4)] if name in SLOW_TO_READ else []
+        yield case_parameter(name, marks=marks)
+
+
+@pytest.mark.parametrize("name", [*parameters()])
 def test_a_case_says_what_it_must_and_nothing_that_it_must_not(name):
     hold_verdict_to_list("text", name, texts.score(Program(), FIELD[name].parent, in_current_words))
 

@@ -14,9 +14,11 @@ from tests.lab.unnoticed import addresses
 from tests.lab.unnoticed.asking import ha_report, login, run, status
 from tests.lab.unnoticed.faults import FAULTS
 from tests.support.outputs import unwrapped
+from tests.support.sample import Turn, Turns
 
 pytestmark = pytest.mark.cluster
 
+# CI takes one of these, as they need three different labs.
 IN_CI = ("held-by-stranger", "firewall-on-spare", "start-waits-for-lock", "redis-at-maxmemory")
 
 
@@ -28,7 +30,8 @@ def labs():
 
 def parameter(fault):
     name = fault.scenario.name
-    return pytest.param(*fault, id=name, marks=() if name in IN_CI else pytest.mark.sweeps)
+    turn_in_ci = Turn(IN_CI.index(name), len(IN_CI)) if name in IN_CI else None
+    return pytest.param(*fault, id=name, marks=Turns(turn_in_ci).mark)
 
 
 @pytest.fixture(scope="module")

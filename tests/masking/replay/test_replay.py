@@ -14,8 +14,10 @@ from tests.masking.replay import __main__ as command
 from tests.masking.replay.cibs import cib, digests, primitive, result, running
 from tests.masking.replay.cibs import history as history_of
 from tests.masking.replay.judge import actions_on, difference, inputs_in, replays
+from tests.support.sample import Turn, Turns
 
 pytestmark = [pytest.mark.commands, pytest.mark.long]
+SHARES = 20  # of the stored bundles, which take an hour together; a release check takes one
 THEN = {"host": "db.acme-corp.com", "passwd": "Kx7pQ2z9", "note": "it's <ours>"}
 LISTS = 'op-force-restart=" host " op-secure-params=" passwd "'
 
@@ -162,7 +164,10 @@ def test_the_judge_sees_a_stale_digest_and_another_node(tmp_path):
     assert "start app osaka7" in difference(idle.encode(), idle.replace("kyoto7", "tokyo7").encode())
 
 
-@pytest.mark.sweeps
-def test_the_inputs_of_the_stored_bundles_replay_alike():
-    done = CliRunner().invoke(command.main, catch_exceptions=False)
+@pytest.mark.parametrize(
+    "share", [pytest.param(share, marks=Turns(None, Turn(share, SHARES)).mark) for share in range(SHARES)]
+)
+def test_the_inputs_of_the_stored_bundles_replay_alike(share):
+    bundles = sorted(command.STORED.rglob("*.tar.*"))[share::SHARES]
+    done = CliRunner().invoke(command.main, [str(bundle) for bundle in bundles], catch_exceptions=False)
     assert done.exit_code == 0, done.output
