@@ -7,7 +7,6 @@ from typing import NamedTuple
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
-from ha_report.wording.times import for_how_long
 from reports.incident_list.entry_texts import compact_length_text
 from reports.incident_list.model import Overview, ServiceAvailability, Share
 
@@ -16,7 +15,7 @@ _MAX_DECIMALS = 6
 
 
 class AvailabilityTexts(NamedTuple):
-    """The figures of a service; a length is empty if it is zero or not known."""
+    """The figures of a service; a length is empty if it is zero."""
 
     downtime: str
     planned: str
@@ -29,12 +28,22 @@ def availability_texts(rows: Sequence[ServiceAvailability]) -> dict[str, Availab
     decimals = decimals_for(row.observed for row in rows)
     texts = {}
     for row in rows:
-        downtime, planned = (
-            compact_length_text(length) if any(length) and for_how_long(length) else "" for length in row.listed
-        )
-        observed = duration_text(row.observed.length_us / SECOND) if row.observed.length_us else ""
-        texts[row.service] = AvailabilityTexts(downtime, planned, percent_text(row.observed, decimals), observed)
+        downtime, planned = ("" if length == (0, 0) else compact_length_text(length) for length in row.listed)
+        available = percent_text(row.observed, decimals)
+        texts[row.service] = AvailabilityTexts(downtime, planned, available, _observed_text(row))
     return texts
+
+
+def _observed_text(row: ServiceAvailability) -> str:
+    """Return the observed time.  It is rounded up where a range of downtime would else seem to exceed it."""
+    if not row.observed.length_us:
+        return ""
+    observed_s = row.observed.length_us / SECOND
+    rounded_up = duration_text(observed_s, math.ceil)
+    least_us, most_us = row.listed.downtime
+    if most_us and most_us - (least_us or 0) > SECOND and duration_text(most_us / SECOND, math.ceil) == rounded_up:
+        return rounded_up
+    return duration_text(observed_s)
 
 
 def decimals_for(shares: Iterable[Share]) -> int:
@@ -54,6 +63,8 @@ def percent_text(share: Share, decimals: int) -> str:
     scale = 10**decimals
     lower, upper = math.floor(round((least or 0) * scale, 3)), math.ceil(round(most * scale, 3))
     lower = min(lower, _ALWAYS * scale - 1)
+    if (lower, upper) == (0, _ALWAYS * scale):
+        return Phrase("not known")
     low, high = (f"{bound / scale:.{decimals}f}" for bound in (lower, upper))
     if least is None:
         return Phrase("at most {length}", length=f"{high}%")

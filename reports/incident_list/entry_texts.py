@@ -24,6 +24,8 @@ def compact_length_text(length: Bounds) -> str:
 
 def downtime_text(entry: IncidentEntry, *, compact: bool = False) -> str:
     """Return the downtime of the main service; empty if the files show none."""
+    if entry.failed_services and not entry.has_logs:
+        return Phrase("not known")
     if not entry.downtimes:
         return Phrase("not monitored") if entry.is_maintenance else ""
     text_of = compact_length_text if compact else length_text
@@ -33,8 +35,8 @@ def downtime_text(entry: IncidentEntry, *, compact: bool = False) -> str:
 
 
 def services_text(entry: IncidentEntry, most: int = 1) -> str:
-    """Return the services that were down; of more than `most`, the main one and a count: "web +2"."""
-    names = [name for name, _ in entry.downtimes]
+    """Return the services that were down, or else had a failure; of more than `most`, the first and a count: "web +2"."""
+    names = entry.services
     return f"{names[0]} +{len(names) - 1}" if len(names) > most else ", ".join(names)
 
 

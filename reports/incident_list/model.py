@@ -48,6 +48,13 @@ class IncidentEntry(NamedTuple):
     continued_by: int | None = None  # of a planned stop: the incident in which the service did not come back
     recovery: Recovery | None = None  # of the first service; None if it is still down, or no record tells
     cause: str = ""  # of an incident: the headline of its first fault, which is shorter than the title
+    failed_services: tuple[str, ...] = ()  # if the files show no outage: those of the resources that failed
+    has_logs: bool = True  # without any, an outage that is over leaves no trace
+
+    @property
+    def services(self) -> list[str]:
+        """The services that its row names."""
+        return [each.service for each in self.downtimes] or list(self.failed_services)
 
     @property
     def title(self) -> str:
@@ -91,7 +98,7 @@ class UnnoticedEntry(NamedTuple):
 
 
 class ListedTotals(NamedTuple):
-    """The sums of a service's rows in the list, as far as they lie in the period."""
+    """The sums of a service's rows in the list, as far as they lie in the period.  What a row leaves open, so do they."""
 
     downtime: Bounds
     planned_downtime: Bounds

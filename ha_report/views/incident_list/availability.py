@@ -5,15 +5,17 @@ from collections.abc import Sequence
 from functools import cache
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.grouping import in_runs
+from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.history.coverage.spans import SpanUs
 from ha_report.history.time_bounds import Bounds, is_later
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import services_of
+from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.segments.model import Segment, Served, Why, clipped, downtime_of
 from ha_report.incidents.segments.of_services import service_segments
 from ha_report.incidents.service_downtime import services_without_downtime
+from ha_report.views.incident_list.failed_services import failed_services
 from ha_report.views.incident_list.segment_kinds import SegmentKind, kind_of
 from reports.incident_list.model import ListedTotals, ServiceAvailability, ServiceSpan, Share, SpanKind
 
@@ -35,12 +37,15 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
     incidents = incidents_of(data)
     begun = [incident for incident in incidents if not is_later(incident.begin.earliest_us, period[1])]
     hit = Counter(name for incident in begun for name in {outage.service for outage in incident.outages})
+    hit.update(name for incident in begun for name in failed_services(data, incident))
+    outages = grouped((outage for incident in begun for outage in incident.outages), lambda outage: outage.service)
     unmeasured = Counter(name for incident in begun for name in services_without_downtime(data, incident))
     has_work = bool(planned_work_of(data)) or any(incident.may_be_planned for incident in incidents)
     rows = []
     for service in services_of(data):
         segments = clipped(service_segments(data, service), period)
         row = _totals(data, service.name, segments, has_work=has_work)
+        row = _as_open_as_its_rows(row, outages.get(service.name, ()), period)
         if unmeasured[service.name]:
             row = _without_upper_bounds(row)
         rows.append(row._replace(incidents=hit[service.name] + unmeasured[service.name]))
@@ -64,7 +69,8 @@ def _totals(data: ClusterData, service: str, segments: Sequence[Segment], *, has
         return sum(lengths_us[kind] for kind in wanted)
 
     least_us, observed_most_us = downtime(SegmentKind.FAULT)[0], downtime(*_UNPLANNED)[1]
-    most_us = downtime(*_UNPLANNED, SegmentKind.FAULT_IN_GAP)[1] + _lead_us(*kinds[0])
+    most_in_period_us = downtime(*_UNPLANNED, SegmentKind.FAULT_IN_GAP)[1]
+    most_us = most_in_period_us + _lead_us(*kinds[0])
     planned = Bounds(*downtime(SegmentKind.PLANNED))
     unseen_us = length_us(*_UNOBSERVED)
     existed_us = length_us(*SegmentKind) - length_us(SegmentKind.NOT_IN_SERVICE)
@@ -83,18 +89,43 @@ def _totals(data: ClusterData, service: str, segments: Sequence[Segment], *, has
         planned_downtime=Bounds(planned.earliest_us, None if is_planned_unknown else most_planned_us),
         in_service=_share(existed_us, lost_us, most_us + unseen_us),
         observed=_share(observed_us, lost_us, observed_most_us),
-        listed=ListedTotals(Bounds(least_us, most_us), planned),
+        listed=ListedTotals(Bounds(least_us, most_in_period_us), planned),
         unseen_us=unseen_us,
         spans=_spans(kinds),
     )
 
 
 def _lead_us(kind: SegmentKind, first: Segment) -> int:
-    """Return how long before the period an outage may have begun, if that is brief: the total then agrees with its row."""
+    """Return how long before the period an outage may have begun, if that is brief."""
     if kind not in _UNPLANNED or first.fact is None or first.served is Served.NO:
         return 0
     lead_us = first.begin_us - first.fact.span[0]
     return lead_us if 0 < lead_us <= SETTLED else 0
+
+
+def _as_open_as_its_rows(
+    row: ServiceAvailability, outages: Sequence[ServiceOutage], period: SpanUs
+) -> ServiceAvailability:
+    """Widen the listed downtime for outages that may reach beyond the period: a total must not be surer than its rows."""
+    first_us, last_us = period
+    least_us, most_us = row.listed.downtime.earliest_us, row.listed.downtime.latest_us or 0
+    is_open, lead_us = False, 0
+    for outage in outages:
+        begin_us, end_us = outage.span
+        if end_us < first_us:
+            continue
+        has_just_begun = outage.end is None and not outage.elapsed.latest_us
+        if outage.elapsed.latest_us is None or has_just_begun:
+            is_open = True
+        elif first_us <= (outage.begin.latest_us or first_us):  # else the period was chosen to leave some of it out
+            lead_us = max(lead_us, first_us - begin_us)
+    if is_open and not most_us:  # it begins with the last line, which is no ground for 100%
+        row = row._replace(observed=row.observed._replace(least=None))
+    if is_open or most_us + lead_us > last_us - first_us:
+        downtime = Bounds(least_us, None)
+    else:
+        downtime = Bounds(least_us, most_us + lead_us)
+    return row._replace(listed=row.listed._replace(downtime=downtime))
 
 
 def _share(length_us: int, least_down_us: int, most_down_us: int) -> Share:

@@ -9,6 +9,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import FailureMode, OperationFailure
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.interventions import was_carrying_out
@@ -21,6 +22,7 @@ from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import services_without_downtime
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.results.finding import Finding
+from ha_report.views.incident_list.failed_services import failed_services
 from ha_report.wording.statements import describe_start, group_similar
 from reports.incident_list.model import IncidentEntry, ServiceDowntime
 
@@ -110,6 +112,8 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
         proof=tuple(line for finding in (fault, setback) if finding for line in finding.evidence),
         setback=setback.title if setback else None,
         other_failures=_other_failures(incident, account, setback),
+        failed_services=tuple(failed_services(data, incident)),
+        has_logs=coverage_of(data).has_any_log,
     )
 
 
