@@ -4,14 +4,20 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.answer.causes import Causes
+from ha_report.answer.unread_failures import unread_log_failures
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CAUSE_TO_EFFECT
 from ha_report.common.times import microseconds
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding, Topic
 
 
-def gaps_for(causes: Causes, incident: Incident | None, findings: Sequence[Finding]) -> Iterator[str]:
-    """Yield the titles of the gaps that the answer does not tell otherwise."""
+def gaps_for(
+    data: ClusterData, causes: Causes, incident: Incident | None, findings: Sequence[Finding]
+) -> Iterator[str]:
+    """Yield the failures that could not be read, and the titles of the gaps that the answer does not tell otherwise."""
+    if unread := unread_log_failures(data, causes.fault.evidence):
+        yield unread
     if causes.fault.is_healthy:
         return
     shown = {finding.number for finding in causes.findings}

@@ -1,16 +1,25 @@
-"""Quotes the text under "Failed Actions" that could not be read, which rules out an all-clear."""
+"""Tells of failures that could not be read: text under "Failed Actions", which rules out an all-clear, and lines of logs."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import Source
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.core import Evidence, Source, base_name
 from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
+from ha_report.history.operations.folded_failures import failures
 from reports.summary.answer_data import StateLine
 
 NOT_UNDERSTOOD = Phrase("Listed as failed, but not understood")
 _MAX_QUOTED = 3
+_OPERATION = "(?:start|stop|monitor|promote|demote)"
+# An operation's key or a return code sets these apart from the many other lines in which something "failed".
+_LOOSE_FAILURE = lazy_compile(
+    rf"\w_{_OPERATION}_\d+ (?:\S+ ){{0,3}}failed\b|\b{_OPERATION} (?:\S+ ){{0,3}}failed\b.{{0,80}}\brc=[1-9]"
+)
+_NAME = lazy_compile(r"[\w.:-]+")
+_END_OF_KEY = lazy_compile(rf"_{_OPERATION}_\d+:?$|[.:]$")
 
 
 def unread_failures(data: ClusterData) -> list[Source]:
@@ -22,3 +31,31 @@ def unread_failure_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield the line that quotes them."""
     if texts := dict.fromkeys(f"“{line.text.strip()}”" for line in quotes(data, unread_failures(data))):
         yield StateLine("doubtful", NOT_UNDERSTOOD, listed(texts, _MAX_QUOTED))
+
+
+def unread_log_failures(data: ClusterData, shown: Iterable[Evidence]) -> str | None:
+    """Return a sentence on the cluster's lines that seem to report a failed operation, but that no pattern knows.
+
+    Those that are `shown` as evidence need none, nor do those on a resource whose failure was read from other lines.
+    """
+    lines = [Evidence(event.file, event.line, event.text) for event in events_of(data, "unexplained", "daemon-warning")]
+    if not any(data.asked):  # these have no time
+        lines += (line for entry in data.inputs if entry.is_log for line in entry.undecoded)
+    failed = {failure.resource for failure in failures(data)}
+    texts = {text for text in {line.text for line in lines} if _reports_other_failure(text, failed)}
+    unread = {Source(line.file, line.line) for line in lines if line.text in texts}
+    unread -= {Source(line.file, line.line) for line in shown}
+    if not unread:
+        return None
+    return Phrase.counted(
+        "{count} line seems to report a failed operation, but was not understood: {places}",
+        "{count} lines seem to report failed operations, but were not understood: {places}",
+        len(unread),
+        places=listed((f"{file}:{line}" for file, line in sorted(unread)), _MAX_QUOTED),
+    )
+
+
+def _reports_other_failure(text: str, failed: set[str]) -> bool:
+    if "failed" not in text or not _LOOSE_FAILURE.search(text):
+        return False
+    return failed.isdisjoint(base_name(_END_OF_KEY.sub("", word)) for word in _NAME.findall(text))

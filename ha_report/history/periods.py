@@ -24,6 +24,7 @@ from ha_report.history.nodes.unmonitored_services import UnwatchedStop, find_unw
 from ha_report.history.overdue_starts import overdue_starts
 from ha_report.history.period_recorder import PeriodRecorder, Removal, StateEvidence
 from ha_report.history.results import result_observations
+from ha_report.history.scheduler_sightings import runs_seen_by_scheduler
 from ha_report.history.statuses import recorded_on_lost_nodes, recorded_operation_times, statuses
 from ha_report.history.stop_causes import StopCauses
 from ha_report.history.time_bounds import is_later
@@ -68,6 +69,7 @@ def history_of(data: ClusterData) -> History:
     unwatched = list(find_unwatched_stops(data, results))
     recorder = PeriodRecorder(data, coverage, StopCauses(data, unwanted, node_modes), unwatched)
     observations = [*results, *undisturbed_runs(data, results), *overdue_starts(data, results, nodes, coverage)]
+    observations += runs_seen_by_scheduler(data, results)
     observations += [observation for stop in unwatched for observation in stop.observations()]
     for _, _, evidence in sorted(_timed_evidence(data, observations, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)

@@ -123,3 +123,10 @@ def test_the_bounds_of_a_beginning_include_the_time_at_which_clients_first_faile
     draft = Path("report/postmortem.md").read_text()
     assert "galera failed" in draft
     assert not re.search(r"began at some time between 08:25:(0[4-9]|[1-5]\d)", draft)
+
+
+def test_a_failed_script_is_a_failed_operation_in_a_log_without_host_names(given):
+    given("haresources-start-not-counted")
+    result_of("analyze", "-q", "in", "-o", "out")
+    [failure] = json.loads(Path("out/report.json").read_text())["failed_operations"]
+    assert (failure["resource"], failure["operation"], failure["node"]) == ("IPaddr2_10.0.0.50", "start", None)

@@ -1,4 +1,4 @@
-"""Finds the agents of failed resources in the list of resources that the scheduler of Pacemaker 1 logs with each run."""
+"""Finds the agents and nodes of failed resources in the list of resources that the scheduler of Pacemaker 1 logs with each run."""
 
 from collections.abc import Iterator
 from itertools import islice
@@ -12,6 +12,8 @@ from ha_report.common.safe_regex import lazy_compile
 _MAX_RESOURCES, _LINES_AFTER = 20, 60
 # Syslog may write a tab as #011.
 _LISTED = lazy_compile(r"native_print:\s+(?P<resource>[\w.:-]+)(?:\s|#011)+\((?P<agent>\w+:[\w.:@-]+)\):")
+# Anything after the node is a doubt, such as "FAILED" or "(unmanaged)".  Source: `native_print()` of lib/pengine/native.c.
+_STARTED = lazy_compile(r"\):(?:\s|#011)+Started (?P<node>[\w.-]+)\s*$")
 
 
 @per_cluster
@@ -23,6 +25,21 @@ def agents_listed_by_scheduler(data: ClusterData) -> dict[str, str]:
         if listed := _LISTED.search(line.text):
             agents[base_name(listed["resource"])] = listed["agent"].replace("::", ":")
     return agents
+
+
+def listing_after(data: ClusterData, report: Event) -> Evidence | None:
+    """Return the line that lists a resource after the scheduler's report of its failure."""
+    for line in _lines_after(data, [report]):
+        listed = _LISTED.search(line.text)
+        if listed and listed["resource"] == report.resource:
+            return line
+    return None
+
+
+def started_node(listing: Evidence) -> str | None:
+    """Return the node on which such a line has its resource running, and well."""
+    started = _STARTED.search(listing.text)
+    return started["node"] if started else None
 
 
 def _lines_after(data: ClusterData, reports: list[Event]) -> Iterator[Evidence]:

@@ -30,6 +30,7 @@ NO_NIC = lazy_compile(
     anchor_leading_runs(
         r'Invalid interface name \[(?P<nic>[^\]]+)\]|Device "(?P<device>[^"]+)" does not exist'
         r'|(?P<unknown>\S+): unknown interface|Cannot find device "(?P<absent>[^"]+)"'
+        r"|Unknown interface \[(?P<unlisted>[^\]]+)\]"
     )
 )
 _INVALID_PARAMETER = lazy_compile(
@@ -100,6 +101,8 @@ class Attempt(NamedTuple):
     def missing_nic(self) -> str | None:
         """The interface that is missing according to the agent."""
         match = None if self.misread_route else NO_NIC.search(self.messages)
+        if match and match["unlisted"] and ":" in (self.address or ""):
+            return None  # for IPv6, findif.sh also says this of an interface that has no IPv6 address
         return next(filter(None, match.groups()), None) if match else None
 
     @property

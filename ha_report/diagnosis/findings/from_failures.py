@@ -196,7 +196,7 @@ def _investigate_failures(
     draft = _draft(data, failures, draft_for(offer), consequences_of(failures))
     supported = with_support(offer, draft)
     decisions = [decide(data, from_failures.trouble_of_failure(data, failure), supported) for failure in failures]
-    for group in group_by_cause(decisions):
+    for group in group_by_cause(data, decisions):
         members = {decision.trouble.failure for decision in group}
         group_failures = [failure for failure in failures if failure in members]
         if group_failures == failures:

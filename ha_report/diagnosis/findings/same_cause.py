@@ -2,18 +2,22 @@
 
 from collections.abc import Iterable
 
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.diagnosis.cause import CauseKind, Decision
+from ha_report.history.operations.failure_wording import reported_reason
+from ha_report.history.operations.folded_failures import is_result_logged
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.message_form import is_mentioned
+from ha_report.results.finding import Basis
 
 
-def group_by_cause(decisions: Iterable[Decision]) -> list[list[Decision]]:
+def group_by_cause(data: ClusterData, decisions: Iterable[Decision]) -> list[list[Decision]]:
     """Group the decisions by cause, since two nodes can fail for different reasons."""
     groups: list[list[Decision]] = []
     for decision in sorted(decisions, key=lambda decision: decision.row is None):
         if group := next(
-            (group for group in groups if all(_have_same_cause(decision, other) for other in group)), None
+            (group for group in groups if all(_have_same_cause(data, decision, other) for other in group)), None
         ):
             group.append(decision)
         else:
@@ -21,7 +25,7 @@ def group_by_cause(decisions: Iterable[Decision]) -> list[list[Decision]]:
     return groups
 
 
-def _have_same_cause(first: Decision, second: Decision) -> bool:
+def _have_same_cause(data: ClusterData, first: Decision, second: Decision) -> bool:
     """Say whether two failures have the same cause.
 
     A failure with an unknown message matches any failure with the same return code. A systemd unit always fails with
@@ -37,10 +41,24 @@ def _have_same_cause(first: Decision, second: Decision) -> bool:
         return first.trouble.node in second.cause.also_on or second.trouble.node in first.cause.also_on
     if first.trouble.node != second.trouble.node and _quote_different_reasons(first, second):
         return False
+    if _did_not_log_reason(data, first, second) or _did_not_log_reason(data, second, first):
+        return False
     if first.row and second.row:
         return first.row.key == second.row.key
     have_no_reason = not (first.row or second.row or first.reason or second.reason)
     return have_no_reason or first.trouble.rc == second.trouble.rc
+
+
+def _did_not_log_reason(data: ClusterData, silent: Decision, other: Decision) -> bool:
+    """Say whether a node's own log has its failure, but nothing like the message that is all we know of another node's."""
+    failure = silent.trouble.failure
+    if failure is None or silent.trouble.node == other.trouble.node:
+        return False
+    is_only_quoted = other.reason is not None and other.cause.basis is Basis.QUOTED
+    if not is_only_quoted or silent.reason or silent.row:
+        return False
+    # The rule's offer is for all nodes, so it may quote the other one.
+    return reported_reason(data, failure) is None and is_result_logged(data, failure)
 
 
 def _quote_different_reasons(first: Decision, second: Decision) -> bool:

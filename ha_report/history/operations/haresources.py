@@ -75,10 +75,10 @@ def failed_scripts(data: ClusterData) -> list[FailedScript]:
 
 
 def script_failures(data: ClusterData) -> Iterator[FailedOperation]:
-    """Yield the failed starts of scripts, as far as the log names their node and their resource."""
+    """Yield the failed starts of scripts, as far as the log names their resource.  It may have no host names."""
     for script in failed_scripts(data):
         result = next((event for event in script.results if event.rc is not None), None)
-        if result and script.node and script.request and script.request.operation == "start":
+        if result and script.request and script.request.operation == "start":
             yield FailedOperation(
                 resource=resource_name(script.request),
                 agent=None,

@@ -9,7 +9,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import FailureMode, OperationFailure
-from ha_report.history.coverage.sources import coverage_of
+from ha_report.history.coverage.collected_period import collected_since_us
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.interventions import was_carrying_out
@@ -113,7 +113,7 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
         setback=setback.title if setback else None,
         other_failures=_other_failures(incident, account, setback),
         failed_services=tuple(failed_services(data, incident)),
-        has_logs=coverage_of(data).has_any_log,
+        has_logs=collected_since_us(data) is not None,
     )
 
 

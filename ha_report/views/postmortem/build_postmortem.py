@@ -82,6 +82,8 @@ def _on_trouble(review: Review) -> Postmortem:
 
 def _title(review: Review) -> str:
     main = review.main
+    if main is None and review.is_planned_work:
+        return labelled(Phrase("Planned work"), review.cause)
     if main is None or not main.is_certain:
         return labelled(Phrase("Incident report"), review.cause)
     length = for_how_long(main.length) if main.end else ""
@@ -94,7 +96,11 @@ def _title(review: Review) -> str:
 def _opening(review: Review) -> Iterator[str]:
     if review.onset_us:
         time = TimeWord(review.onset_us, dated=True)
-        yield Phrase("Incident of {time} ({zone})", time=time, zone=review.report.zone.tzname(None))
+        zone = review.report.zone.tzname(None)
+        if review.is_planned_work:
+            yield Phrase("Planned work since {time} ({zone})", time=time, zone=zone)
+        else:
+            yield Phrase("Incident of {time} ({zone})", time=time, zone=zone)
     else:
         yield Phrase("The records do not show when this began")
     main = review.main
@@ -106,6 +112,9 @@ def _opening(review: Review) -> Iterator[str]:
 
 
 def _questions(review: Review) -> Iterator[str]:
+    if review.is_planned_work:
+        yield Phrase("What was the change meant to do?")
+        return
     yield Phrase("What did users notice, and how many were affected?")
     if review.entry and review.links(LinkRole.TRIGGER):
         yield Phrase("What was the change meant to do?")

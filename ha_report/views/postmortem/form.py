@@ -52,6 +52,7 @@ def _as_sentence(text: str) -> str:
 def _impact(review: Review) -> FormRow:
     answer = review.report.answer
     texts = list(_downtime_texts(review)) or _texts_without_downtime(review)
+    texts += _other_outage_texts(review)
     texts[1:1] = answer.data_warnings  # a long row loses its end
     texts += (link.statement.text for link in review.account if link.kind is FactKind.RAN_TWICE)
     if review.main and review.main.end is None:
@@ -78,6 +79,12 @@ def _downtime_texts(review: Review) -> Iterator[str]:
                 service=whole.service,
                 when=when,
             )
+
+
+def _other_outage_texts(review: Review) -> Iterator[str]:
+    """Yield the other services that were down at the same time, each with the incident that tells why."""
+    for number, downtime in review.other_downtimes:
+        yield Phrase("{what} (incident {number})", what=downtime.clause, number=str(number))
 
 
 def _texts_without_downtime(review: Review) -> list[str]:

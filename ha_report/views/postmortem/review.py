@@ -4,8 +4,12 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.times import TimeWord, instant, microseconds
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.account.of_lapses import rests_on, services_named_by
 from ha_report.incidents.all_incidents import incidents_of
@@ -80,6 +84,27 @@ class Review:
         own = downtimes_of(self.incident, self.entry) if self.incident and self.entry else ()
         return [*own, *map(unnoticed_downtime, self.unnoticed)]
 
+    @cached_property
+    def other_downtimes(self) -> list[tuple[int, Downtime]]:
+        """The other services that were down during this incident, each with the number of its own."""
+        if self.incident is None:
+            return []
+        begin_us, end_us = self.incident.begin.time_us, self.incident.end_us
+        if self.incident.lasts or end_us is None:
+            end_us = END_OF_TIME
+        named = {downtime.service for downtime in self.downtimes}
+        others = []
+        for entry in self.report.incidents:
+            is_over_before = not entry.lasts and (entry.end_us or 0) < (begin_us or END_OF_TIME)
+            begins_later = (entry.begin.time_us or 0) > end_us
+            if entry.number is None or entry.number == self.incident.number or is_over_before or begins_later:
+                continue
+            for downtime in downtimes_of(incidents_of(self.data)[entry.number - 1], entry):
+                has_ended_before = downtime.end and (downtime.end.time_us or 0) < (begin_us or END_OF_TIME)
+                if downtime.service not in named and not has_ended_before:
+                    others.append((entry.number, downtime))
+        return others
+
     @property
     def main(self) -> Downtime | None:
         """The service that was hit hardest."""
@@ -95,7 +120,23 @@ class Review:
         """When the trouble began, as the list has it."""
         if row := self.entry or self.main:
             return row.begin.time_us
-        return microseconds(self.fault.time) if self.fault and self.fault.time else None
+        if self.fault and self.fault.time:
+            return microseconds(self.fault.time)
+        return self.maintenance_begin_us
+
+    @property
+    def is_planned_work(self) -> bool:
+        """Whether a maintenance of the cluster is all that there is to tell."""
+        return self.entry is None and self.report.answer.maintenance is not None
+
+    @property
+    def maintenance_begin_us(self) -> int | None:
+        """When the maintenance that is the subject began, if the files show that."""
+        if self.fault is None:
+            return None
+        facts = (fact_with_id(self.data, each) for each in (*self.fault.claim.facts, *self.fault.claim.stated))
+        begins = [fact.begin for fact in facts if fact.kind is FactKind.MAINTENANCE and fact.begin.earliest_us]
+        return min(known_times(begins), default=None)
 
     @property
     def end_time(self) -> str | None:

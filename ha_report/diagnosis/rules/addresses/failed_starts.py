@@ -81,7 +81,10 @@ def no_route(data: ClusterData) -> Iterator[Finding]:
             groups.setdefault(_kind_of_cause(data, attempt), []).append(attempt.failure)
         for part in groups.values():
             yield from findings_on(data, part, partial(_no_route_offer, data))
-        if not confirmed and (unclear := [attempt for attempt in attempts if _has_only_result(attempt)]):
+        has_other_cause = any(attempt.missing_nic for attempt in attempts)  # so nic is set
+        if not (confirmed or has_other_cause) and (
+            unclear := [attempt for attempt in attempts if _has_only_result(attempt)]
+        ):
             yield _possible_no_route_finding(data, unclear)
     yield from _predicted_failure_findings(data)
 

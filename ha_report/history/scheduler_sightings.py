@@ -1,0 +1,67 @@
+"""Finds where the scheduler last saw a resource of which the logs otherwise show only failures.
+
+With each run, it repeats the failures that are on record, and says where each resource is.  The start that followed
+the failure may be long before the log begins.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import islice
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.config.scheduler_listing import listing_after, started_node
+from ha_report.cluster.event_lookups import START_OF_TIME, events_about
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.time_order import known_times, with_times
+from ha_report.history.earlier_runs import SCHEDULERS
+from ha_report.history.model import RUNNING_STATES, Observation, PeriodCause, State
+
+_MAX_RESOURCES = 20  # each takes a look into its log
+
+
+class _Sighting(NamedTuple):
+    time_us: int
+    source: Source
+    node: str | None  # None: it does not run, or not well
+
+
+def runs_seen_by_scheduler(data: ClusterData, results: Sequence[Observation]) -> Iterator[Observation]:
+    """Yield the runs that the scheduler shows after all results and plans of a failed resource.  A status knows better."""
+    if data.snapshots:
+        return
+    by_resource = grouped(results, lambda result: result.resource)
+    names = (name for name, own in by_resource.items() if name not in multi_node_resources(data) and _only_failed(own))
+    for name in islice(names, _MAX_RESOURCES):
+        own = by_resource[name]
+        last_result_us = max(known_times(own), default=START_OF_TIME)
+        last_plan_us = max(known_times(events_about(data, [name], "action-planned")), default=START_OF_TIME)
+        sightings = [each for each in _sightings(data, name) if each.time_us >= last_result_us]
+        sightings = [each for each in sightings if each.time_us > last_plan_us]
+        node = sightings[-1].node if sightings else None
+        if node is None or any(result.node == node and result.cause is PeriodCause.FAILURE for result in own):
+            continue
+        first = sightings[0] if all(each.node == node for each in sightings) else sightings[-1]
+        for sighting in dict.fromkeys((first, sightings[-1])):
+            yield Observation(sighting.time_us, name, node, State.RUNNING, sighting.source, is_exact=False)
+
+
+def _only_failed(results: Sequence[Observation]) -> bool:
+    has_run = any(result.state in RUNNING_STATES for result in results)
+    return not has_run and any(result.cause is PeriodCause.FAILURE for result in results)
+
+
+def _sightings(data: ClusterData, name: str) -> list[_Sighting]:
+    """Return, in order of time, the scheduler's decisions to leave a resource alone, and its first and last listing."""
+    sightings = []
+    for time_us, left in with_times(events_about(data, [name], "action-left")):
+        role, _, node = left.value_text.partition(" ")
+        is_running = role == "Started" and node not in ("", "unmanaged")
+        if left.program in SCHEDULERS:
+            sightings.append(_Sighting(time_us, Source(left.file, left.line), node if is_running else None))
+    reports = [report for report in events_about(data, [name], "operation-failed") if report.program == "pengine"]
+    for time_us, report in with_times([*reports[:1], *reports[1:][-1:]]):
+        if listing := listing_after(data, report):
+            sightings.append(_Sighting(time_us, Source(listing.file, listing.line), started_node(listing)))
+    return sorted(sightings, key=lambda sighting: (sighting.time_us, sighting.source))
