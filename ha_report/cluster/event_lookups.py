@@ -192,19 +192,35 @@ def distinct_events(events: Iterable[AnyEvent]) -> list[AnyEvent]:
     distinct: list[AnyEvent] = []
     # Message -> second -> calls of the executor: a second start soon after the first has another call.
     seen_calls: dict[object, dict[int | None, set[int | None]]] = defaultdict(dict)
+    recent_results: dict[tuple[str, str | None, str | None], list[Event]] = {}  # by file, node and resource
     for event in _most_detailed_first(events):
+        if event.kind == "operation-result" and event.call is None:
+            recent = recent_results.setdefault((event.file, event.node, event.resource), [])
+        else:
+            recent = []
         attribute = event.reason if event.kind == "attribute-changed" else None
         seconds, call = seen_calls[_MESSAGE_KEY(event), attribute], event.call
         second = None if event.time_us is None else round(event.time_us / SECOND)
         near_seconds = (None,) if second is None else (second, second - 1, second + 1)
-        for near in near_seconds:
+        for near in () if _is_run_again(event, recent) else near_seconds:
             # A line without a call id matches any call.
             if near in seconds and (call is None or None in seconds[near] or call in seconds[near]):
                 break
         else:
             seconds.setdefault(second, set()).add(call)
             distinct.append(event)
+            recent[:] = [*recent[-2:], event]
     return sorted(distinct, key=time_or_end)
+
+
+def _is_run_again(result: Event, recent: list[Event]) -> bool:
+    """Say whether a log has another operation between two equal results, as a failed start between two stops."""
+    if not recent or result.time_us is None:
+        return False
+    *earlier, last = recent
+    if last.operation == result.operation or time_or_end(last) > result.time_us:
+        return False
+    return any(_MESSAGE_KEY(each) == _MESSAGE_KEY(result) and time_or_end(each) < result.time_us for each in earlier)
 
 
 def _most_detailed_first(events: Iterable[AnyEvent]) -> Iterator[AnyEvent]:

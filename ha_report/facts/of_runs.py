@@ -36,7 +36,7 @@ from ha_report.history.model import (
 )
 from ha_report.history.nodes.absences import Absence, absence_at
 from ha_report.history.nodes.ended_units import kill_of_unit
-from ha_report.history.operations.monitor_durations import monitor_delay_us
+from ha_report.history.operations.monitor_durations import longest_logged_interval_us, monitor_delay_us
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import recorded_operation_times
 from ha_report.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
@@ -289,13 +289,14 @@ def _last_good_monitor_us(data: ClusterData, last: ResourcePeriod, failed: Timed
 
 
 def _interval_us(data: ClusterData, failed: ResourcePeriod, result: Event | None) -> int | None:
-    """Return a monitor's interval from its result line, else the longest configured one: syslog omits it."""
+    """Return a monitor's interval.  If its result line omits it, as in syslog, take the longest that the files name."""
+    if result and result.interval_ms is not None:
+        return result.interval_ms * MILLISECOND or None
     resource = resource_at(data, failed.resource, failed.begin_us)
     configured = []
     if resource:
         configured = [row.interval_ms for row in resource.operations if row.name == "monitor" and row.interval_ms]
-    interval_ms = result.interval_ms if result and result.interval_ms is not None else max(configured, default=0)
-    return interval_ms * MILLISECOND or None
+    return max(configured, default=0) * MILLISECOND or longest_logged_interval_us(data, failed.resource)
 
 
 def _requested_us(data: ClusterData, period: ResourcePeriod, before: ResourcePeriod | None) -> int | None:

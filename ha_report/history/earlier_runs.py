@@ -10,9 +10,10 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.configured_tolerances import longest_detection_us
-from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about, events_of
-from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import CLOCK_SKEW
+from ha_report.cluster.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of
+from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.time_order import follows_within
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
 from ha_report.history.model import (
     Membership,
     NodePeriod,
@@ -49,8 +50,54 @@ def lost_resources(data: ClusterData, departure: Departure, silent_us: int) -> I
     lost += (
         (start.resource, start.source) for start in takeover_starts(data, departure.reports[0], departure.since_us)
     )
+    for plan in plans:
+        counts = _last_counts_on_node(data, plan.base_resource, departure) if plan.operation == "Start" else []
+        if _is_failed_recovery(counts):
+            yield LostResource(_observation_of_failed_check(counts[-2]))
+        elif counts:
+            lost.append((plan.base_resource, Source(counts[-1].file, counts[-1].line)))
     for name, source in lost:
         yield LostResource(Observation(silent_us, name, departure.node, state, source, cause=PeriodCause.LOST_NODE))
+
+
+def _last_counts_on_node(data: ClusterData, name: str, departure: Departure) -> list[Event]:
+    """Return the fail counts of monitors and stops on a lost node, if they are the last sign of where a resource ran.
+
+    If the lost node was the DC, the others have logged only these, and the new DC plans a plain "Start".
+    """
+    if name in multi_node_resources(data):
+        return []
+    lines = events_about(data, [name], "fail-count", "operation-result")
+    counts: list[Event] = []
+    for line in distinct_events(between(lines, departure.since_us, departure.time_us)):
+        is_own_count = line.kind == "fail-count" and line.node == departure.node
+        is_raised = line.value == "INFINITY" or (line.value_text.isdecimal() and line.value != "0")
+        shows_run = line.operation == "stop" or (line.operation == "monitor" and line.interval_ms)
+        if is_own_count and is_raised and shows_run:
+            counts.append(line)
+        else:
+            counts.clear()
+    return counts
+
+
+def _is_failed_recovery(counts: Sequence[Event]) -> bool:
+    """Say whether the last fail counts are those of a monitor and of the stop that answered it."""
+    if [count.operation for count in counts[-2:]] != ["monitor", "stop"]:
+        return False
+    monitor, stop = counts[-2:]
+    return follows_within(monitor, stop, SETTLED)
+
+
+def _observation_of_failed_check(count: Event) -> Observation:
+    return Observation(
+        time_us=count.time_us,
+        resource=count.base_resource,
+        node=count.node or "",
+        state=State.POSSIBLY_RUNNING,
+        source=Source(count.file, count.line),
+        operation="monitor",
+        cause=PeriodCause.FAILURE,
+    )
 
 
 def undisturbed_runs(data: ClusterData, results: Sequence[Observation]) -> Iterator[Observation]:

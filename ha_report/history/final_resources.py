@@ -3,11 +3,12 @@
 This is the part of `PresentState` that needs only the history.  The stages before `incidents` build on it.
 """
 
+from collections.abc import Sequence
 from functools import cached_property
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import agent_of, is_user_service
+from ha_report.cluster.config.lookups import agent_of, is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source, base_name
 from ha_report.history.disabled_periods import REMOVED
@@ -18,8 +19,18 @@ from ha_report.history.last_state import (
     is_node_up,
 )
 from ha_report.history.last_witness import last_witness_left_us
-from ha_report.history.model import ANY_NODE, INACTIVE_STATES, POSSIBLY_ACTIVE_STATES, RUNNING_STATES, State
+from ha_report.history.model import (
+    ANY_NODE,
+    INACTIVE_STATES,
+    POSSIBLY_ACTIVE_STATES,
+    RUNNING_STATES,
+    PeriodCause,
+    ResourcePeriod,
+    State,
+)
+from ha_report.history.nodes.absences import absence_at
 from ha_report.history.periods import history_of
+from ha_report.history.run_intervals import next_start
 
 
 class ResourceLocation(NamedTuple):
@@ -65,20 +76,41 @@ class FinalResources:
         return begins[max(begins)] if begins else None
 
     def is_down(self, resource: str) -> bool | None:
-        """Say whether a resource runs nowhere at the end; None if that is not known.
+        """Say whether a resource serves nowhere at the end; None if that is not known.
 
-        A node that is away, and on which the resource was never seen, does not count as a place where it may run.
+        It may be down and yet not be stopped: remains of it can be left on a node in `location(...).possibly`.
         """
         location = self.location(resource)
         if location.runs:
             return False
-        if location.possibly or not location.every_node_known or last_witness_left_us(self._data):
-            return None
-        if not all(
-            current_away_periods(self._data, node) and not is_node_up(self._data, node) for node in location.unknown
-        ):
+        periods = history_of(self._data).periods.get(base_name(resource), {})
+        found_dead = [node for node in location.possibly if _was_found_dead(periods[node])]
+        for node in location.possibly:
+            last = periods[node][-1]
+            if not (node in found_dead or _has_halted_with_node(self._data, last) or _was_taken_over(self._data, last)):
+                return None
+        # After a failed stop, the cluster starts a resource nowhere else for as long as that node is a member.
+        is_blocked = any(not current_away_periods(self._data, node) for node in found_dead)
+        if is_blocked and base_name(resource) not in multi_node_resources(self._data):
+            return True
+        return True if self._is_idle_elsewhere(location) else None
+
+    def is_stopped(self, resource: str) -> bool | None:
+        """Like `is_down`, but None while a node may have remains of the resource.  Ask this before acting on it."""
+        location = self.location(resource)
+        if location.runs:
+            return False
+        if location.possibly or not self._is_idle_elsewhere(location):
             return None
         return True
+
+    def _is_idle_elsewhere(self, location: ResourceLocation) -> bool:
+        """Say whether a resource can be active only where the files show it.  An unknown node must be away for that."""
+        if not location.every_node_known or last_witness_left_us(self._data):
+            return False
+        return all(
+            current_away_periods(self._data, node) and not is_node_up(self._data, node) for node in location.unknown
+        )
 
     def is_fence_device_down(self, name: str) -> bool:
         """Return whether a resource is a fence device that should run, and does not."""
@@ -178,6 +210,34 @@ class FinalResources:
             for periods in periods_by_node
             for period in periods
         )
+
+
+def _was_found_dead(periods: Sequence[ResourcePeriod]) -> bool:
+    """Say whether a monitor found an instance not running, and only its failed stop has followed."""
+    if len(periods) <= 1 or (periods[-1].operation, periods[-1].cause) != ("stop", PeriodCause.FAILURE):
+        return False
+    found = periods[-2]
+    return (found.state, found.operation, found.cause) == (State.STOPPED, "monitor", PeriodCause.FAILURE)
+
+
+def _has_halted_with_node(data: ClusterData, last: ResourcePeriod) -> bool:
+    """Say whether the own log of a lost node shows that it crashed or froze, and nothing has been heard of it since."""
+    if last.cause is not PeriodCause.LOST_NODE or not last.is_exact:
+        return False
+    absence = absence_at(data, last.node, last.begin_us)
+    if absence is None or absence.end is not None or is_node_up(data, last.node):
+        return False
+    return absence.halt.latest_us is not None
+
+
+def _was_taken_over(data: ClusterData, last: ResourcePeriod) -> bool:
+    """Say whether the cluster has started a resource elsewhere since it lost a node.  From then on, that copy counts."""
+    if last.cause is not PeriodCause.LOST_NODE or last.begin_us is None or is_node_up(data, last.node):
+        return False
+    if last.resource in multi_node_resources(data):
+        return False
+    others = (node for node in history_of(data).periods[last.resource] if node != last.node)
+    return any(next_start(data, last.resource, node, last.begin_us) for node in others)
 
 
 @per_cluster

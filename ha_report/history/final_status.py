@@ -131,7 +131,7 @@ def _updated_rows(
     elif kept or added:
         yield from (*kept, *added)
     else:
-        role = "Stopped" if final_resources(data).is_down(name) else None
+        role = "Stopped" if final_resources(data).is_stopped(name) else None
         yield old_rows[0]._replace(id=name, node=None, role=role, failed=None, blocked=None)
 
 

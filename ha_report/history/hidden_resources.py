@@ -1,13 +1,15 @@
 """Resources that a status leaves out: without --inactive, crm_mon lists only what runs, and counts the others in its summary.
 
 Sources: `print_simple_status()` and "Active Resources" of tools/crm_mon*.c; `pe__cluster_counts` of lib/pengine/pe_output.c.
+The counts were wrong until Pacemaker's pull request 1934; the versions that count "resource instances" are trusted.
 """
 
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configured_resources
-from ha_report.cluster.model.core import ResourceState, Snapshot, Source, base_name
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, events_of
+from ha_report.cluster.model.core import UNPROMOTED, ResourceState, Snapshot, Source, base_name
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.reader.positions import first_lines
 
@@ -25,6 +27,7 @@ class HiddenResources(NamedTuple):
     configured: int
     disabled: int  # of them, those that an administrator disabled
     source: Source  # the line with the count
+    is_exact: bool  # older versions count a disabled resource more than once
 
 
 @per_cluster
@@ -52,6 +55,37 @@ def add_failed_and_inactive(data: ClusterData) -> None:
     # A row without an agent is a clone, whose member may be the one that failed.
     if (is_all or len(names) <= hidden.missing - hidden.disabled) and all(row.agent for row in status.resources):
         status.resources = [*status.resources, *(ResourceState(name, role="Stopped") for name in sorted(names))]
+
+
+def add_disabled_and_inactive(data: ClusterData) -> None:
+    """Add to each status, as disabled, the resources that other lines name, if it counts all that it leaves out as disabled."""
+    if any(snapshot.format != "crm_mon-text" for snapshot in data.snapshots if snapshot.shows_state):
+        return
+    for status in data.snapshots:
+        if not status.shows_state or status.lacks_resources or status.is_cut_off or status.unread_resources:
+            continue
+        hidden = _hidden_by(data, status)
+        if hidden is None or not hidden.is_exact or hidden.disabled != hidden.missing:
+            continue
+        # The count includes what is still being stopped, and a clone whose target-role keeps it unpromoted.
+        if any(row.disabled or row.role in (*UNPROMOTED, "Stopping") or not row.agent for row in status.resources):
+            continue
+        names = _resources_known_before(data, status) - {base_name(row.id) for row in status.resources}
+        if 0 < len(names) <= hidden.missing:  # if there are more, some have been deleted
+            added = [ResourceState(name, role="Stopped", disabled=True) for name in sorted(names)]
+            status.resources = [*status.resources, *added]
+            status.counted_as_disabled = dict.fromkeys(sorted(names), hidden.source)
+
+
+def _resources_known_before(data: ClusterData, status: Snapshot) -> set[str]:
+    """Return the primitives that are configured, that failed by a status, or on which an operation ran before it."""
+    names = {each.id for each in configured_resources(data) if each.kind == "primitive"}
+    names.update(base_name(operation.resource) for operation in status.operations)
+    lines = events_of(data, "operation-result", "action-requested")
+    for line in between(lines, START_OF_TIME, status.time_us or END_OF_TIME):
+        if line.resource:
+            names.add(line.base_resource)
+    return names
 
 
 def add_stopped_of_cib(data: ClusterData) -> None:
@@ -107,5 +141,7 @@ def _hidden_by(data: ClusterData, status: Snapshot) -> HiddenResources | None:
     missing = int(match["all"]) - len(status.resources)
     if missing <= 0:
         return None
-    disabled_count = int(disabled[1]) if disabled else 0
-    return HiddenResources(missing, int(match["all"]), disabled_count, Source(line.file, line.line))
+    disabled_count = int(disabled[1]) - len(status.counted_as_disabled) if disabled else 0
+    return HiddenResources(
+        missing, int(match["all"]), disabled_count, Source(line.file, line.line), is_exact="instance" in match[0]
+    )

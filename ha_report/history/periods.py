@@ -14,7 +14,7 @@ from ha_report.cluster.time_order import known_times, with_times
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.history.coverage.sources import Coverage, coverage_of
 from ha_report.history.disabled_periods import REMOVED, disabled_or_removed_spans
-from ha_report.history.earlier_runs import fenced_while_cut_off_us, lost_resources, undisturbed_runs
+from ha_report.history.earlier_runs import LostResource, fenced_while_cut_off_us, lost_resources, undisturbed_runs
 from ha_report.history.model import Membership, NodePeriod, Observation, ResourcePeriod, Span
 from ha_report.history.nodes.dc_and_modes import node_mode_spans
 from ha_report.history.nodes.departures import Departure, departures
@@ -123,18 +123,21 @@ def _timed_evidence(
         yield time_us or last_us, 0, result
     for begin_us, period in _node_changes(data, nodes):
         yield begin_us, 1, period._replace(begin_us=begin_us)
-    for departure in departures(data):
-        if departure.kind in ("lost", "fenced"):
-            silent_us = _stopped_answering_us(data, departure)
-            yield from ((silent_us, 0, lost) for lost in lost_resources(data, departure, silent_us))
-        elif fenced_us := fenced_while_cut_off_us(departure, nodes.get(departure.node, ())):
-            yield from ((fenced_us, 0, lost) for lost in lost_resources(data, departure, fenced_us))
+    yield from ((lost.observation.time_us or END_OF_TIME, 0, lost) for lost in _all_lost_resources(data, nodes))
     for name, spans in unwanted.items():
         for span in (span for span in spans if span.what == REMOVED):
             yield span.begin_us, 2, Removal(name, span, begins=True)
             if not span.lasts:
                 yield span.end_us, -1, Removal(name, span, begins=False)
     yield from ((status.order_us, 3, status) for status in all_statuses)
+
+
+def _all_lost_resources(data: ClusterData, nodes: Mapping[str, Sequence[NodePeriod]]) -> Iterator[LostResource]:
+    for departure in departures(data):
+        if departure.kind in ("lost", "fenced"):
+            yield from lost_resources(data, departure, _stopped_answering_us(data, departure))
+        elif fenced_us := fenced_while_cut_off_us(departure, nodes.get(departure.node, ())):
+            yield from lost_resources(data, departure, fenced_us)
 
 
 def _node_changes(data: ClusterData, nodes: Mapping[str, Sequence[NodePeriod]]) -> Iterator[tuple[int, NodePeriod]]:

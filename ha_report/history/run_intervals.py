@@ -22,10 +22,12 @@ from ha_report.history.model import (
     has_begin,
     has_exact_begin,
 )
+from ha_report.history.nodes.absences import absence_at
 from ha_report.history.nodes.ended_units import has_exited_in_start
 from ha_report.history.nodes.partitions import Partition
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import is_later
+from ha_report.history.time_bounds import is_later, last_of
+from ha_report.history.unanswered_stops import unanswered_stop_us
 
 
 class RunInterval(NamedTuple):
@@ -78,7 +80,7 @@ def _intervals_by_resource(data: ClusterData) -> dict[str, list[RunInterval]]:
                 interval
                 for node, periods in by_node.items()
                 if node != ANY_NODE
-                for interval in _intervals_on_node(periods)
+                for interval in _intervals_on_node(data, periods)
             ),
             key=lambda interval: interval.begin_us,
         )
@@ -86,7 +88,7 @@ def _intervals_by_resource(data: ClusterData) -> dict[str, list[RunInterval]]:
     }
 
 
-def _intervals_on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:
+def _intervals_on_node(data: ClusterData, periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:
     """Yield the intervals on one node; a failure does not end an interval, but the stop after it does."""
     runs = [list(run) for _, run in groupby(periods, key=lambda period: period.role)]
     for run, following in zip(runs, [*runs[1:], None], strict=True):
@@ -96,6 +98,8 @@ def _intervals_on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterva
             end_us = None
             if after is not None:
                 end_us = run[-1].end_us or run[-1].confirmed_us or first.begin_us
+                if after.cause is PeriodCause.LOST_NODE and end_us == after.begin_us:
+                    end_us = max(_end_on_lost_node_us(data, first, end_us), first.begin_us)
             yield RunInterval(
                 first.resource,
                 first.node,
@@ -106,6 +110,18 @@ def _intervals_on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterva
                 first=first,
                 after=after,
             )
+
+
+def _end_on_lost_node_us(data: ClusterData, running: ResourcePeriod, lost_us: int) -> int:
+    """Return the time nearest to the loss of contact at which a resource can have stopped.
+
+    A node whose corosync died keeps its services until it is fenced.
+    """
+    absence = absence_at(data, running.node, lost_us)
+    if absence is None:
+        return lost_us
+    running_us = unanswered_stop_us(data, running, absence.halt.earliest_us) or absence.halt.earliest_us
+    return min(last_of(lost_us, running_us), absence.halt.latest_us or END_OF_TIME)
 
 
 def next_start(data: ClusterData, resource: str, node: str | None, time_us: int) -> TimedResourcePeriod | None:

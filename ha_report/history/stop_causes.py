@@ -2,12 +2,20 @@
 
 from collections.abc import Mapping, Sequence
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.configured_tolerances import longest_stop_us
-from ha_report.cluster.event_lookups import TimeIndex, between, events_about, events_of, logged_by, timed_between
+from ha_report.cluster.event_lookups import (
+    TimeIndex,
+    any_between,
+    between,
+    events_about,
+    events_of,
+    logged_by,
+    timed_between,
+)
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.time_tolerances import LONG_TRANSITION, ONE_MOMENT, ROUNDING
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONG_TRANSITION, ONE_MOMENT, ROUNDING
 from ha_report.history.model import PeriodCause, Span
 from ha_report.history.time_bounds import last_of
 from ha_report.history.transitions import STOPPING_ACTIONS, decision_to_stop
@@ -51,7 +59,21 @@ class StopCauses:
         changes = between(events_of(self._data, "cib-changed"), plan.time_us - ONE_MOMENT, plan.time_us)
         if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
             return PeriodCause.REQUEST  # a move or a ban
+        if plan.operation in ("Move", "Migrate") and _follows_last_edit(self._data, plan.time_us):
+            return PeriodCause.REQUEST
         return None if plan.operation == "Restart" else PeriodCause.PLACEMENT
+
+
+def _follows_last_edit(data: ClusterData, planned_us: int) -> bool:
+    """Say whether the scheduler ran at once after the "Last change" of a status.  Syslog does not say why it ran."""
+    return any_between(_edit_times(data), planned_us - CLOCK_SKEW, planned_us)
+
+
+@per_cluster
+def _edit_times(data: ClusterData) -> list[int]:
+    return sorted(
+        each.time_us - each.since_edit_us for each in data.snapshots if each.time_us and each.since_edit_us is not None
+    )
 
 
 def shutdown_request_us(data: ClusterData, node: str, left_us: int) -> int | None:

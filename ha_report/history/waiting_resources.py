@@ -55,7 +55,7 @@ def _dependents_by_resource(data: ClusterData) -> dict[str, list[ConstraintEdge]
     failed = {failure.resource for failure in failures(data)}
     failed |= {base_name(state.id) for state in data.resources if state.failed}
     final = final_resources(data)
-    down = [name for name in final.stopped if final.is_down(name)]
+    down = [name for name in final.stopped if final.is_stopped(name)]
     by_needed: dict[str, list[ConstraintEdge]] = defaultdict(list)
     for edge in _blocking_edges(data, list(dict.fromkeys([*failed, *down]))).values():
         if edge.dependent not in failed:

@@ -2,8 +2,7 @@
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.facts.corrected_runs import corrected_run_intervals
-from ha_report.history.run_intervals import RunInterval
+from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.results.downtime_row import DowntimeRow
@@ -30,7 +29,7 @@ def facts_in_window(data: ClusterData) -> tuple[WordedFact, ...]:
 
 def runs_in_window(data: ClusterData) -> list[RunInterval]:
     """Return where resources ran at some time in the window."""
-    runs = corrected_run_intervals(data)
+    runs = all_run_intervals(data)
     return [run for run in runs if data.asked.meets(run.begin_us, run.end_us or END_OF_TIME)]
 
 

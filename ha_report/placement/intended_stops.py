@@ -33,7 +33,7 @@ def stopped_as_configured(data: ClusterData) -> dict[str, Reason]:
         return {}
     explainer, unpromoted, reasons = state.explainer(), final.promoted_nowhere, {}
     for name in sorted(final.impaired)[:_MAX_RESOURCES]:
-        answers = explainer.answers(name) if name in unpromoted or final.is_down(name) else []
+        answers = explainer.answers(name) if name in unpromoted or final.is_stopped(name) else []
         running = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS and name in unpromoted]
         if reason := _intended_reason(data, name, running or answers):
             reasons[name] = reason

@@ -19,7 +19,7 @@ def starting_state(data: ClusterData) -> SettledCluster | None:
         return None
     state, recorded = settled(evaluation.placement), places_in(evaluation.placement.cluster)
     for name in (name for service in services_of(data) for name in service.resources):
-        if present_state(data).is_down(name) not in (None, name not in recorded, name not in state.places):
+        if present_state(data).is_stopped(name) not in (None, name not in recorded, name not in state.places):
             return None
     members = (node for node in state.cluster.nodes if not (node.is_remote or node.unclean or node.pending))
     return state if all(is_node_up(data, node.name) in (None, node.online) for node in members) else None

@@ -18,7 +18,7 @@ from ha_report.common.times import microseconds, unknown_zone
 from ha_report.files.rotation import file_order
 from ha_report.files.sudo_arguments import without_private_arguments
 from ha_report.history.final_status import final_node_states, final_resource_states, last_status
-from ha_report.history.hidden_resources import add_failed_and_inactive, add_stopped_of_cib
+from ha_report.history.hidden_resources import add_disabled_and_inactive, add_failed_and_inactive, add_stopped_of_cib
 from ha_report.history.nodes.leftover_nodes import nodes_unknown_to_corosync, split_off_leftovers
 from ha_report.history.nodes.own_views import has_not_joined, views_of_cluster, without_states
 from ha_report.history.operations.assign_agent_lines import attribute_agent_lines
@@ -120,6 +120,7 @@ def _cut_to(window: Window, whole: ClusterData) -> ClusterData:
 def _add_last_state(data: ClusterData, agents: dict[str, str]) -> None:
     """Set the nodes, resources and attributes of the cluster to their last known state."""
     expand_clones_in_statuses(data)
+    add_disabled_and_inactive(data)
     add_failed_and_inactive(data)
     add_stopped_of_cib(data)
     data.strangers = nodes_unknown_to_corosync(data)

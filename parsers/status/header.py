@@ -39,6 +39,7 @@ class StatusHeader:
     version: str | None = None
     time_us: int | None = None
     own_change_us: int | None = None  # the last change of the configuration, if the cluster itself made it
+    edit_us: int | None = None  # the same, if somebody else made it
     instances: int | None = None  # the number of configured resource instances
 
     def facts(self) -> ClusterFacts:
@@ -66,6 +67,8 @@ class StatusHeader:
             self.time_us = read_time(value, zone)
         elif match["name"] == "Last change" and " by hacluster " in value:
             self.own_change_us = read_time(value.partition(" by ")[0], zone)
+        elif match["name"] == "Last change" and " by " in value:
+            self.edit_us = read_time(value.partition(" by ")[0], zone)
         elif match["name"] == "Stack" and value:
             self.stack = _DAEMON_STATE.sub("", value)
         elif match["name"] == "Version" and value[:1].isdigit():

@@ -5,11 +5,13 @@ import pytest
 from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from ha_report.facts.model import FactKind
+from ha_report.history.nodes.absences import absences_of
 from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.partitions import partitions
-from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, moves
+from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, moves, run_intervals_of
 from ha_report.incidents.resource_downtime import downtime_rows, outage_periods
 from ha_report.reading.build import build
+from tests.support.all_cases import staged
 from tests.support.cluster_data import DATA, copied, data_of
 
 pytestmark = pytest.mark.bulk
@@ -39,10 +41,10 @@ def test_it_was_down_from_the_failed_monitor_to_the_start_elsewhere():
     assert (gaps["r_ip"].end_us - gaps["r_ip"].begin_us) / SECOND == pytest.approx(0.22, abs=0.01)
 
 
-def test_what_ran_on_a_node_that_is_lost_and_not_fenced_is_not_known_to_run():
+def test_what_ran_on_an_unfenced_node_is_down_once_the_log_of_that_node_has_fallen_silent():
     periods = answer_of("fencing-failed/positive", outage_periods)
     last = {name: (own[-1].fact.kind, own[-1].end_us) for name, own in periods.items()}
-    assert last == dict.fromkeys(["r_ip", "r_app"], (FactKind.UNSEEN, None))
+    assert last == dict.fromkeys(["r_ip", "r_app"], (FactKind.DOWN, None))
 
 
 def test_resources_run_by_both_partitions_are_reported_with_their_time():
@@ -128,3 +130,11 @@ def test_the_smaller_part_without_quorum_is_the_one_that_was_cut_off():
 def test_neither_of_two_equal_partitions_is_called_cut_off():
     [partition] = answer_of("split-brain/positive", partitions)
     assert partition.cut_off == ()
+
+
+@staged("corosync-aborts-node-stays-out")
+def test_a_run_on_a_node_whose_corosync_died_lasts_until_the_node_is_fenced(case):
+    [run] = [run for run in run_intervals_of(case.data, "playout") if run.node == "node01"]
+    [absence] = absences_of(case.data, "node01")
+    assert run.end_us == absence.halt.earliest_us
+    assert (run.end_us - run.after.begin_us) / SECOND == pytest.approx(23.2, abs=0.1)

@@ -315,6 +315,9 @@ class Snapshot:
     is_cut_off: bool = False  # it ends early, so there may be more nodes and resources
     lacks_resources: bool = False  # an excerpt that lists no resource, and does not say that there is none
     own_change_us: int | None = None  # "Last change", if the cluster itself made it, as it does at its first start
+    since_edit_us: int | None = None  # from "Last change" to "Last updated", if somebody else made that change
+    # The resources that it does not list but counts as disabled, each with the line of the count.
+    counted_as_disabled: dict[str, Source] = field(default_factory=dict)
     host: str | None = None  # the node that printed it, if a prompt or a caption in a paste names one
 
     @property

@@ -295,7 +295,7 @@ def steps_for_data(data: ClusterData, failure: Failure) -> Iterator[Step]:
         yield from unlock_postgresql(data, resource, node)
         return
     last_primary = latest_primary(data, resource) or node
-    if failure.agent_type == "pgsql" and last_primary and present.is_down(resource):
+    if failure.agent_type == "pgsql" and last_primary and present.is_stopped(resource):
         yield from unlock_last_primary(data, resource, last_primary)
     else:
         yield from keep_newest_data(data, resource)

@@ -4,7 +4,7 @@ from operator import itemgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type
-from ha_report.cluster.event_lookups import TimeIndex, events_about
+from ha_report.cluster.event_lookups import TimeIndex, events_about, failed_by_resource
 from ha_report.cluster.model.configuration import ConfiguredOperation
 from ha_report.cluster.model.core import TIMED_OUT, FailedOperation, OcfRc
 from ha_report.cluster.service_names import VENDOR_AGENTS
@@ -14,6 +14,8 @@ from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.operations.failed_and_healthy_periods import timeout_ms_in
 from ha_report.history.operations.folded_failures import failures_of_resource, result_lines
 from ha_report.history.operations.vendor_monitor_runs import monitor_run_us
+
+_KINDS_WITH_INTERVAL = ("action-requested", "action-failed", "operation-result", "fail-count")
 
 
 def monitor_delay_us(data: ClusterData, resource: str, node: str, good_us: int | None, failed_us: int) -> int:
@@ -52,6 +54,17 @@ def monitor_interval_us(data: ClusterData, resource: str, failure: FailedOperati
         return failure.interval_ms * MILLISECOND
     monitors = _monitors(data, resource, microseconds(failure.time) if failure.time else None)
     return max((monitor.interval_ms or 0 for monitor in monitors), default=0) * MILLISECOND
+
+
+@per_cluster
+def longest_logged_interval_us(data: ClusterData, resource: str) -> int | None:
+    """Return the longest interval of a resource's monitors that a log line or a failed action names: vip_monitor_5000."""
+    lines = events_about(data, [resource], *_KINDS_WITH_INTERVAL)
+    longest_ms = 0
+    for record in (*lines, *failed_by_resource(data).get(resource, ())):
+        if record.operation == "monitor" and record.interval_ms:
+            longest_ms = max(longest_ms, record.interval_ms)
+    return longest_ms * MILLISECOND or None
 
 
 def _monitors(data: ClusterData, resource: str, time_us: int | None) -> list[ConfiguredOperation]:

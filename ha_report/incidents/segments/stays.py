@@ -7,8 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
-from ha_report.facts.corrected_runs import corrected_run_intervals
-from ha_report.history.run_intervals import concurrent_runs, possibly_running_periods
+from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, possibly_running_periods
 
 
 class Stay(NamedTuple):
@@ -27,7 +26,7 @@ def stays_of(data: ClusterData) -> dict[str, list[Stay]]:
     """Return by resource when it was active on each node, from its start to its stop, in order of time."""
     stays = (
         Stay(run.resource, run.node, run.role, run.begin_us, run.end_us or END_OF_TIME, run.source)
-        for run in corrected_run_intervals(data)
+        for run in all_run_intervals(data)
     )
     return grouped(stays, lambda stay: stay.resource)
 

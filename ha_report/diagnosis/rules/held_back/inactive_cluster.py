@@ -128,7 +128,7 @@ def failed_resources_without_quorum(data: ClusterData) -> list[str]:
         return []
     failed = {failure.resource for failure in failures(data) if not failure.is_probe}
     present = present_state(data)
-    return [name for name in present.stopped if name in failed and present.is_down(name)]
+    return [name for name in present.stopped if name in failed and present.is_stopped(name)]
 
 
 def no_quorum_findings(data: ClusterData, stopped: list[str], failed: list[str]) -> Iterator[Finding]:

@@ -4,28 +4,33 @@ Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under 
 """
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import states_of
+from ha_report.cluster.config.lookups import is_user_service, states_of
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.cluster.model.core import PROMOTED, Source, base_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import diagnostic_steps, status_check, watch
+from ha_report.diagnosis.advice import diagnostic_steps, start, status_check, watch
 from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
+from ha_report.diagnosis.rules.held_back.stopped_by_hand import manual_setting_of
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.disabled_periods import resources_lost_by_rollback
+from ha_report.history.final_status import last_status
 from ha_report.history.hidden_resources import hidden_resources
 from ha_report.history.operations.folded_failures import failures
+from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.reasons.without_cib import bans_on
+from ha_report.results.command import Blank
 from ha_report.results.finding import Basis, Finding
 from ha_report.results.step import Step
 
@@ -60,6 +65,32 @@ def hidden_resource_findings(data: ClusterData) -> Iterator[Finding]:
         steps=(Step.search(Phrase("Check which resources are not running, and what failed:"), watch(data)),),
     )
     yield decided_finding(data, trouble, draft, offer)
+
+
+def counted_as_disabled(data: ClusterData) -> dict[str, Source]:
+    """Return the resources that are still stopped, and that only the count of the last status shows as disabled."""
+    status = last_status(data)
+    counted = status.snapshot.counted_as_disabled if status else {}
+    stopped = [name for name in counted if present_state(data).is_down(name)]
+    return {name: counted[name] for name in stopped if manual_setting_of(data, name) is None}
+
+
+def counted_as_disabled_findings(data: ClusterData) -> Iterator[Finding]:
+    """Report those resources: an error if no service runs.  The status does not say which group or clone has the setting."""
+    sources = counted_as_disabled(data)
+    if not sources:
+        return
+    names = list(sources)
+    steps = (
+        Step.search(Phrase("See which resource or group is disabled:"), watch(data)),
+        Step.run(Phrase("If it should run, enable it:"), *start(data, Blank("NAME"))),
+    )
+    finding = not_started_finding(
+        data, names, Phrase("target-role is Stopped"), "", quotes(data, sources.values()), steps
+    )
+    if any(row.runs and is_user_service(data, base_name(row.id)) for row in data.resources):
+        finding = replace(finding, severity="notice")
+    yield finding
 
 
 def rollback_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:

@@ -46,6 +46,8 @@ from ha_report.diagnosis.rules.held_back.inactive_cluster import (
     stop_all_findings,
 )
 from ha_report.diagnosis.rules.held_back.missing_resources import (
+    counted_as_disabled,
+    counted_as_disabled_findings,
     hidden_resource_findings,
     missing_replica_findings,
     rollback_findings,
@@ -97,9 +99,10 @@ def start_refused(data: ClusterData) -> Iterator[Finding]:
         yield from cluster_findings
         return
     yield from unwatched_stop_findings(data)
-    unwatched = {stop.resource for stop in lasting_unwatched_stops(data)}
+    yield from counted_as_disabled_findings(data)
+    told = {*counted_as_disabled(data), *(stop.resource for stop in lasting_unwatched_stops(data))}
     stopped = [
-        name for name in _stopped_without_failure(data) if name not in unwatched and not _fences_last_node(data, name)
+        name for name in _stopped_without_failure(data) if name not in told and not _fences_last_node(data, name)
     ]
     is_split = lacks_quorum_by_split(data)  # another rule reports this, with these resources
     findings = [] if is_split else [*no_quorum_findings(data, stopped, failed_resources_without_quorum(data))]
@@ -158,7 +161,7 @@ def _stopped_without_failure(data: ClusterData) -> list[str]:
     failed = {name for name in failed if is_blocked_by_lost_quorum(data) or not is_held_by_setting(data, name)}
     failed.update(name for name, _ in unnoticed_failed_starts(data))
     present = present_state(data)
-    names = [name for name in present.stopped if name not in failed and present.is_down(name)]
+    names = [name for name in present.stopped if name not in failed and present.is_stopped(name)]
     unintended = (name for name in names if name not in present.stopped_as_configured)
     return sorted(unintended, key=lambda name: not is_user_service(data, name))
 

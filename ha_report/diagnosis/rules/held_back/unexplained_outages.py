@@ -23,7 +23,7 @@ def service_down(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Fin
     """Say what the scheduler makes of a service that is down, if no other finding explains that."""
     explained = {name for finding in findings for name in finding.claim.outages}
     present = present_state(data)
-    down = sorted(name for name in present.unintended_outages - explained if present.is_down(name))
+    down = sorted(name for name in present.unintended_outages - explained if present.is_stopped(name))
     if not down or not latest_evaluation(data):
         return
     for first, edges in blocking_roots(data, down).items():

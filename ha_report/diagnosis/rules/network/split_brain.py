@@ -222,7 +222,7 @@ def separate_clusters_finding(data: ClusterData, separated: SeparatedNodes) -> F
     """Return the finding that the nodes run as separate clusters, with the reason if it is known."""
     present = present_state(data)
     stopped = present.stopped if lacks_quorum_by_split(data) else []
-    down = [name for name in stopped if is_user_service(data, name) and present.is_down(name)]
+    down = [name for name in stopped if is_user_service(data, name) and present.is_stopped(name)]
     states = [
         *facts_of(data, FactKind.NO_QUORUM),
         *(fact for name in down for fact in facts_of_resource(data, name, FactKind.DOWN)),
