@@ -1,6 +1,5 @@
 """The command line: `python -m tests.lab.truth --help`, from the root of the checkout."""
 
-import re
 import sys
 import time
 from collections import Counter
@@ -14,6 +13,7 @@ from tests.lab.truth.forms import BUNDLE, Form
 from tests.lab.truth.judge import Grade
 from tests.lab.truth.lab import LabBroke
 from tests.lab.truth.record import record
+from tests.lab.truth.seeds import seeds_in
 from tests.lab.truth.store import store
 
 RUNS = click.argument("runs", nargs=-1, required=True, type=click.Path(exists=True, file_okay=False, path_type=Path))
@@ -23,15 +23,6 @@ ATTEMPTS = 2
 @click.group()
 def main() -> None:
     """Record random events on a real cluster, and compare the facts of ha-report with the recording."""
-
-
-def seeds_in(texts: tuple[str, ...]) -> list[int]:
-    seeds: list[int] = []
-    for text in texts:
-        if not (found := re.fullmatch(r"(\d+)(?:-(\d+))?", text)) or int(found[2] or found[1]) < int(found[1]):
-            raise click.UsageError(f"{text!r} is neither a seed nor a range such as 1-20.")
-        seeds += range(int(found[1]), int(found[2] or found[1]) + 1)
-    return list(dict.fromkeys(seeds))
 
 
 def recorded(seed: int, out: Path) -> Path | None:
