@@ -6,13 +6,18 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Operation
+from ha_report.history.last_state import is_node_up
+from ha_report.history.model import BanCause
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.run_intervals import next_start
 from ha_report.incidents.claim_subjects import affected_resources, explained_failures
 from ha_report.incidents.present_state import present_state
 from ha_report.plan.procedures import clean_ups_of, distinct, repairs_of, resumes, without_searches
@@ -93,11 +98,76 @@ def _has_failed_on(data: ClusterData, resource: str, node: str) -> bool:
     return False
 
 
+def nodes_banned_by_failures(data: ClusterData, resource: str) -> list[str]:
+    """Return the nodes that are up, and on which a resource may not run until its failures are cleared."""
+    nodes = set()
+    for ban in present_state(data).facts_of_resource(resource, FactKind.BANNED):
+        if ban.node and ban.ban_cause is not BanCause.CONSTRAINT and is_node_up(data, ban.node) is not False:
+            nodes.add(ban.node)
+    return sorted(nodes)
+
+
+def needs_no_repair(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a resource has only failed while it ran, and nothing is known that would fail its next start."""
+    failures = explained_failures(data, finding)
+    if not failures or finding.resource in replicated_resources(data):
+        return False
+    if any(failure.operation != "monitor" or failure.is_probe for failure in failures):
+        return False
+    return all(resumes(step) or step.kind is StepKind.SEARCH for step in repairs_of(finding))
+
+
+def was_survived(data: ClusterData, finding: Finding) -> bool:
+    """Say whether the cluster has restarted a resource in place after each of its failures, which ban it from nowhere."""
+    if not needs_no_repair(data, finding):
+        return False
+    for failure in explained_failures(data, finding):
+        if failure.node in nodes_banned_by_failures(data, failure.resource):
+            return False
+        last = failure.operations[-1].time
+        if last is None or next_start(data, failure.resource, failure.node, microseconds(last)) is None:
+            return False
+    return True
+
+
+def is_fault_of_other_nodes(data: ClusterData, finding: Finding, node: str) -> bool:
+    """Say whether a finding's failures only keep a resource off other nodes, unlike a failed stop or a fatal error."""
+    failures = explained_failures(data, finding)
+    if not failures or node in finding.claim.repair.faulty_nodes:
+        return False
+    for failure in failures:
+        is_local = failure.operation in ("start", "monitor") and failure.rc != OcfRc.NOT_CONFIGURED
+        if not is_local or failure.is_probe or failure.node in (None, node):
+            return False
+    return True
+
+
+def is_lasting_loss(finding: Finding) -> bool:
+    """Say whether a finding is about nodes that have left, and are not back."""
+    return finding.claim.topic is Topic.LOST_NODE and finding.claim.over_us is None
+
+
+def lost_nodes_of(finding: Finding) -> list[str]:
+    """Return the nodes that a finding on a loss is about."""
+    return [node for node in (finding.node, *finding.claim.nodes) if node]
+
+
+def is_given_up(data: ClusterData, finding: Finding) -> bool:
+    """Say whether the cluster carries on without the nodes of a loss: it waits neither for their votes nor for a fencing."""
+    claim = finding.claim
+    if not is_lasting_loss(finding) or claim.failures or claim.scope.includes_quorum or data.cluster.quorum is False:
+        return False
+    offline = {node.name for node in data.nodes if node.is_offline and not node.is_unclean}
+    nodes = lost_nodes_of(finding)
+    return bool(nodes) and offline.issuperset(nodes)
+
+
 def damaged_data_warnings(data: ClusterData, bypassed: Collection[Finding]) -> list[str]:
     """Return a warning for each failed resource that may hold data, since damage follows it to another node."""
     return [
         Phrase("Start {resource} on another node only if its data is intact.", resource=failure.resource)
         for finding in bypassed
+        if not was_survived(data, finding)
         for failure in explained_failures(data, finding)[:1]
         if present_state(data).location(failure.resource).nowhere
         if failure.agent_type is None or _DATA_AGENTS.search(failure.agent_type)

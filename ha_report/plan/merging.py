@@ -40,7 +40,7 @@ def is_repeat(step: Step, steps: Iterable[Step]) -> bool:
 
 def _clean_up_key(step: Step) -> tuple[bool, Hashable]:
     is_plain = step.is_clean_up and not step.alternatives and all(each.effect == "changes" for each in step.commands)
-    return is_plain, (step.purpose, step.restores)
+    return is_plain, (step.purpose, step.restores, step.spares)
 
 
 def _distinct(steps: Iterable[Step]) -> Iterator[Step]:

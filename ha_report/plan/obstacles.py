@@ -23,7 +23,7 @@ from ha_report.placement.reasons.reason import Reason, without_dependencies
 from ha_report.placement.reasons.without_cib import PLAIN_SETTINGS
 from ha_report.placement.rehearsal.edits import affects_placement, recorded_failures
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
-from ha_report.plan.lasting_causes import with_shared_causes
+from ha_report.plan.lasting_causes import is_lasting_loss, needs_no_repair, with_shared_causes
 from ha_report.plan.procedures import (
     Procedure,
     cause_key,
@@ -173,7 +173,8 @@ class Removals:
                 procedure = Procedure(procedure_for([finding], self._findings).preparing)
                 doubt = _doubt_of(procedure.preparing) if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE
                 yield Removal(procedure, doubt, (finding,))
-        if not known and resource not in replicated_resources(self._data):  # a peer's copy may be out of date
+        is_explained = not all(needs_no_repair(self._data, finding) for finding in known)
+        if not is_explained and resource not in replicated_resources(self._data):  # a peer's copy may be out of date
             for fault in start_obstacles(self._data, resource, node):
                 if fault.rc:
                     steps = tuple(step.by_default_on(node) for step in fault.fix)
@@ -242,11 +243,14 @@ class Removals:
         return self._undoing if any(each.claim.reasoning.triggers for each in findings) else ()
 
     def _of_absence(self, reason: Reason) -> Removal:
-        lasting = (each for each in self._findings if each.claim.over_us is None and each.node == reason.node)
-        finding = next((each for each in lasting if reason.node in started_nodes(each.steps)), None)
-        if finding is None:
+        lasting = [each for each in self._findings if each.claim.over_us is None and each.node == reason.node]
+        starting = [each for each in lasting if reason.node in started_nodes(each.steps)]
+        unfenced = [each for each in lasting if is_lasting_loss(each) and each.severity == "error"]
+        if not (starting or unfenced):
             return Removal(divided(self._remedies(reason)), Doubt.BY_HAND)
-        needed = without_searches(finding) if finding.claim.failures else finding  # they do not keep the node out
+        needed = finding = (starting or unfenced)[0]
+        if finding.claim.failures or not starting:  # what the searches look for does not keep the node out
+            needed = without_searches(finding)
         procedure = joined([procedure_for([needed], self._findings), divided(self._remedies(reason))])
         return Removal(procedure, Doubt.BY_HAND if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE, (finding,))
 

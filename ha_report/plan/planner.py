@@ -1,17 +1,21 @@
-"""Makes the plan of an answer: protect the data, restore each service, repair the rest, prevent a repeat, verify."""
+"""Makes the plan of an answer: protect the data, restore each service, get the spares back, repair, prevent, verify."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.grouping import grouped
 from ha_report.copies.data_warnings import DataWarning
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.save_copies import protecting_steps
+from ha_report.facts.all_facts import fact_with_id
 from ha_report.incidents.account.model import IncidentAccount
+from ha_report.incidents.client_services import ClientService, service_of, services_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.plan.before_starts import with_faults_repaired, with_settings_corrected
-from ha_report.plan.lasting_causes import with_shared_causes
+from ha_report.plan.lasting_causes import is_given_up, lost_nodes_of, needs_no_repair, with_shared_causes
+from ha_report.plan.leftover_moves import with_preferences_removed
 from ha_report.plan.lock_files import (
     steps_to_end_locked_standbys,
     with_locks_kept,
@@ -19,6 +23,7 @@ from ha_report.plan.lock_files import (
     without_locked_starts,
 )
 from ha_report.plan.lost_changes import steps_after_losses
+from ha_report.plan.lost_nodes import is_down_unfenced, steps_to_bring_back, with_unfenced_nodes_checked
 from ha_report.plan.merging import each_once, is_repeat
 from ha_report.plan.obstacles import Removals
 from ha_report.plan.outcomes import with_outcomes
@@ -27,14 +32,14 @@ from ha_report.plan.procedures import (
     divided,
     follow_up_of,
     joined,
-    procedure_for,
     repairs_of,
     resumes,
     started_nodes,
 )
 from ha_report.plan.redundancy import with_redundancy
 from ha_report.plan.restoration import Restoration
-from ha_report.plan.starting_state import down_services
+from ha_report.plan.spares import failure_bans, findings_behind, for_spares, lifts, steps_to_reopen, with_possible_moves
+from ha_report.plan.starting_state import down_services, starting_state
 from ha_report.plan.steps_from_account import fence_race_steps, steps_after_moves, undoing_steps, with_undoing
 from ha_report.plan.without_dead_nodes import with_way_without_dead_nodes
 from ha_report.results.finding import Basis, Finding, Topic
@@ -54,15 +59,17 @@ def plan_of(
 ) -> Steps:
     """Return the plan for an incident.
 
-    `own` are its findings, the leading one first.  The answer's `others` only get their services and nodes back, and
-    any of all `findings` may know the cause of an obstacle.  With `only`, no service is restored that has none of these
-    primitives.  `warnings` are those on the incident's data.
+    `own` are its findings, the leading one first.  The answer's `others` only get their services and nodes back.  Any
+    of all `findings` may know what still stands against a node, whichever incident it is about.  With `only`, no service
+    is restored that has none of these primitives.  `warnings` are those on the incident's data.
     """
     planner = _Planner(data, own, others, findings, undoing_steps(data, account, own) if account else (), only)
-    steps = [*planner.restoring(), *planner.rejoining(), *planner.repairs()]
+    services = _services_concerned(data, account, own, only)
+    steps = [*planner.restoring(), *planner.rejoining(services), *planner.spares(services), *planner.repairs()]
+    steps = with_preferences_removed(data, steps, services)
     steps = with_way_without_dead_nodes(data, steps, [*own, *others], findings)
     if account:
-        steps += _for(Purpose.REPAIR, steps_after_moves(data, account, findings, steps))
+        steps += _for(Purpose.REPAIR, steps_after_moves(data, account, findings, steps, services))
     if only is None:
         steps += _for(Purpose.REPAIR, steps_to_end_locked_standbys(data, steps))
     steps += _for(Purpose.PREVENT, (*planner.preventions(), *(fence_race_steps(data, account) if account else ())))
@@ -74,7 +81,24 @@ def plan_of(
     changes = (command.action for command in commands_in(plan) if not command.action.only_reads)
     if any(map(affects_placement, changes)):
         plan = tuple(without_locked_starts(data, with_locks_kept(data, tuple(with_outcomes(data, plan)))))
+        if starting_state(data) is None:
+            plan = with_possible_moves(data, plan)
     return _with_check(plan, _check(own, plan))
+
+
+def _services_concerned(
+    data: ClusterData, account: IncidentAccount | None, own: Sequence[Finding], only: Collection[str] | None
+) -> list[ClientService]:
+    """Return the services whose spares the plan gets back: those that are down, and those of the incident."""
+    names: list[str | None] = [name for service in down_services(data) for name in service.resources]
+    if only is None:
+        names += [finding.resource for finding in own if finding.claim.failures]
+        for link in account.links if account else ():
+            names += [fact_with_id(data, each).resource for each in link.statement.facts]
+    else:
+        names = [name for name in names if name in only]
+    services = (service_of(data, name) for name in names if name)
+    return list(dict.fromkeys(service for service in services if service))
 
 
 class _Planner:
@@ -96,7 +120,10 @@ class _Planner:
         if only is not None:
             services = [service for service in services if not set(service.resources).isdisjoint(only)]
         self._down = sorted(services, key=lambda service: leading.isdisjoint(service.resources))
-        self._ways = Restoration(data, Removals(data, distinct([*findings, *self._shown]), undoing), self._shown)
+        self._findings = distinct([*findings, *self._shown])
+        # The failure that still bans a node may belong to an incident that is over.
+        standing = findings_behind(data, failure_bans(data, self._down), self._findings)
+        self._ways = Restoration(data, Removals(data, self._findings, undoing), distinct([*self._shown, *standing]))
         # A service that runs but cannot be reached needs no way: the finding on its path has the steps.
         cutting = (each for each in self._shown if not present_state(data).unreachable.isdisjoint(each.claim.outages))
         self._reopening = [
@@ -106,21 +133,70 @@ class _Planner:
             if any(only is None or name in only for name in step.restores)
         ]
         self._repaired: dict[int | None, Finding] = {}  # those whose procedures are in the plan
+        self._reopened: dict[int | None, Finding] = {}  # those whose nodes are repaired as spares
 
     def restoring(self) -> list[Step]:
         """Return a way for each service that is down."""
         self._ways.restore(self._down)
         self._repaired |= self._ways.repaired
-        return [*self._ways.steps, *self._reopening]
+        return [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings), *self._reopening]
 
-    def rejoining(self) -> Steps:
+    @property
+    def _is_service_up(self) -> bool:
+        """Whether the restoring steps, if any are needed, have left something that could use a spare."""
+        return not self._down or bool(self._ways.restored)
+
+    def rejoining(self, services: Sequence[ClientService]) -> Steps:
         """Return the steps that bring back the nodes that no service is waiting for."""
-        findings = [each for each in self._shown if _is_about_absent_node(each) and each.number not in self._repaired]
+        findings = self._absences(services)
         self._repaired |= {each.number: each for each in findings}
-        steps = procedure_for(findings, self._shown).steps
-        for node in sorted(_fenced_nodes(self._ways.steps)):
+        steps = steps_to_bring_back(self._data, findings, self._shown)
+        fenced = sorted(_fenced_nodes(self._ways.steps))
+        for node in fenced:
             steps += tuple(advice.lost_node_steps(self._data, node, None, fenced=True))
-        return _for(Purpose.REJOIN, steps)
+        if not (self._is_service_up and services_of(self._data)):
+            return _for(Purpose.REJOIN, steps)
+        nodes = {node for finding in findings for node in lost_nodes_of(finding)}
+        return for_spares(steps, Purpose.REJOIN, sorted({*nodes, *fenced}))
+
+    def _absences(self, services: Sequence[ClientService]) -> list[Finding]:
+        """Return the findings on the nodes that are still to rejoin.  An earlier loss has cost the `services` a spare."""
+        candidates = self._shown
+        if services:
+            losses = [each for each in self._findings if each.severity == "error" and is_given_up(self._data, each)]
+            candidates = distinct([*self._shown, *losses])
+        handled = {*started_nodes(self._ways.steps), *_fenced_nodes(self._ways.steps)}
+        # A fencing that has failed or hit the wrong node comes before any node's return.
+        has_fencing_trouble = any(each.claim.topic is Topic.FENCING for each in self._shown)
+        can_rejoin_unfenced = self._is_service_up and not has_fencing_trouble
+        absences = []
+        for finding in candidates:
+            if finding.number in self._repaired:
+                continue
+            is_unfenced = can_rejoin_unfenced and finding.node not in handled and is_down_unfenced(self._data, finding)
+            if is_unfenced or _is_about_absent_node(finding):
+                absences.append(finding)
+        return absences
+
+    def spares(self, services: Sequence[ClientService]) -> Steps:
+        """Return a repair and a clean-up for each node that failures would still keep closed to one of the services."""
+        still_down = {name for service in self._down for name in service.resources} - self._ways.restored
+        services = [service for service in services if still_down.isdisjoint(service.resources)]
+        done = [action for step in self._ways.steps for action in step.actions]
+        bans = [ban for ban in failure_bans(self._data, services) if not lifts(self._data, done, ban)]
+        steps: list[Step] = []
+        for node, local in grouped(bans[:_MAX_FINDINGS_TO_REPAIR], lambda ban: ban.node).items():
+            causes = findings_behind(self._data, local, self._findings)
+            is_leading = bool(self._own) and any(each.number == self._own[0].number for each in causes)
+            if is_leading and not self._down:  # its repair is what the answer is about
+                continue
+            reopening = steps_to_reopen(self._data, local, causes, self._findings)
+            if is_leading:
+                reopening = with_undoing(self._undoing, self._own[:1], reopening)
+                self._undoing = ()
+            self._reopened |= {each.number: each for each in causes}
+            steps += for_spares(reopening, Purpose.REPAIR, [node])
+        return tuple(steps)
 
     def repairs(self) -> Steps:
         """Return the steps against what is still broken: first what is not over, and what has a known cause."""
@@ -145,7 +221,7 @@ class _Planner:
     def _is_out_of_the_way(self, finding: Finding) -> bool:
         """Say whether the earlier steps deal with what a finding is about: its node, its outage or its failures."""
         claim, ways = finding.claim, self._ways
-        if finding.number in self._repaired:
+        if finding.number in self._repaired or finding.number in self._reopened:
             return True
         if claim.topic is Topic.LOST_NODE:
             return finding.node in {*_fenced_nodes(ways.steps), *started_nodes(ways.steps)}
@@ -157,9 +233,10 @@ class _Planner:
         return any(set(claim.failures) <= set(each.claim.failures) for each in known)
 
     def preventions(self) -> Iterator[Step]:
-        """Yield the advice against a repeat."""
-        steps = (step for finding in self._own[:_MAX_FINDINGS_TO_REPAIR] for step in finding.steps)
-        return (step for step in steps if step.purpose is Purpose.PREVENT)
+        """Yield the advice against a repeat, also for an earlier failure that the plan can only clean up."""
+        earlier = [each for each in self._reopened.values() if needs_no_repair(self._data, each)]
+        for finding in distinct([*self._own[:_MAX_FINDINGS_TO_REPAIR], *earlier]):
+            yield from (step for step in finding.steps if step.purpose is Purpose.PREVENT)
 
 
 def _fenced_nodes(steps: Iterable[Step]) -> set[str]:

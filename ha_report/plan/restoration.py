@@ -9,7 +9,7 @@ from ha_report.common.phrases import listed
 from ha_report.incidents.client_services import ClientService, service_of
 from ha_report.knowledge.actions import Action
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
-from ha_report.plan.lasting_causes import is_obstacle, resources_held_by, with_same_clean_ups
+from ha_report.plan.lasting_causes import is_given_up, is_obstacle, resources_held_by, with_same_clean_ups
 from ha_report.plan.obstacles import Removals
 from ha_report.plan.outcomes import interrupted_resources
 from ha_report.plan.procedures import cause_key
@@ -47,6 +47,18 @@ class Restoration:
             if way := self._finder(group, general).best_unproven():
                 self._take(way, group)
             general = []
+        if waiting and not self.steps and self._state is None:
+            self._take_way_around_losses(waiting)
+
+    def _take_way_around_losses(self, services: Sequence[ClientService]) -> None:
+        """Open another node, such as one in standby, to the services that went down with a node that was not fenced."""
+        losses = [each for each in self._findings if is_given_up(self._data, each)]
+        outages = {name for loss in losses for name in loss.claim.outages}
+        stranded = [service for service in services if not outages.isdisjoint(service.resources)]
+        if stranded:
+            way = WayFinder(self._data, self._removals, None, _resources_of(stranded), losses).best_unproven()
+            if way and not way.findings:
+                self._take(way, stranded)
 
     def _take_proven_ways(self, services: Sequence[ClientService]) -> None:
         if (state := self._state) is None:

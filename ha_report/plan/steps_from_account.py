@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraints
+from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraints, name_and_parent_names
 from ha_report.cluster.config.lookups import configurations, parameters_of
 from ha_report.cluster.model.changes import ADDED, CONSTRAINT, FILE, PACKAGE, SETTING, Change
 from ha_report.diagnosis import advice
@@ -11,6 +11,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.files.masked_values import MASKED
 from ha_report.incidents.account.attribution import tied_changes
 from ha_report.incidents.account.model import IncidentAccount
+from ha_report.incidents.client_services import ClientService
 from ha_report.knowledge.actions import Verb
 from ha_report.plan.procedures import resumes
 from ha_report.results.command import Command
@@ -80,11 +81,21 @@ def _parameter_of(change: Change) -> str | None:
 
 
 def steps_after_moves(
-    data: ClusterData, account: IncidentAccount, findings: Sequence[Finding], earlier: Sequence[Step]
+    data: ClusterData,
+    account: IncidentAccount,
+    findings: Sequence[Finding],
+    earlier: Sequence[Step],
+    services: Sequence[ClientService] = (),
 ) -> Steps:
-    """Return the steps that remove the preferences that the incident's moves and the `earlier` steps leave behind."""
+    """Return the steps that remove the preferences that the `earlier` steps leave behind.
+
+    They are those of the incident's moves, and of any move of the `services`.
+    """
     facts = (fact_with_id(data, each) for link in account.links for each in link.statement.facts)
     moved = {fact.resource for fact in facts if fact.change_kind == CONSTRAINT}
+    for service in services:
+        for name in service.resources:
+            moved.update(name_and_parent_names(data, name))
     moved.difference_update(_unpinned_resources(data, earlier))
     leftovers = (each for each in findings if each.claim.scope.is_mere_preference and each.resource in moved)
     return tuple(step for finding in leftovers for step in finding.steps)

@@ -13,14 +13,23 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import only_current_copy
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
-from ha_report.incidents.client_services import services_of
+from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.incidents.client_services import family_of, services_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.reasons.reason import Reason, roots_of_reason
 from ha_report.placement.reasons.without_cib import obstacles_without_cib
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
-from ha_report.plan.lasting_causes import damaged_data_warnings, spares_node
+from ha_report.plan.lasting_causes import (
+    damaged_data_warnings,
+    is_fault_of_other_nodes,
+    is_given_up,
+    needs_no_repair,
+    nodes_banned_by_failures,
+    spares_node,
+    was_survived,
+)
 from ha_report.plan.merging import each_once
 from ha_report.plan.obstacles import Doubt, Removal, Removals, obstacles_on
 from ha_report.plan.outcomes import interrupted_resources, operations_between
@@ -93,8 +102,12 @@ class WayFinder:
         if self._start:
             ways = (self._partial_way(repair, node) for node in nodes)
         else:
+            if self._intact_node in nodes:  # the repair of any other node can wait
+                nodes = [node for node in nodes if node == self._intact_node or self._openings[node]]
             ways = (self._unrehearsed_way(node) for node in nodes)
         way = self._best(ways) or self._way_of([repair])
+        if way.findings and not self._start and all(was_survived(self._data, each) for each in way.findings):
+            return None  # something else has stopped the service since
         return way._replace(steps=(*way.steps, *self._what_is_left(way)))
 
     def _best(self, ways: Iterable[Way | None]) -> Way | None:
@@ -169,12 +182,75 @@ class WayFinder:
         openings = self._openings[node]
         if openings is None:
             return None
-        # If nothing that we know has kept the cluster from a node, then it is no way around a fault either.
-        causes = [each for each in self._causes if not (openings and self._is_avoided(each, node))]
+        causes = self._causes_on(node)
         repairs = [self._removals.of_causes(causes)] if causes else []
         way = self._way_of([*repairs, *(each for each in openings if not _is_part_of(each, repairs))])
-        starts = [(name, node) for name in self._resources] if openings else []
+        starts = [(name, node) for name in self._resources] if openings or node == self._intact_node else []
         return self._way_of([*self._hidden_faults(way, starts), *way.removals])
+
+    def _causes_on(self, node: str) -> list[Finding]:
+        """Return the causes that must be repaired for the resources to run on a node.
+
+        If nothing that we know has kept the cluster from a node, then it is no way around a fault either.
+        """
+        has_openings = bool(self._openings[node])
+        causes = []
+        for cause in self._causes:
+            if has_openings and (self._is_avoided(cause, node) or was_survived(self._data, cause)):
+                continue
+            if (has_openings or self._is_banned_from(node)) and self._needs_no_lost_node(cause):
+                continue
+            if node == self._intact_node and is_fault_of_other_nodes(self._data, cause, node):
+                continue
+            causes.append(cause)
+        if causes or has_openings:
+            return causes
+        return list(self._causes)
+
+    def _needs_no_lost_node(self, cause: Finding) -> bool:
+        """Say whether a cause is a loss that the resources can get over.  A lost node may have the only current data."""
+        is_replicated = any(name in replicated_resources(self._data) for name in self._resources)
+        return is_given_up(self._data, cause) and not is_replicated
+
+    def _is_banned_from(self, node: str) -> bool:
+        """Say whether failures on a node explain why none of the resources runs there."""
+        banned = [name for name in self._resources if node in nodes_banned_by_failures(self._data, name)]
+        families = {family_of(self._data, name) for name in banned}
+        return bool(banned) and all(family_of(self._data, name) in families for name in self._resources)
+
+    @cached_property
+    def _intact_node(self) -> str | None:
+        """The node that only needs a clean-up; of several, that on which the service ran last."""
+        failed_us = {}
+        for node in self._nearest:
+            if self._openings[node] == [] and self._is_banned_from(node) and self._needs_only_clean_up(node):
+                failed_us[node] = max(self._failure_times(self._causes, node), default=0)
+        return max(failed_us, key=failed_us.__getitem__, default=None)
+
+    def _needs_only_clean_up(self, node: str) -> bool:
+        local, elsewhere = [], []
+        for cause in self._causes:
+            if is_fault_of_other_nodes(self._data, cause, node):
+                elsewhere.append(cause)
+            elif not self._needs_no_lost_node(cause):
+                local.append(cause)
+        if not local or not all(needs_no_repair(self._data, cause) for cause in local):
+            return False
+        if all(cause.basis.names_cause for cause in local):
+            return True
+        # If a service dies for no known reason and then fails to start elsewhere, one fault may be behind both.
+        died_us = max(self._failure_times(local, node), default=0)
+        for cause in elsewhere:
+            for failure in explained_failures(self._data, cause):
+                if failure.operation == "start" and (failure.time_us is None or failure.time_us >= died_us):
+                    return False
+        return True
+
+    def _failure_times(self, causes: Sequence[Finding], node: str) -> Iterator[int]:
+        for cause in causes:
+            for failure in explained_failures(self._data, cause):
+                if failure.node == node and failure.time_us is not None:
+                    yield failure.time_us
 
     @cached_property
     def _openings(self) -> dict[str, list[Removal] | None]:

@@ -80,6 +80,8 @@ class Step:
     only_tidies: bool = False  # what it removes keeps nothing from running
     doubted_value: str | None = None  # its sentence says that it applies only if this value is right
     restores: tuple[str, ...] = ()  # in a plan: the primitives that it helps to bring back
+    background: str = field(default="", repr=False)  # of a step without commands: what the first screen leaves out
+    spares: tuple[str, ...] = field(default=(), repr=False)  # in a plan: the nodes that it gets back as spares
     rejoin: Rejoin | None = field(default=None, repr=False)  # whose recipe it is a part of
     is_outline: bool = field(default=False, repr=False)  # it has data replaced by hand, so no command shows the risk
     precedes_start: bool = field(default=False, repr=False)  # of a check: it tells whether a start can succeed
@@ -125,8 +127,10 @@ class Step:
 
     @property
     def full_sentence(self) -> str:
-        """The sentence, after the warnings of its commands."""
-        return Phrase.joined([*self._warnings, self.sentence]) if self._warnings else self.sentence
+        """The sentence, after the warnings of its commands and before its background."""
+        if not (self._warnings or self.background):
+            return self.sentence
+        return Phrase.joined([*self._warnings, self.sentence, self.background])
 
     @property
     def _warnings(self) -> list[str]:
@@ -182,8 +186,8 @@ class Step:
         return replace(self, purpose=purpose)
 
     def in_place_of(self, other: Step) -> Step:
-        """Return the same step with the purpose, the subject and the services of another."""
-        return replace(self, purpose=other.purpose, subject=other.subject, restores=other.restores)
+        """Return the same step with the purpose, the subject, the services and the spares of another."""
+        return replace(self, purpose=other.purpose, subject=other.subject, restores=other.restores, spares=other.spares)
 
     def with_commands(self, change: Callable[[Command], Command | None]) -> Step:
         """Change each command, also in the alternatives.  One for which `change` returns None is dropped."""

@@ -34,7 +34,10 @@ def divided_plan(blocks: Sequence[Block], plan: Sequence[RemedyStep]) -> Divided
             last.pop()
             count -= 1
     # "To fix the cause" would seem to mean that of the last block.
-    closing = [step if step.is_urgent else step._replace(heading=FURTHER_STEPS_HEADING) for step in plan[count:]]
+    closing = [
+        step if step.is_urgent or step.is_spare_repair else step._replace(heading=FURTHER_STEPS_HEADING)
+        for step in plan[count:]
+    ]
     return DividedPlan(by_block, closing)
 
 

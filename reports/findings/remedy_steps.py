@@ -113,6 +113,7 @@ class StepChoice(NamedTuple):
 
     sentence: str
     commands: tuple[StepCommand, ...]
+    background: str = ""  # a further sentence, which the first screen leaves out
 
 
 class RemedyStep(NamedTuple):
@@ -127,6 +128,7 @@ class RemedyStep(NamedTuple):
     outcome: str | None = None  # of its first choice
     restores: tuple[str, ...] = ()
     choices: tuple[StepChoice, ...] = ()  # all of them, with the warnings that no label stands for
+    is_spare_repair: bool = False  # it only repairs a node that no service is waiting for
 
     @property
     def is_urgent(self) -> bool:
@@ -148,6 +150,7 @@ def numbered(steps: Iterable[Step]) -> list[RemedyStep]:
     """Lay out steps in their order."""
     steps = list(without_void(steps))
     headings = HEADINGS | {Purpose.REPAIR: _repair_heading(steps)}
+    spares = {node for step in steps for node in step.spares}
     apart = _clean_ups_after_search(steps)
     return [
         RemedyStep(
@@ -155,13 +158,14 @@ def numbered(steps: Iterable[Step]) -> list[RemedyStep]:
             commands=labelled_commands(step),
             purpose=step.purpose,
             number=number,
-            heading=_CLEAN_UP_HEADING if number in apart else _heading_of(step, headings),
+            heading=_CLEAN_UP_HEADING if number in apart else _heading_of(step, headings, len(spares)),
             alternatives=tuple(
                 StepChoice(other.as_alternative, labelled_commands(other)) for other in step.alternatives
             ),
             outcome=step.outcome.sentence if step.outcome else None,
             restores=step.restores,
             choices=tuple(_choice(each, is_lettered=bool(step.alternatives)) for each in (step, *step.alternatives)),
+            is_spare_repair=step.purpose is Purpose.REPAIR and bool(step.spares),
         )
         for number, step in enumerate(steps, 1)
     ]
@@ -172,8 +176,10 @@ def _choice(step: Step, *, is_lettered: bool) -> StepChoice:
     labelled = {each.interruption.warning for each in step.commands if each.interruption and _interruption_label(each)}
     warnings = dict.fromkeys(text for each in step.commands for text in each.warnings if text not in labelled)
     if is_lettered and warnings:
-        return StepChoice(Phrase.joined([with_full_stop(step.sentence), *warnings]), labelled_commands(step))
-    return StepChoice(Phrase.joined([*warnings, step.sentence]), labelled_commands(step))
+        sentence = Phrase.joined([with_full_stop(step.sentence), *warnings])
+    else:
+        sentence = Phrase.joined([*warnings, step.sentence])
+    return StepChoice(sentence, labelled_commands(step), step.background)
 
 
 def _interruption_label(command: Command) -> str | None:
@@ -255,12 +261,18 @@ def _where(command: Command) -> str | None:
 
 def _repair_heading(steps: Sequence[Step]) -> Phrase:
     """Promise no fix where the steps only look for the cause, or clear failures and moves."""
-    kinds = {step.kind for step in steps if step.purpose is Purpose.REPAIR and not _only_clears(step)}
+    repairs = list(filter(_is_other_repair, steps))
+    kinds = {step.kind for step in repairs if not _only_clears(step)}
     if not kinds:
         return _CLEAN_UP_HEADING
-    if all(_ends_maintenance(step) for step in steps if step.purpose is Purpose.REPAIR):
+    if all(map(_ends_maintenance, repairs)):
         return Phrase("To end the maintenance")
     return Phrase("To find the cause") if kinds == {StepKind.SEARCH} else HEADINGS[Purpose.REPAIR]
+
+
+def _is_other_repair(step: Step) -> bool:
+    """Say whether a step is a repair, other than that of a spare."""
+    return step.purpose is Purpose.REPAIR and not step.spares
 
 
 def _ends_maintenance(step: Step) -> bool:
@@ -269,7 +281,7 @@ def _ends_maintenance(step: Step) -> bool:
 
 def _clean_ups_after_search(steps: Sequence[Step]) -> set[int]:
     """Return the numbers of the last repairs, if they only clean up, and those before them examine something else."""
-    repairs = {number: step for number, step in enumerate(steps, 1) if step.purpose is Purpose.REPAIR}
+    repairs = {number: step for number, step in enumerate(steps, 1) if _is_other_repair(step)}
     others = [step for step in repairs.values() if not _only_clears(step)]
     if any(step.kind is not StepKind.SEARCH for step in others):
         return set()
@@ -285,9 +297,11 @@ def _only_clears(step: Step) -> bool:
     return step.is_clean_up or step.only_tidies
 
 
-def _heading_of(step: Step, headings: Mapping[Purpose, str]) -> str:
+def _heading_of(step: Step, headings: Mapping[Purpose, str], spare_count: int) -> str:
     if step.purpose is Purpose.RESTORE and step.subject:
         return Phrase("To restore {subject}", subject=step.subject)
     if step.purpose is Purpose.REJOIN and step.rejoin:
         return Phrase("To restore redundancy")
+    if step.spares:
+        return Phrase("To get the spare back") if spare_count == 1 else Phrase("To get the spares back")
     return headings[step.purpose]

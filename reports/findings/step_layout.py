@@ -44,14 +44,16 @@ def step_items(step: RemedyStep) -> list[StepItem]:
 
 
 def first_screen_items(step: RemedyStep, absent_nodes: Collection[str]) -> list[StepItem]:
-    """Return a step with one tool, and without the commands of open choices."""
-    if has_open_choices(step):
+    """Return a step with one tool, and without the commands of open choices, or of choices that only get a spare back."""
+    can_wait = step.is_spare_repair and step.alternatives and step.all_commands
+    if can_wait or has_open_choices(step):
         worst = max(step.all_commands, key=lambda each: (_MILDEST_FIRST.index(each.effect), bool(each.interruption)))
         run = CommandRun(worst.effect_label or "", worst.effect, ())
         lead_in = StepItem("", Phrase("Do one of these. --all has the commands"), (run,))
         return [lead_in, *(StepItem(letter, with_full_stop(each.sentence)) for letter, each in _lettered(step))]
     choices = (
-        choice._replace(commands=_on_one_node(_with_one_tool(choice.commands), absent_nodes)) for choice in step.choices
+        StepChoice(choice.sentence, _on_one_node(_with_one_tool(choice.commands), absent_nodes))
+        for choice in step.choices
     )
     return step_items(step._replace(choices=tuple(choices)))
 
@@ -86,7 +88,8 @@ def _lettered(step: RemedyStep) -> Iterator[tuple[str, StepChoice]]:
 def _item(letter: str, choice: StepChoice) -> StepItem:
     runs = _runs(choice.commands)
     is_labelled = runs and runs[0].label
-    return StepItem(letter, without_colon(choice.sentence) if is_labelled else choice.sentence, runs)
+    sentence = Phrase.joined([choice.sentence, choice.background]) if choice.background else choice.sentence
+    return StepItem(letter, without_colon(sentence) if is_labelled else sentence, runs)
 
 
 def _with_one_tool(commands: Sequence[StepCommand]) -> tuple[StepCommand, ...]:

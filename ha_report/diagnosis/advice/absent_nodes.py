@@ -1,13 +1,15 @@
 """Steps for a machine that went down or was frozen: how to find out why, and how to bring it back."""
 
 from collections.abc import Iterator
+from datetime import timedelta
 from math import ceil
+from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import collected_nodes, corosync_node_list
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, token_timeout, token_timeout_at
-from ha_report.common.phrases import format_time
+from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, journal, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log, log_before_boot
@@ -18,10 +20,13 @@ from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.boots import has_booted_since
 from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind
 from ha_report.history.remaining_effects import outside_cluster, rejoined_after_boot
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.knowledge.actions import Place
 from ha_report.results.command import Command
 from ha_report.results.step import Purpose, Step, StepKind
 
 _MARGIN, _STEP_S = 1.5, 5  # the advised timeout is the pause times the margin, rounded up to the step
+_LOOK_BACK = timedelta(minutes=10)  # a machine may be in trouble for a while before the cluster notices
 _MAX_TOLERATED_PAUSE_MS = 40_000  # no value is advised for longer pauses: a failover would take minutes
 
 
@@ -52,18 +57,25 @@ def previous_boot_steps(data: ClusterData, node: str, time_us: int) -> Iterator[
 
 def _previous_boot_search(data: ClusterData, node: str, time_us: int) -> Step:
     if _was_out_of_reach(data, node):
-        sentence = Phrase(
-            'To find out what happened to {node}, run "ha-report status --from TIME" once it is up, with a TIME before'
-            " {time}. That reads its logs, too.",
-            node=node,
-            time=format_time(time_us),
-        )
-        return Step(sentence, kind=StepKind.SEARCH)
+        sentence = Phrase("Once {node} is up, read its logs to find out why it was lost:", node=node)
+        return Step.search(sentence, _status_since_first_fault(data, time_us))
     return Step.search(
         Phrase("Find out what happened to {node}: power, hardware, kernel, hypervisor or network:", node=node),
         system.BOOT_HISTORY.on(node),
         *(command.on(node) for command in log_before_boot(data, time_us)),
     )
+
+
+def _status_since_first_fault(data: ClusterData, time_us: int) -> Command:
+    """Return the command that reads the logs of all nodes, from well before the incident at a time."""
+    begin_us = time_us
+    for incident in incidents_of(data.whole or data):
+        first_us = incident.begin.latest_us
+        if first_us is not None and first_us <= time_us and (incident.end_us is None or time_us <= incident.end_us):
+            begin_us = min(begin_us, first_us)
+    since = instant(begin_us) - _LOOK_BACK
+    text = f"{since:%Y-%m-%d %H:%M} UTC" if data.has_zone else f"{since.astimezone(data.zone):%Y-%m-%d %H:%M}"
+    return Command(f"ha-report status --from {quote(text)}", "system").on(Place.ANY_NODE)
 
 
 def _was_out_of_reach(data: ClusterData, node: str) -> bool:

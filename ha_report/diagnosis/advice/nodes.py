@@ -42,6 +42,7 @@ from ha_report.results.step import Step
 
 _CRM_VERBS = {"unstandby": "online", "unmaintenance": "ready"}
 _TWO_NODES = 2
+POWER_ON = "power-on"  # the name of the step that starts the machine of a lost node
 QUORUM = cluster.QUORUM
 LINKS = cluster.LINKS
 COROSYNC_FILES = cluster.COROSYNC_FILES
@@ -242,13 +243,10 @@ def lost_node_steps(data: ClusterData, node: str, reporter: str | None, *, fence
         yield Step.run(
             Phrase("Check whether {node} responds:", node=name), networking.REACHABLE.fill(ip=name).on(other)
         )
-    yield Step(
-        Phrase(
-            "If {node} does not respond, check its power and console (BMC or hypervisor), and start it. Its logs will be"
-            " available once it is back up.",
-            node=name or node,
-        )
+    sentence = Phrase(
+        "If {node} does not respond, check its power and console (BMC or hypervisor), and start it.", node=name or node
     )
+    yield Step(sentence).named(POWER_ON, name or node)
     if name and fenced:
         yield Step.run(Phrase("Start the cluster on {nodes}:", nodes=name), start_cluster(data).on(name))
     elif name:

@@ -160,14 +160,15 @@ def _keep_address_step(node: str, network_lines: list[Evidence]) -> Step:
                 node=node,
             )
         )
-    return Step(
-        Phrase(
-            "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
-            " or a restart of the network. Unless the sysctl promote_secondaries is set, removing the first address"
-            " of a subnet also removes the others.",
-            node=node,
-        )
+    sentence = Phrase(
+        "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
+        " or a restart of the network.",
+        node=node,
     )
+    background = Phrase(
+        "Unless the sysctl promote_secondaries is set, removing the first address of a subnet also removes the others."
+    )
+    return Step(sentence, background=background)
 
 
 def _with_removal_by_hand(data: ClusterData, failures: list[Failure], conclusion: Cause) -> Cause:
@@ -290,8 +291,9 @@ def _find_cause_steps(data: ClusterData, failures: list[Failure]) -> Iterator[St
         return
     yield Step.search(
         Phrase(
-            "Read the service's own log on {node}, and the kernel log:",
+            "Search the system log on {node} for {resource} and for crashes:",
             node=listed(failure.node or Phrase("its node") for failure in failures),
+            resource=first.resource,
         ),
         journal(data, first.time_us, words=("oom", "segfault", first.resource)),
     )

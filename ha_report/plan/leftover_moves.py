@@ -1,0 +1,73 @@
+"""Removes the location preference that a move has left, before a step opens its node and so sets off that move."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import constraints, constraints_on
+from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.model.configuration import Constraint
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis import advice
+from ha_report.incidents.client_services import ClientService
+from ha_report.knowledge.actions import Action, Verb
+from ha_report.plan.spares import failure_bans, lifts
+from ha_report.results.step import Purpose, Step
+
+
+def with_preferences_removed(data: ClusterData, steps: Sequence[Step], services: Sequence[ClientService]) -> list[Step]:
+    """Return a plan in which no leftover preference pulls one of the services to a node that has just been repaired."""
+    plan = list(steps)
+    for service in services:
+        for preference in _preferences_of(data, service):
+            index = _first_opening(data, plan, service, str(preference.node))
+            if index is None:
+                continue
+            done = {action for step in plan[:index] for action in step.actions}
+            if not _is_removed(preference, done):
+                plan.insert(index, _removal(data, preference, done).in_place_of(plan[index]))
+    return plan
+
+
+def _preferences_of(data: ClusterData, service: ClientService) -> list[Constraint]:
+    preferences = {}
+    for name in service.resources:
+        if name in multi_node_resources(data):
+            continue
+        for constraint in constraints_on(data, name, "location"):
+            if constraint.node and str(constraint.id).startswith("cli-prefer-"):
+                preferences[constraint.id] = constraint
+    return list(preferences.values())
+
+
+def _first_opening(data: ClusterData, steps: Sequence[Step], service: ClientService, node: str) -> int | None:
+    """Return where a plan begins to bring a node back, or lifts its ban.  A machine may rejoin as soon as it boots."""
+    bans = [ban for ban in failure_bans(data, [service]) if ban.node == node]
+    for index, step in enumerate(steps):
+        if step.purpose is Purpose.REJOIN and node in step.spares:
+            return index
+        if step.purpose is Purpose.REPAIR and any(lifts(data, step.actions, ban) for ban in bans):
+            return index
+    return None
+
+
+def _is_removed(preference: Constraint, done: set[Action]) -> bool:
+    removal = Action(Verb.REMOVE_CONSTRAINT, name=preference.id)
+    return removal in done or Action(Verb.CLEAR_BANS, preference.resources[0]) in done
+
+
+def _removal(data: ClusterData, preference: Constraint, done: set[Action]) -> Step:
+    """`crm_resource --clear` also lifts all bans, so it serves only if none is left."""
+    resource = preference.resources[0]
+    commands = [advice.clear_bans(data, resource)]
+    for other in constraints(data, "location"):
+        is_ban = str(other.id).startswith(("cli-ban-", "cli-standby-")) and resource in other.resources
+        if is_ban and Action(Verb.CLEAR_BANS, resource, other.node) not in done:
+            commands = [*advice.remove_constraint(data, str(preference.id))]
+    sentence = Phrase(
+        "Remove {constraint}, which a move left behind, or it will pull {resource} to {node}:",
+        constraint=preference.id,
+        resource=resource,
+        node=preference.node,
+    )
+    return replace(Step.run(sentence, *commands), only_tidies=True)

@@ -1,0 +1,122 @@
+"""Gets the spare nodes back once a service runs: each node that a failure has closed to it is repaired and cleaned up."""
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import name_and_parent_names
+from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis import advice
+from ha_report.facts.model import FactKind
+from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.incidents.client_services import ClientService, service_of
+from ha_report.incidents.present_state import present_state
+from ha_report.knowledge.actions import Action, Verb
+from ha_report.plan.lasting_causes import nodes_banned_by_failures, with_shared_causes
+from ha_report.plan.obstacles import Removals
+from ha_report.plan.procedures import clean_ups_of, procedure_for
+from ha_report.results.command import Command, Interruption
+from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, Step, Steps
+
+
+class FailureBan(NamedTuple):
+    """A node on which a resource may not run until its failures are cleared."""
+
+    resource: str
+    node: str
+
+
+def failure_bans(data: ClusterData, services: Iterable[ClientService]) -> list[FailureBan]:
+    """Return the bans that still hold for services.  A clone has no spare: it is meant to run on each node."""
+    bans = []
+    for service in services:
+        for name in service.resources:
+            if name not in multi_node_resources(data):
+                bans += [FailureBan(name, node) for node in nodes_banned_by_failures(data, name)]
+    return bans
+
+
+def lifts(data: ClusterData, actions: Iterable[Action], ban: FailureBan) -> bool:
+    """Say whether one of the actions clears the failures behind a ban."""
+    names = (None, *name_and_parent_names(data, ban.resource))
+    for action in actions:
+        if action.verb is Verb.CLEAR_FAILURES and action.resource in names and action.node in (None, ban.node):
+            return True
+    return False
+
+
+def findings_behind(data: ClusterData, bans: Collection[FailureBan], findings: Iterable[Finding]) -> list[Finding]:
+    """Return the lasting troubles that have led to bans, or whose repair must precede the same clean-up."""
+    behind = []
+    for finding in findings if bans else ():
+        if finding.claim.over_us is not None or finding.claim.is_about_future:
+            continue
+        failed = {(failure.resource, failure.node) for failure in explained_failures(data, finding)}
+        clean_ups = {(action.resource, action.node) for action in clean_ups_of(finding)}
+        if any(ban in failed or ban in clean_ups for ban in bans):
+            behind.append(finding)
+    return behind
+
+
+def steps_to_reopen(
+    data: ClusterData, bans: Sequence[FailureBan], causes: Sequence[Finding], findings: Sequence[Finding]
+) -> Steps:
+    """Return the repairs of one node and its clean-up.  They include what else would fail a start there."""
+    node = bans[0].node
+    procedure = procedure_for(with_shared_causes(data, causes), findings)
+    steps = [step for step in procedure.preparing if not step.is_clean_up]
+    removals = Removals(data, findings, ())
+    for service in dict.fromkeys(service_of(data, ban.resource) for ban in bans):
+        for name in service.resources if service else ():
+            for removal in removals.of_faults(name, node, causes):
+                steps += [step for step in removal.procedure.preparing if not step.is_clean_up]
+    failed = [ban.resource for ban in bans]
+    for step in procedure.steps:
+        if step.is_clean_up:
+            failed += [action.resource for action in step.actions if action.resource and action.node == node]
+    steps.append(advice.clean_up_step(*(advice.cleanup(data, name, node) for name in dict.fromkeys(failed))))
+    steps += [step for step in procedure.resuming if not step.is_clean_up]
+    return tuple(steps)
+
+
+def for_spares(steps: Iterable[Step], purpose: Purpose, nodes: Iterable[str]) -> Steps:
+    """Mark steps as those that get some nodes back."""
+    spares = tuple(nodes)
+    return tuple(replace(step, purpose=purpose, spares=spares) for step in steps)
+
+
+def with_possible_moves(data: ClusterData, steps: Steps) -> Steps:
+    """Warn of the clean-ups that open a node to a running service, where no rehearsal can tell whether it moves there."""
+    restored: set[str] = set()
+    warned = []
+    for step in steps:
+        if step.purpose is Purpose.RESTORE or not step.is_clean_up:
+            warned.append(step)
+        else:
+            commands = tuple(_with_possible_move(data, command, restored) for command in step.commands)
+            warned.append(replace(step, commands=commands))
+        restored.update(step.restores)
+    return tuple(warned)
+
+
+def _with_possible_move(data: ClusterData, command: Command, restored: Collection[str]) -> Command:
+    resource, present = command.action.resource, present_state(data)
+    service = service_of(data, resource) if resource else None
+    if resource is None or service is None or command.effect != "changes":
+        return command
+    if resource not in restored and not present.location(resource).running:
+        return command
+    nodes = []
+    for ban in failure_bans(data, [service]):
+        if lifts(data, command.actions, ban) and not present.facts_of_nodes([ban.node], FactKind.STANDBY):
+            nodes.append(ban.node)
+    if not nodes:
+        return command
+    warning = Phrase(
+        "This may move {service} to {nodes}, which interrupts it.", service=service.name, nodes=listed(nodes)
+    )
+    return command.with_interruption(Interruption(warning, Phrase("can move {service}", service=service.name)))
