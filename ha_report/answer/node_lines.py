@@ -12,7 +12,6 @@ from ha_report.cluster.config.lookups import is_promotable, multi_node_resources
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains, promotion_obstacles
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.of_failures import migration_threshold
 from ha_report.facts.specifics import Operation
@@ -22,7 +21,9 @@ from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.fault import cause_key
 from ha_report.incidents.present_state import present_state
-from ha_report.placement.reasons.reason import Reason
+from ha_report.placement.cib_at_time import latest_answers
+from ha_report.placement.reasons.reason import Reason, links_of, without_dependencies
+from ha_report.placement.reasons.without_cib import reasons_without_cib
 from ha_report.results.finding import Finding, Topic
 from ha_report.wording.statements import describe_facts
 from reports.summary.answer_data import NodeLine, NodeLines
@@ -83,16 +84,27 @@ def _has_cause_everywhere(data: ClusterData, own: ServiceObstacles, state: Servi
     is_node_unclean = any(not node.is_confirmed_down for node in state.members.down)
     if operations_under_way(data) or (is_node_unclean and not was_fencing_off(data, None)):
         return True
-    chains = outage_chains(data)
-    return any(reason.kind in _REASONS_EVERYWHERE for name in resources for reason in chains.get(name, ()))
+    for name in present.unintended_outages.intersection(resources):
+        for reason in _scheduler_reasons(data, name):
+            if any(link.kind in _REASONS_EVERYWHERE for link in links_of(reason)):
+                return True
+    return False
+
+
+def _scheduler_reasons(data: ClusterData, name: str) -> list[Reason]:
+    """Return the main reason of each node against a resource, by the newest CIB, or else by a pasted configuration."""
+    answers = latest_answers(data, name)
+    if not answers:
+        return reasons_without_cib(data, name)
+    return [answer.reasons[0] for answer in answers if answer.reasons]
 
 
 def _reasons_of(data: ClusterData, own: ServiceObstacles, down: Sequence[str], unpromoted: Sequence[str]) -> _Reasons:
-    blocking = promotion_obstacles(data, unpromoted[0]) if unpromoted else obstacles(data).get(down[0])
     by_node: dict[str | None, Reason] = {}
-    for reason in blocking.roots if blocking else ():
-        if reason.kind in _REASONS_OF_ONE_NODE:
-            by_node.setdefault(reason.node, reason)
+    for reason in _scheduler_reasons(data, unpromoted[0] if unpromoted else down[0]):
+        for root in without_dependencies(reason):
+            if root.kind in _REASONS_OF_ONE_NODE:
+                by_node.setdefault(root.node, root)
     reasons = _Reasons([], [], [])
     for node in own.nodes:
         if obstacle := own.main_obstacle(node):
@@ -112,9 +124,7 @@ def _is_beyond_the_files(
     if not (bans and state.has_status and data.fail_counts):
         return False
     resources = set(own.service.resources)
-    if any(name in outage_chains(data) and outage_chains(data)[name] for name in resources):
-        return False  # the CIB has a reason
-    if not resources.isdisjoint(obstacles(data)):
+    if any(_scheduler_reasons(data, name) for name in resources):
         return False
     explained = {obstacle.finding.number for obstacle in own.obstacles if obstacle.finding}
     for finding in findings:

@@ -221,3 +221,10 @@ def _as_stopped_answer(answer: PlacementAnswer) -> PlacementAnswer:
         return answer._replace(verdict=NodeVerdict.MAY_NOT_RUN, role=None)
     reason = Reason("stopped-since", Phrase("It has stopped there since the last CIB in these files was saved"))
     return answer._replace(verdict=NodeVerdict.UNKNOWN, role=None, stays=False, reasons=(reason,))
+
+
+@per_cluster
+def latest_answers(data: ClusterData, name: str) -> list[PlacementAnswer]:
+    """Return the scheduler's answers for a resource in the newest CIB; none without one."""
+    state = latest_evaluation(data)
+    return state.explainer().answers(name) if state else []

@@ -112,7 +112,8 @@ def _with_possible_move(data: ClusterData, command: Command, restored: Collectio
         return command
     nodes = []
     for ban in failure_bans(data, [service]):
-        if lifts(data, command.actions, ban) and not present.facts_of_nodes([ban.node], FactKind.STANDBY):
+        is_in_standby = bool(present.facts_of_nodes([ban.node], FactKind.STANDBY))
+        if lifts(data, command.actions, ban) and not is_in_standby:
             nodes.append(ban.node)
     if not nodes:
         return command

@@ -76,7 +76,7 @@ def environment(templates: Path = TEMPLATES, say: Language = ENGLISH) -> jinja2.
     jinja = bare_environment(templates, finalize=partial(printable, say=say))
     jinja.bytecode_cache = TemplateCache(templates)
     jinja.filters |= {"thousands": "{:,}".format, "listed": list_text, "breakable": breakable, "unbroken": unbroken}
-    jinja.filters |= {"boxes": command_boxes, "step_items": step_items}
+    jinja.filters.update(boxes=command_boxes, step_items=step_items)
     jinja.filters |= {"prose": partial(prose, say=say), "phrase": partial(phrase, say=say)}
     jinja.globals |= _gettext_functions(say) | {"language": say.code}
     jinja.globals["cached"] = lru_cache(maxsize=None, typed=True)  # typed: a Phrase is equal to its English text

@@ -2,7 +2,14 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
-from reports.findings.remedy_steps import RemedyStep, StepCommand, closing_line, group_under_headings, scripts_in
+from reports.findings.remedy_steps import (
+    RemedyStep,
+    StepChoice,
+    StepCommand,
+    closing_line,
+    group_under_headings,
+    scripts_in,
+)
 from reports.findings.scripts import HOW_TO_GET_SCRIPTS
 from reports.findings.step_layout import CommandRun, StepItem, shell_label, step_items
 from reports.terminal.style import Terminal, display_width
@@ -73,9 +80,9 @@ def _with_label(sentence: Sequence[str], run: CommandRun, terminal: Terminal, in
 
 def compact_step_lines(step: RemedyStep, terminal: Terminal, indent: str) -> Iterator[str]:
     """Yield a step without its number, and with the labels in shell comments."""
-    for sentence, commands in ((step.sentence, step.commands), *step.alternatives):
-        yield from terminal.wrapped(sentence, indent)
-        yield from _commented_lines(commands, terminal, indent)
+    for choice in (StepChoice(step.sentence, step.commands), *step.alternatives):
+        yield from terminal.wrapped(choice.sentence, indent)
+        yield from _commented_lines(choice.commands, terminal, indent)
 
 
 def _commented_lines(commands: Sequence[StepCommand], terminal: Terminal, indent: str) -> Iterator[str]:

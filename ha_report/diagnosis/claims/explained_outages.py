@@ -6,7 +6,6 @@ from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.common.times import microseconds
 from ha_report.diagnosis.claims.resolved import is_lifted_lock, is_outdated_attempt
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains
-from ha_report.diagnosis.reason_chain.origins import latest_answers
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.episodes import lasting_absence
@@ -17,6 +16,7 @@ from ha_report.history.run_gaps import is_superseded
 from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import have_run_since
+from ha_report.placement.cib_at_time import latest_answers
 from ha_report.results.finding import Depth, Finding, Topic
 
 _NEEDS_FENCING = ("node-lost", "node-lost-for-good", "waits-for-fencing")

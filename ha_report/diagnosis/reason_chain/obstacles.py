@@ -10,10 +10,10 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.diagnosis.reason_chain.changes import CHANGE
-from ha_report.diagnosis.reason_chain.origins import latest_answers, unconnected_remote_reasons, with_origins
+from ha_report.diagnosis.reason_chain.origins import unconnected_remote_reasons, with_origins
 from ha_report.diagnosis.reason_chain.remedies import constraint_removal, is_after_failure, remedies
 from ha_report.incidents.present_state import present_state
-from ha_report.placement.cib_at_time import latest_evaluation
+from ha_report.placement.cib_at_time import latest_answers, latest_evaluation
 from ha_report.placement.reasons.for_all_nodes import merge_across_nodes
 from ha_report.placement.reasons.reason import (
     PROMOTION_BLOCKERS,

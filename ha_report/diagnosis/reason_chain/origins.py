@@ -29,7 +29,7 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
 from ha_report.logs.lines.message_form import bare_message
 from ha_report.placement.cib.values import is_true
-from ha_report.placement.cib_at_time import latest_evaluation
+from ha_report.placement.cib_at_time import latest_answers, latest_evaluation
 from ha_report.placement.intended_stops import NO_OWNER
 from ha_report.placement.reasons.for_all_nodes import merge_across_nodes
 from ha_report.placement.reasons.nodes import node_reasons
@@ -47,13 +47,6 @@ def with_origins(data: ClusterData, reason: Reason, depth: int = 0) -> Reason:
         causes = tuple(find(data, reason))
     deeper = (with_origins(data, cause, depth + 1) for cause in causes)
     return reason._replace(because=(*deeper, *last_change(data, reason)))
-
-
-@per_cluster
-def latest_answers(data: ClusterData, name: str) -> list[PlacementAnswer]:
-    """Return the scheduler's answers for a resource in the newest CIB; none without one."""
-    state = latest_evaluation(data)
-    return state.explainer().answers(name) if state else []
 
 
 def _why_stopped(data: ClusterData, name: str, node: str | None = None) -> list[Reason]:

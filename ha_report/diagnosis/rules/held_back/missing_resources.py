@@ -4,7 +4,6 @@ Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under 
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service, states_of
@@ -89,7 +88,7 @@ def counted_as_disabled_findings(data: ClusterData) -> Iterator[Finding]:
         data, names, Phrase("target-role is Stopped"), "", quotes(data, sources.values()), steps
     )
     if any(row.runs and is_user_service(data, base_name(row.id)) for row in data.resources):
-        finding = replace(finding, severity="notice")
+        finding = finding._replace(severity="notice")
     yield finding
 
 

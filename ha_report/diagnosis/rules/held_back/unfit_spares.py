@@ -15,11 +15,11 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, outage_chains
-from ha_report.diagnosis.reason_chain.origins import latest_answers, with_origins
+from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.cib_at_time import latest_evaluation
+from ha_report.placement.cib_at_time import latest_answers, latest_evaluation
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import Reason
 from ha_report.results.finding import Claim, Finding, StateAtEnd
