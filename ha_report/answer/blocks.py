@@ -18,7 +18,11 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.grouping import grouped
 from ha_report.common.translation import Phrase
+from ha_report.facts.model import FactKind
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.service_state_model import Outage, ServiceState
+from ha_report.incidents.present_state import present_state
+from ha_report.incidents.survived_troubles import have_run_since
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Basis, Finding
 from ha_report.results.step import Purpose, Step, Steps
@@ -228,7 +232,19 @@ def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceStat
         steps=tuple(draft.steps),
         resources=tuple(sorted(name for service in draft.services for name in service.resources)),
         node_lines=_node_lines(data, causes, state, draft),
+        is_past=_is_past_beside_absence(data, state, draft),
     )
+
+
+def _is_past_beside_absence(data: ClusterData, state: ServiceState, draft: _Draft) -> bool:
+    """Say whether a headline on a failure that is over would read as the reason why a node is down."""
+    finding = draft.headline.finding
+    if finding is None or draft.services or not state.members.down:
+        return False
+    if finding.resource is None or not finding.claim.failures or not have_run_since(data, [finding.resource], finding):
+        return False
+    absences = present_state(data).facts(FactKind.ABSENT)
+    return bool(absences) and all(absence.onset is Onset.REQUEST for absence in absences)
 
 
 def _node_lines(data: ClusterData, causes: Causes, state: ServiceState, draft: _Draft) -> NodeLines | None:

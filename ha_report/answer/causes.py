@@ -12,11 +12,13 @@ from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
+from ha_report.facts.model import FactKind, order_of
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.client_services import ClientService, service_of
+from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import was_survived
-from ha_report.results.finding import Finding
+from ha_report.results.finding import Finding, Topic
 from reports.summary.answer_data import DataLoss, Headline, RelatedTrouble
 
 ALSO_BLOCKING = Phrase("Also blocking")
@@ -67,6 +69,8 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
     for finding in _earlier_obstacles(data, choice, services, others):
         if choice.subject.down_resources.isdisjoint(finding.claim.outages):
             others.append(finding)
+        elif was_survived(data, finding) and not _is_obstacle(finding, services):
+            related.append(RelatedTrouble(Phrase("Earlier"), finding))
         else:
             related.append(RelatedTrouble(ALSO_BLOCKING, finding))
     lead = _lead(data, choice, fault, related, others)
@@ -94,6 +98,12 @@ def _findings_in(
 ) -> tuple[Finding, ...]:
     leading = [headline.finding] if headline.finding else []
     return *leading, *(each.finding for each in related), *others
+
+
+def _is_obstacle(finding: Finding, services: Sequence[ServiceObstacles]) -> bool:
+    """Say whether a finding is on what keeps one of the services off a node."""
+    behind = (obstacle.finding for own in services for obstacle in own.obstacles)
+    return any(each is not None and each.number == finding.number for each in behind)
 
 
 def _is_among(finding: Finding, findings: Sequence[Finding | None]) -> bool:
@@ -128,9 +138,29 @@ def _lead(
             return _Lead(headline_on(obstacle), Phrase("Earlier"), passed=passed)
         if not is_the_news(fault.finding, obstacle, related):
             return _Lead(headline_on(obstacle), Phrase("How it began"))
+    elif disabling := _later_disabling(data, choice, incident, others):
+        return _Lead(headline_on(disabling), Phrase("Earlier"))
     if loss := lost_writes_headline(data, incident, fault.finding, _findings_in(fault, related, others)):
         headline, data_loss = loss
         return _Lead(headline, Phrase("How it began"), data_loss)
+    return None
+
+
+def _later_disabling(
+    data: ClusterData, choice: Choice, incident: Incident, others: Sequence[Finding]
+) -> Finding | None:
+    """Return the finding that a service is disabled, if it had got over an incident before somebody stopped it."""
+    if incident.lasts or choice.is_chosen or not incident.outages:
+        return None
+    disabled = set()
+    for outage in incident.outages:
+        for fact in outage.facts:
+            holds = present_state(data).facts_of_resource(str(fact.resource), FactKind.HELD)
+            if any(hold.is_intended and order_of(hold) > order_of(fact) for hold in holds):
+                disabled.add(fact.resource)
+    for finding in others:
+        if finding.claim.topic is Topic.HELD_BACK and not disabled.isdisjoint(finding.claim.resources):
+            return finding
     return None
 
 

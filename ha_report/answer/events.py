@@ -13,10 +13,12 @@ from ha_report.answer.subject import Choice
 from ha_report.answer.surrounding_events import (
     RETURNS,
     is_about,
+    joined_arrival,
     last_turn_links,
-    lasting_stop_link,
+    lasting_stops,
     links_around,
     origin_link,
+    stop_links,
 )
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import SLOW_COMMAND
@@ -74,6 +76,7 @@ def events_of_answer(
         failures = _failures_to_tell(data, choice, causes, blocks)
         _add_surroundings(data, table, incident, causes.services, failures)
         table.restate_bans(causes.services, blocks)
+    table.join_arrivals()
     undated = [fact for fact in (*(incident.troubles if incident else ()), *failures) if _is_undated_failure(fact)]
     return Events(table.shortened(), _undated_failures(data, causes, undated, undated_links))
 
@@ -123,11 +126,13 @@ def _add_surroundings(
     table.add(links_around(data, troubles[-MAX_ROWS:], _resources_of(services), incident), _Need.CONTEXT)
     if incident is None or not table.rows:
         return
+    stops: list[Fact] = []
     for own in services[:MAX_ROWS]:
         table.add(last_turn_links(data, own, incident), _Need.ESSENTIAL)
         back_us = table.final_return_us(own)
-        if back_us is not None and (stop := lasting_stop_link(data, own, back_us)):
-            table.add([stop], _Need.ESSENTIAL)
+        if back_us is not None:
+            stops += lasting_stops(data, own, back_us)
+    table.add(stop_links(stops), _Need.ESSENTIAL)
 
 
 def _resources_of(services: Sequence[ServiceObstacles]) -> set[str]:
@@ -226,6 +231,17 @@ class _Table:
         states = [row for row in kept if row.link.time.time_us is None]
         untold = [ban for ban in bans.values() if ban.id not in stated]
         self.rows = [*dated, *self._ban_rows(untold, services), *states]
+
+    def join_arrivals(self) -> None:
+        """Have one row for resources that came up together.  Without a configuration, each is a service of its own."""
+        rows: list[_Row] = []
+        for row in self.rows:
+            joined = joined_arrival(self._data, rows[-1].link, row.link) if rows else None
+            if joined:
+                rows[-1] = _Row(joined, max(rows[-1].need, row.need))
+            else:
+                rows.append(row)
+        self.rows = rows
 
     def shortened(self) -> tuple[AccountLink, ...]:
         """Return the links, without the least needed of those beyond `MAX_ROWS`."""

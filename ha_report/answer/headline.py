@@ -6,10 +6,12 @@ from ha_report.answer.subject import Subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.time_tolerances import WIDEST_RANGE
-from ha_report.common.phrases import listed
+from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import fact_with_id, facts_following
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import StopCause
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import fault_finding, is_about_fault, root_of
 from ha_report.incidents.account.later_troubles import lasting_troubles
@@ -34,7 +36,7 @@ def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
     if subject.incident is None:
         return None
     account = account_of(data, subject.incident, (), course_of(data, subject.incident))
-    opening = opening_statement(account)
+    opening = opening_statement(account, orderly_stop_text(data, account))
     is_bare_outage = account.fault.link.is_outage and not account.course.obstacles  # its source is a whole status
     return Headline(opening.text, "error", None, None, None, () if is_bare_outage else quotes(data, opening.sources))
 
@@ -45,7 +47,7 @@ def headline_on(finding: Finding) -> Headline:
     return Headline(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
 
 
-def opening_statement(account: IncidentAccount) -> Statement:
+def opening_statement(account: IncidentAccount, orderly_stop: str | None = None) -> Statement:
     """Return the fault; if nothing failed, with what cost the quorum or left the service with nowhere to run."""
     fault, course = account.fault.link, account.course
     has_obstacle = course.obstacles and not _came_and_went_unexplained(account)
@@ -54,9 +56,8 @@ def opening_statement(account: IncidentAccount) -> Statement:
         return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
     has_clue = course.ended_by is not None or account.has_trigger  # what somebody did before it or to end it
     if fault.kind in OUTAGES and not has_clue:
-        return fault.statement._replace(
-            text=Phrase("{what}; ha-report found no reason in these files", what=fault.statement.text)
-        )
+        what = orderly_stop or fault.statement.text
+        return fault.statement._replace(text=Phrase("{what}; ha-report found no reason in these files", what=what))
     stopped = [link.node for link in account.links if link.role is LinkRole.TRIGGER and link.node]
     if fault.kind is FactKind.NO_QUORUM and stopped:
         text = Phrase(
@@ -64,6 +65,19 @@ def opening_statement(account: IncidentAccount) -> Statement:
         )
         return fault.statement._replace(text=text)
     return fault.statement
+
+
+def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | None:
+    """Return that the scheduler chose to stop or move what had not failed; None if its log does not show that."""
+    stops = [fact_with_id(data, fact_id) for fact_id in account.fault.link.statement.facts]
+    is_planned = any(stop.stop_cause is StopCause.PLACEMENT for stop in stops)
+    nodes = {stop.node for stop in stops}
+    if not is_planned or len(nodes) != 1 or None in nodes or any(stop.kind is not FactKind.DOWN for stop in stops):
+        return None
+    words = {"resources": abbreviated_list([str(stop.resource) for stop in stops]), "node": nodes.pop()}
+    if all(facts_following(data, stop, FactKind.MOVED) for stop in stops):
+        return Phrase("The cluster moved {resources} off {node}", **words)
+    return Phrase("The cluster stopped {resources} on {node}", **words)
 
 
 def _came_and_went_unexplained(account: IncidentAccount) -> bool:

@@ -18,6 +18,7 @@ from ha_report.incidents.account.model import (
 from ha_report.incidents.account.of_lapses import client_service_name, lapse_links, rests_on, services_named_by
 from ha_report.incidents.cause_objects import objects_of_cause
 from ha_report.incidents.lapses import lapses_of
+from ha_report.incidents.present_state import present_state
 from ha_report.results.finding import Basis, Finding
 from ha_report.wording.times import is_vague
 from reports.summary.answer_data import StateLine
@@ -30,6 +31,7 @@ def incident_events(
 ) -> tuple[AccountLink, ...]:
     """Return the main links, without what the state lines and the findings `shown` above them say."""
     stated = {fact for line in state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
+    stated.update(hold.id for hold in present_state(data).facts(FactKind.HELD) if hold.is_intended)  # "Disabled: ..."
     shown_numbers = {finding.number for finding in shown}
     links = []
     for explained in _without_strangers(data, account):
@@ -41,7 +43,7 @@ def incident_events(
     if is_fault_alone and is_vague(links[0].time):
         return ()  # it would repeat the headline, and not even date it
     events = main_links(links, MAX_EVENTS)
-    return tuple(link for link in events if not _repeats_request(data, link, events))
+    return tuple(events)
 
 
 def _without_strangers(data: ClusterData, account: IncidentAccount) -> list[ExplainedLink]:
@@ -60,21 +62,6 @@ def _without_strangers(data: ClusterData, account: IncidentAccount) -> list[Expl
     return [each for each in account.explained_links if not is_stranger(each.link)]
 
 
-def _repeats_request(data: ClusterData, link: AccountLink, events: Sequence[AccountLink]) -> bool:
-    """Say whether a link only says that a node is still in the standby that another event put it in."""
-    is_lasting_standby = link.kind is FactKind.STANDBY and link.time.time_us is None
-    if not is_lasting_standby or link.claim is not None:
-        return False
-    began = fact_with_id(data, link.statement.facts[0]).begin
-    requests = (each for each in events if each.kind in (FactKind.CHANGED, FactKind.STANDBY) and each.time.time_us)
-    return any(
-        (request.node, request.time) == (link.node, began)
-        or not set(request.statement.sources).isdisjoint(link.statement.sources)
-        for request in requests
-        if request.node in (link.node, None)
-    )
-
-
 def _is_said_above(explained: ExplainedLink, stated: set[str], shown_numbers: Collection[int | None]) -> bool:
     link, finding = explained
     is_dated = link.time.time_us is not None
@@ -85,6 +72,8 @@ def _is_said_above(explained: ExplainedLink, stated: set[str], shown_numbers: Co
     if is_dated:
         return False
     if link.role is LinkRole.FAULT:  # without a time, it only repeats the headline
+        return True
+    if link.kind is FactKind.STANDBY and link.claim is None:  # the line on the nodes has it
         return True
     return link.is_restated or stated.issuperset(link.statement.facts)
 

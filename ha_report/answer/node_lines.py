@@ -129,6 +129,8 @@ def _is_beyond_the_files(
     explained = {obstacle.finding.number for obstacle in own.obstacles if obstacle.finding}
     for finding in findings:
         keeps_it_down = not resources.isdisjoint(finding.claim.outages)
+        if finding.rule == "service-down":  # without a CIB, it knows what stopped the service, but not the obstacle
+            continue
         if keeps_it_down and (finding.number not in explained or finding.claim.topic is Topic.HELD_BACK):
             return False
     return True
@@ -159,7 +161,9 @@ def _obstacle_line(data: ClusterData, alike: Sequence[NodeObstacle], headline: F
         return NodeLine(tuple(nodes), text, ids_of(*facts))
     if headline is not None and finding.number == headline.number:
         return NodeLine(tuple(nodes), text, ids_of(*facts), headline)
-    if finding.claim.chosen_clauses:
+    if first.kind is ObstacleKind.AWAY and len(nodes) == 1 and finding.headline.startswith(f"{nodes[0]} "):
+        text = finding.headline  # the state says that the node is down
+    elif finding.claim.chosen_clauses:
         text = Phrase("{label}: {text}", label=text, text=finding.claim.chosen_clauses[0])
     return NodeLine(tuple(nodes), text, ids_of(*facts), finding, tells_cause=True)
 

@@ -91,7 +91,8 @@ def _only_other_incident(data: ClusterData, choice: Choice, findings: Sequence[F
     headline = headline_of(data, Subject(other, findings_by_number(data, findings).get(other.number, ())))
     if headline is None:
         return None
-    shown = {each.number for finding in told.causes.findings for each in (finding, *finding.claim.links.repeats)}
+    on_screen = [*told.causes.findings, *(finding for block in told.blocks for finding in block.causes_on_nodes)]
+    shown = {each.number for finding in on_screen for each in (finding, *finding.claim.links.repeats)}
     if headline.finding and headline.finding.number in shown:
         return None
     if told.has_row_for(other) and not (headline.finding and headline.finding.basis.names_cause):

@@ -25,6 +25,7 @@ from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.recent_failures import InDoubt
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds, last_of
+from ha_report.incidents.client_services import services_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.wording.times import common_since_phrase, since_phrase, time_formatter
@@ -263,6 +264,8 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
     elif state.failing_daemons:
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
+    elif state.disabled and not _runs_any_service(data):
+        yield StateLine("good", Phrase("No service runs, as all are stopped on purpose"), None, _running_fact_ids(data))
     else:
         yield StateLine(
             "good",
@@ -274,6 +277,12 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
         )
         yield from address_lines(data, _running_fact_ids(data))
         yield from unasked_lines(data)
+
+
+def _runs_any_service(data: ClusterData) -> bool:
+    """Say whether any resource that clients use runs, or may run."""
+    present = present_state(data)
+    return any(not present.is_stopped(name) for service in services_of(data) for name in service.resources)
 
 
 def _hidden_text(state: ServiceState) -> str:

@@ -7,7 +7,8 @@ from collections.abc import Collection, Iterator, Sequence
 
 from ha_report.answer.node_obstacles import NodeObstacle, ObstacleKind, ServiceObstacles
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.time_tolerances import RECENT_PAST
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY, RECENT_PAST
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -17,10 +18,11 @@ from ha_report.incidents.account.consequences import consequences_of
 from ha_report.incidents.account.interventions import trigger_links
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
-from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.incidents.service_downtime import service_outages
-from ha_report.wording.statements import describe_start, group_similar, statement_of
+from ha_report.wording.statements import Statement, describe_start, group_similar, statement_of
+from ha_report.wording.times import for_how_long
 
 RETURNS = (FactKind.RAN, FactKind.PROMOTED, *TRANSFERS)
 _RESPONSES_ON_NODES = (FactKind.FENCED, FactKind.ABSENT)
@@ -74,21 +76,54 @@ def last_turn_links(data: ClusterData, own: ServiceObstacles, subject: Incident)
         if any(each is outage for each in later.outages):
             requests = [link for link in trigger_links(data, later, None) if link.time.time_us]
             arrivals = list(_responses(data, later, own.service.resources, RETURNS)) if outage.end else []
+            is_unexplained_pause = not requests and not later.troubles and bool(arrivals)
+            if is_unexplained_pause and likely_length_us(outage.length) >= QUICK_RECOVERY:
+                return [_with_pause(arrivals[-1], outage)]
             return [*requests[-1:], *arrivals[-1:]]
     return []
 
 
-def lasting_stop_link(data: ClusterData, own: ServiceObstacles, after_us: int) -> AccountLink | None:
-    """Return the stop of a service that lasts, if it came after a time."""
+def _with_pause(arrival: AccountLink, outage: ServiceOutage) -> AccountLink:
+    """Add to a start how long the service had been down, as no row tells of its stop."""
+    text = Phrase("{what}, after being down {length}", what=arrival.statement.text, length=for_how_long(outage.length))
+    return arrival._replace(statement=arrival.statement._replace(text=text))
+
+
+def lasting_stops(data: ClusterData, own: ServiceObstacles, after_us: int) -> list[Fact]:
+    """Return the first stops of a service that last, if they came after a time."""
     outage = _last_outages(data).get(own.service.name)
     if outage is None:
-        return None
+        return []
     lasting = [fact for fact in outage.facts if fact.kind is FactKind.DOWN and fact.lasts]
     stops = [fact for fact in lasting if is_later(fact.time_us, after_us)]
-    if not stops:
+    return group_similar(sorted(stops, key=order_of))[0] if stops else []
+
+
+def stop_links(stops: Sequence[Fact]) -> Iterator[AccountLink]:
+    """Yield a link for each set of resources that stopped together."""
+    for facts in group_similar(sorted(stops, key=order_of)):
+        yield link_of(LinkRole.FAULT, facts[0].begin, describe_start(facts, None), facts)
+
+
+def joined_arrival(data: ClusterData, first: AccountLink, second: AccountLink) -> AccountLink | None:
+    """Return one link for two on resources that went the same way at the same time; None if they are any others."""
+    arrivals = []
+    for link in (first, second):
+        if link.kind not in TRANSFERS or link.role is not LinkRole.RESPONSE or link.title:
+            return None
+        facts = [fact_with_id(data, fact_id) for fact_id in link.statement.facts]
+        own = [fact for fact in facts if fact.kind is link.kind]
+        if describe_start(own, None).text != link.statement.text:  # it names a whole group
+            return None
+        arrivals += own
+    if len(group_similar(arrivals)) > 1:
         return None
-    facts = group_similar(sorted(stops, key=order_of))[0]
-    return link_of(LinkRole.FAULT, facts[0].begin, describe_start(facts, None), facts)
+    statement = Statement(
+        describe_start(arrivals, None).text,
+        (*first.statement.facts, *second.statement.facts),
+        (*first.statement.sources, *second.statement.sources),
+    )
+    return second._replace(statement=statement, brief=first.brief or second.brief)
 
 
 def is_about(data: ClusterData, link: AccountLink, resources: Collection[str]) -> bool:

@@ -112,6 +112,7 @@ class Cause(NamedTuple):
     restates: bool = False  # it says no more than that the service failed
     open_question: str | None = None  # what is not known, if the clause gives only a part of the cause
     chain: tuple[str, ...] = ()  # the pieces of a clause that leads from the failure to its root
+    needs_node: bool = False  # as a headline, its clause takes "on NODE"
     # Only a rule sets these.  Its lines, references and claim stay in the finding, whichever cause is chosen.
     headline: str | None = None  # the whole title, where "X could not start: CLAUSE" would mislead
     evidence: tuple[Evidence, ...] = ()

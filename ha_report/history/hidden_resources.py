@@ -37,7 +37,7 @@ def hidden_resources(data: ClusterData) -> HiddenResources | None:
 
 
 def add_failed_and_inactive(data: ClusterData) -> None:
-    """Add to the last status, as stopped, the resources that it leaves out but that have failed or are configured."""
+    """Add to the last status, as stopped, the resources that it leaves out but that other lines name."""
     if (hidden := _count_hidden(data)) is None:
         return
     status = _with_resource_states(data)[-1]
@@ -50,11 +50,30 @@ def add_failed_and_inactive(data: ClusterData) -> None:
     configured = {each.id for each in configured_resources(data) if each.kind == "primitive"}
     unlisted = configured - {base_name(row.id) for row in status.resources}
     is_all = len(unlisted) == hidden.missing
+    if not configured and _lists_each_instance(status, hidden):
+        unlisted = _resources_known_before(data, status) - {base_name(row.id) for row in status.resources}
+        is_all = len(unlisted) == hidden.missing
     if is_all:
         names = unlisted
     # A row without an agent is a clone, whose member may be the one that failed.
     if (is_all or len(names) <= hidden.missing - hidden.disabled) and all(row.agent for row in status.resources):
-        status.resources = [*status.resources, *(ResourceState(name, role="Stopped") for name in sorted(names))]
+        group = _group_of_only_hidden(status, hidden)
+        added = [ResourceState(name, role="Stopped", parent=group) for name in sorted(names)]
+        status.resources = [*status.resources, *added]
+
+
+def _lists_each_instance(status: Snapshot, hidden: HiddenResources) -> bool:
+    """Say whether all that a status leaves out are whole resources that should run, and no instances of its clones."""
+    if not hidden.is_exact or hidden.disabled or status.is_cut_off or status.unread_resources:
+        return False
+    return all(row.agent and row.id == base_name(row.id) for row in status.resources)
+
+
+def _group_of_only_hidden(status: Snapshot, hidden: HiddenResources) -> str | None:
+    """Return the group whose inactive member is the one resource that a status leaves out."""
+    if hidden.missing == 1 and len(status.incomplete_groups) == 1:
+        return status.incomplete_groups[0]
+    return None
 
 
 def add_disabled_and_inactive(data: ClusterData) -> None:

@@ -16,6 +16,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONG_TRANSITION, ONE_MOMENT, ROUNDING
+from ha_report.history.changes.last_edits import edits_in_statuses
 from ha_report.history.model import PeriodCause, Span
 from ha_report.history.time_bounds import last_of
 from ha_report.history.transitions import STOPPING_ACTIONS, decision_to_stop
@@ -71,9 +72,7 @@ def _follows_last_edit(data: ClusterData, planned_us: int) -> bool:
 
 @per_cluster
 def _edit_times(data: ClusterData) -> list[int]:
-    return sorted(
-        each.time_us - each.since_edit_us for each in data.snapshots if each.time_us and each.since_edit_us is not None
-    )
+    return [edit.time_us for edit in edits_in_statuses(data)]
 
 
 def shutdown_request_us(data: ClusterData, node: str, left_us: int) -> int | None:

@@ -220,7 +220,11 @@ class WayFinder:
 
     @cached_property
     def _intact_node(self) -> str | None:
-        """The node that only needs a clean-up; of several, that on which the service ran last."""
+        """The node that needs no repair, only a clean-up or the end of a ban; of several, that which ran the service last."""
+        for cause in self._causes:
+            is_held_back = cause.claim.topic is Topic.HELD_BACK and cause.node in self._nearest
+            if is_held_back and self._openings[str(cause.node)] == []:
+                return cause.node
         failed_us = {}
         for node in self._nearest:
             if self._openings[node] == [] and self._is_banned_from(node) and self._needs_only_clean_up(node):

@@ -56,12 +56,9 @@ def not_by_fencing_sentence(_request: LaterFencing) -> Phrase:
     return Phrase("The fencing is not the cause: it was requested after the node was lost.")
 
 
-def no_stop_sentence(result: LastSuccess) -> Phrase:
-    """Return since when the cluster is not known to have stopped a resource."""
-    return Phrase(
-        "ha-report found no stop by the cluster in the logs between its last successful {operation} and the failure.",
-        operation=result.operation,
-    )
+def no_stop_sentence(_result: LastSuccess) -> Phrase:
+    """Return that a resource was meant to run.  The cluster cancels a monitor before it stops the resource."""
+    return Phrase("The cluster had not stopped it.")
 
 
 def only_cgroup_full_sentence(_kill: CgroupKill, node: str | None) -> Phrase:

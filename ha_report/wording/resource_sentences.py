@@ -210,7 +210,7 @@ def _describe_ban(slots: Slots) -> Phrase:
 
 def _describe_ban_end(slots: Slots) -> Phrase:
     if slots.fact.ban_cause is not BanCause.CONSTRAINT:  # they expired, or somebody cleared them
-        return Phrase("Past failures stopped keeping {resources} off {node|all nodes} {when|}", **slots.words)
+        return Phrase("The failures of {resources} on {node|all nodes} were cleared or expired {when|}", **slots.words)
     return Phrase("The ban of {resources} from {node|all nodes} ended {when|}", **slots.words)
 
 

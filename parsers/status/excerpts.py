@@ -50,8 +50,7 @@ class Excerpt:
         snapshot, header = self.snapshot, self.header
         snapshot.time_us, snapshot.cluster = header.time_us, header.facts()
         snapshot.own_change_us = header.own_change_us
-        if header.time_us and header.edit_us:
-            snapshot.since_edit_us = header.time_us - header.edit_us
+        snapshot.last_edit = header.last_edit()
         snapshot.nodes = [
             node._replace(roles=("DC", *node.roles)) if node.name == header.dc else node for node in snapshot.nodes
         ]

@@ -3,10 +3,11 @@
 import re
 from datetime import tzinfo
 
-from ha_report.cluster.model.core import ClusterFacts
+from ha_report.cluster.model.core import ClusterFacts, LastEdit
 from ha_report.common.safe_regex import lazy_compile
 from parsers.status.printed_times import read_time
 
+_ORIGIN = lazy_compile(r"(?P<user>\S+)(?: via (?P<program>\S+))?(?: on (?P<node>\S+))?")
 _FIELD = lazy_compile(
     r"(?P<name>Stack|Current DC|Version|Last updated|Last change|Cluster name|Using the original execution date of)\s?:(?P<value>(?:\s+.*)?)"
 )
@@ -39,7 +40,7 @@ class StatusHeader:
     version: str | None = None
     time_us: int | None = None
     own_change_us: int | None = None  # the last change of the configuration, if the cluster itself made it
-    edit_us: int | None = None  # the same, if somebody else made it
+    edit: tuple[int, str] | None = None  # if somebody else made it: when, and the words after "by"
     instances: int | None = None  # the number of configured resource instances
 
     def facts(self) -> ClusterFacts:
@@ -52,6 +53,14 @@ class StatusHeader:
         for name, value in vars(other).items():
             if getattr(self, name) is None:
                 setattr(self, name, value)
+
+    def last_edit(self) -> LastEdit | None:
+        """Return the last change of the configuration, if the header says when a user made it."""
+        if self.edit is None or self.time_us is None:
+            return None
+        edit_us, origin = self.edit
+        match = _ORIGIN.fullmatch(origin)
+        return LastEdit(self.time_us - edit_us, match["user"], match["program"], match["node"]) if match else None
 
     def take(self, bare: str, zone: tzinfo) -> bool:
         """Read a line; return whether it belongs to the header."""
@@ -68,7 +77,9 @@ class StatusHeader:
         elif match["name"] == "Last change" and " by hacluster " in value:
             self.own_change_us = read_time(value.partition(" by ")[0], zone)
         elif match["name"] == "Last change" and " by " in value:
-            self.edit_us = read_time(value.partition(" by ")[0], zone)
+            written_time, _, origin = value.partition(" by ")
+            edit_us = read_time(written_time, zone)
+            self.edit = (edit_us, origin) if edit_us else None
         elif match["name"] == "Stack" and value:
             self.stack = _DAEMON_STATE.sub("", value)
         elif match["name"] == "Version" and value[:1].isdigit():

@@ -56,6 +56,11 @@ class Parent(NamedTuple):
     flags: frozenset[str]
     is_cloned: bool  # whether its members may be listed once for each instance
 
+    @property
+    def hides_members(self) -> bool:
+        """Whether it is a group that is marked "(1 member inactive)"."""
+        return not self.is_cloned and any(flag.endswith(" inactive") for flag in self.flags)
+
 
 def read_parent(bare: str, indent: int, outer: Parent | None) -> Parent | None:
     """Read the line above the members of a group, clone or bundle; `outer` is the parent around it."""

@@ -254,6 +254,8 @@ class SnapshotReader:
         if parent is not None:
             if self._node is None and enclosing is None and ":" not in parent.id:
                 self._note_entries(StatusSection.RESOURCES, [parent.id])
+            if parent.hides_members:
+                self.snapshot.incomplete_groups.append(parent.id)
             self._parents.append(parent)
             self._last_parent = parent
             if self._node is None:

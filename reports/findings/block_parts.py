@@ -15,7 +15,13 @@ from ha_report.results.finding import Aspect, Basis, DatedChange, Finding, Part,
 from ha_report.results.step import Purpose
 from reports.findings.evidence_parts import with_clues
 from reports.findings.further_troubles import related_worth_listing
-from reports.findings.labelled_parts import LabelledParts, parts_not_in_account, parts_not_in_state_lines, without_parts
+from reports.findings.labelled_parts import (
+    LabelledParts,
+    certainty_label,
+    parts_not_in_account,
+    parts_not_in_state_lines,
+    without_parts,
+)
 from reports.findings.repeated_messages import without_repeated_messages
 from reports.summary.answer_data import Block, Headline, NodeLine
 from reports.summary.summary_data import Summary
@@ -62,6 +68,7 @@ def explanation_of(
     first = without_parts(best, lambda part: _is_idle(part, block, events))
     if finding and finding.is_cause_settled:  # the headline and its explanation tell the difference that proves it
         first = without_parts(first, lambda part: part.aspect is Aspect.DIFFERS and bool({*part.proof[:1]} & {*worded}))
+        first = without_parts(first, lambda part: _compares_quoted_path(part, quote))
         first = _without_further_messages(first, quote)
     if (
         any(line.clause for line in report.answer.risk_lines)
@@ -122,6 +129,13 @@ def _sentences_in(text: str) -> Iterator[str]:
             yield from _sentences_in(part)
     else:
         yield text
+
+
+def _compares_quoted_path(part: Part, quote: Quote | None) -> bool:
+    """Say whether a difference is only about a file of which the program complains, such as one that it could not create."""
+    if quote is None or part.aspect is not Aspect.DIFFERS:
+        return False
+    return any(word.startswith("/") and word in quote.words for word in words_in([part.sentence]))
 
 
 def _without_further_messages(groups: list[LabelledParts], quote: Quote | None) -> list[LabelledParts]:
@@ -223,6 +237,13 @@ def needed_quotation(related: Finding, block: Block) -> Part | None:
         return None
     earlier = _findings_before(related, block)
     return None if any(part.words == other.words for finding in earlier for other in finding.parts) else part
+
+
+def text_with_certainty(line: NodeLine) -> str:
+    """Return the line on a node, and how sure the cause is that it tells."""
+    if line.finding is None or not line.tells_cause:
+        return line.text
+    return Phrase("{what} ({why})", what=line.text, why=certainty_label(line.finding))
 
 
 def quotation_on_node(line: NodeLine) -> Part | None:

@@ -265,6 +265,9 @@ def _repair_heading(steps: Sequence[Step]) -> Phrase:
     kinds = {step.kind for step in repairs if not _only_clears(step)}
     if not kinds:
         return _CLEAN_UP_HEADING
+    changes = [step for step in repairs if step.kind is not StepKind.SEARCH and not _only_clears(step)]
+    if changes and all(map(_enables, changes)):
+        return Phrase("To start it again")
     if all(map(_ends_maintenance, repairs)):
         return Phrase("To end the maintenance")
     return Phrase("To find the cause") if kinds == {StepKind.SEARCH} else HEADINGS[Purpose.REPAIR]
@@ -273,6 +276,10 @@ def _repair_heading(steps: Sequence[Step]) -> Phrase:
 def _is_other_repair(step: Step) -> bool:
     """Say whether a step is a repair, other than that of a spare."""
     return step.purpose is Purpose.REPAIR and not step.spares
+
+
+def _enables(step: Step) -> bool:
+    return any(action.resumes and action.name == "target-role" for action in step.actions)
 
 
 def _ends_maintenance(step: Step) -> bool:

@@ -9,9 +9,9 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 from ha_report.common.translation import Phrase
 from reports.content.report_data import Report
 from reports.findings.block_order import divided_plan, state_above_blocks
-from reports.findings.block_parts import explanation_of
+from reports.findings.block_parts import explanation_of, text_with_certainty
 from reports.findings.remedy_steps import closing_line, numbered
-from reports.incident_list.account_rows import event_rows
+from reports.incident_list.account_rows import UNDATED_HEADING, event_rows, undated_rows
 from reports.markdown import details, evidence
 from reports.markdown.escaping import MarkdownSection, byte_size, code_block
 from reports.markdown.finding import (
@@ -158,11 +158,16 @@ def _cause_pieces(block: Block, report: Report, say: Language, printed: set[Hash
     yield from explanation_blocks(block.headline, say, printed, account)
     if not is_first:  # the proof of the first has a section of its own
         yield [*proof_block(report.proof(block.headline.evidence).first)]
-    for label, related in block.related_troubles:
+    if block.node_lines:
+        items = [f"- {prose(text_with_certainty(line), say)}" for line in block.node_lines.lines]
+        yield [f"**{prose(block.node_lines.heading, say)}**", "", *items, ""]
+    for label, related in block.troubles_beside_nodes:
         yield [f"**{prose(Phrase('{label}: {text}', label=label, text=related.title), say)}**", ""]
 
 
 def _event_pieces(report: Report, say: Language) -> Iterator[list[str]]:
+    if undated := undated_rows(report.answer):
+        yield [f"**{prose(UNDATED_HEADING, say)}**", "", *(f"- {prose(row.text, say)}" for row in undated), ""]
     if rows := event_rows(report):
         times = (f"**{prose(row.time, say)}** " if row.time else "" for row in rows)
         yield [*(f"- {time}{prose(row.text, say)}" for time, row in zip(times, rows, strict=True)), ""]

@@ -119,6 +119,7 @@ class Block(NamedTuple):
     steps: Steps = ()  # in the order of the plan; a step is in each block that needs it
     resources: tuple[str, ...] = ()  # those that are down, or may be
     node_lines: NodeLines | None = None
+    is_past: bool = False  # its service has recovered, while the state above it tells of something else that is wrong
 
     @property
     def findings(self) -> tuple[Finding, ...]:

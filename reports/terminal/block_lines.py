@@ -5,9 +5,16 @@ from collections.abc import Iterator, Sequence
 from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect, Part
 from reports.findings.block_order import block_heading
-from reports.findings.block_parts import Explanation, Quote, needed_quotation, quotation_on_node, related_headline
+from reports.findings.block_parts import (
+    Explanation,
+    Quote,
+    needed_quotation,
+    quotation_on_node,
+    related_headline,
+    text_with_certainty,
+)
 from reports.findings.further_troubles import related_worth_listing
-from reports.findings.labelled_parts import LabelledParts, certainty_label, speaker_label
+from reports.findings.labelled_parts import LabelledParts, speaker_label
 from reports.summary.answer_data import Block, NodeLines
 from reports.summary.summary_data import Summary
 from reports.terminal.finding import file_and_line, headline_lines, quotation, related_trouble_lines
@@ -22,10 +29,10 @@ def block_lines(block: Block, explanation: Explanation, report: Summary, termina
     """Yield a block without its events and steps."""
     yield ""
     yield from terminal.wrapped(block_heading(block, report.answer), "", _INDENT, "head")
-    yield from headline_lines(block.headline, terminal)
+    yield from headline_lines(block.headline, terminal, is_past=block.is_past)
     yield from lines_below_headline(block, explanation, report, terminal)
     if block.node_lines:
-        yield from _node_lines(block.node_lines, terminal)
+        yield from lines_on_nodes(block.node_lines, terminal)
     listed, omitted_count = related_worth_listing(block, report.answer)
     for related in listed:
         yield from related_trouble_lines(related, related_headline(related.finding, block), terminal)
@@ -34,14 +41,11 @@ def block_lines(block: Block, explanation: Explanation, report: Summary, termina
     yield from omitted_count_lines(omitted_count, terminal)
 
 
-def _node_lines(node_lines: NodeLines, terminal: Terminal) -> Iterator[str]:
+def lines_on_nodes(node_lines: NodeLines, terminal: Terminal) -> Iterator[str]:
+    """Yield why no node runs a service, with the message that each cause rests on."""
     yield from terminal.wrapped(node_lines.heading, style="head")
     for line in node_lines.lines:
-        if line.finding is None or not line.tells_cause:
-            yield from terminal.wrapped(line.text, _INDENT, _DEEPER)
-            continue
-        certainty = terminal.say.aside(terminal.say(certainty_label(line.finding)))
-        yield from terminal.wrapped(terminal.say.text(line.text) + certainty, _INDENT, _DEEPER)
+        yield from terminal.wrapped(text_with_certainty(line), _INDENT, _DEEPER)
         if message := quotation_on_node(line):
             deeper = terminal._replace(width=terminal.width - len(_INDENT))
             yield from (_INDENT + text for text in _message_lines(speaker_label(message), [message], deeper))

@@ -37,10 +37,13 @@ def title_labels(finding: Finding, terminal: Terminal) -> str:
     return terminal.say.joined(labels, "; ")
 
 
-def headline_lines(headline: Headline, terminal: Terminal) -> list[str]:
+def headline_lines(headline: Headline, terminal: Terminal, *, is_past: bool = False) -> list[str]:
     """Return the headline, and how sure its cause is."""
     confidence = terminal.say(certainty_label(headline.finding)) if headline.finding else ""
-    return terminal.wrapped(terminal.say.text(headline.text) + terminal.say.aside(confidence), style=headline.severity)
+    text = terminal.say.text(headline.text)
+    if is_past:
+        text = terminal.say("{label}: {text}", label=Phrase("Earlier, recovered"), text=headline.text)
+    return terminal.wrapped(text + terminal.say.aside(confidence), style=headline.severity)
 
 
 def related_trouble_lines(related: RelatedTrouble, headline: str, terminal: Terminal) -> list[str]:

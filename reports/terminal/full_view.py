@@ -12,6 +12,7 @@ from reports.findings.remedy_steps import numbered
 from reports.incident_list.account_rows import event_rows
 from reports.incident_list.entry_texts import recovery_notes
 from reports.summary.summary_data import FailureGroup
+from reports.terminal.block_lines import lines_on_nodes
 from reports.terminal.finding import (
     cause_lines,
     explanation_lines,
@@ -68,6 +69,7 @@ def lines(
         *state_lines(report, terminal, is_whole=True),
         "",
         *cause_lines(report, terminal),
+        *_obstacle_lines(report, terminal),
         *event_lines(event_rows(report), notes, terminal),
         *plan_lines(plan, terminal._replace(script_note=Phrase("The scripts are at the end of this report."))),
         *closing_lines(plan, terminal),
@@ -183,6 +185,13 @@ def key_events_section(report: Report, terminal: Terminal) -> Iterator[str]:
     for event in events:
         yield from log_event_lines(event, report, terminal)
     yield from omitted_count_lines(report.excerpt.total, MORE_EVENTS, terminal, shown=len(events))
+
+
+def _obstacle_lines(report: Report, terminal: Terminal) -> Iterator[str]:
+    for block in report.answer.blocks:
+        if block.node_lines:
+            yield ""
+            yield from lines_on_nodes(block.node_lines, terminal)
 
 
 def log_event_lines(event: MergedEvent, report: Report, terminal: Terminal) -> Iterator[str]:

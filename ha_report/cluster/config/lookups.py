@@ -217,6 +217,8 @@ def is_user_service(data: ClusterData, resource: str) -> bool:
 
 def states_of(data: ClusterData, name: str) -> list[ResourceState]:
     """Return the instances of a resource in the last known state; `name` has no instance number."""
+    if not data.resources:  # the history asks before they are known, and that must not be remembered
+        return []
     return _states_by_resource(data).get(name, [])
 
 

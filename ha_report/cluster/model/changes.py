@@ -83,8 +83,15 @@ class Change(NamedTuple):
         return self.command or ""
 
     @property
+    def is_unspecified(self) -> bool:
+        """Whether all that is known is that somebody edited the configuration."""
+        return self.kind == OBJECT and not self.subject and self.name is None
+
+    @property
     def what(self) -> Phrase:
         """Who changed what, without time and node, and without a full stop.  The command is in the lines of `sources`."""
+        if self.is_unspecified:
+            return _edit_sentence(self)
         if self.kind == SETTING:
             return _mode_sentence(self) or _timeout_sentence(self) or _members_sentence(self) or _setting_sentence(self)
         if self.kind in CONFIGURATION_KINDS:
@@ -110,6 +117,13 @@ def describe_change(change: Change, nodes: str | None, when: str | None = None) 
     if change.kind in NODE_KINDS and nodes:
         what = Phrase("{change} on {node}", change=what, node=nodes)
     return Phrase("{change} {when}", change=what, when=when) if when else what
+
+
+def _edit_sentence(change: Change) -> Phrase:
+    if " " in change.command_text:  # that of sudo, which says more than the name of a program
+        return Phrase(SENTENCES[COMMAND, "ran"], user=change.user, command=change.command)
+    program = Phrase(" with {program}", program=change.command) if change.command else ""
+    return Phrase("{user} changed the configuration{program}", user=change.user, program=program)
 
 
 def _chown_or_chmod_sentence(change: Change) -> Phrase | None:

@@ -225,6 +225,15 @@ class ResourceState(NamedTuple):
         return self.role in RUNNING or (self.node is not None and self.role != "Stopped")
 
 
+class LastEdit(NamedTuple):
+    """The last change of the configuration, of which a status tells all but what it was."""
+
+    age_us: int  # at "Last updated"
+    user: str
+    program: str | None
+    node: str | None
+
+
 class FailCount(NamedTuple):
     """The fail count of a resource on a node."""
 
@@ -315,7 +324,8 @@ class Snapshot:
     is_cut_off: bool = False  # it ends early, so there may be more nodes and resources
     lacks_resources: bool = False  # an excerpt that lists no resource, and does not say that there is none
     own_change_us: int | None = None  # "Last change", if the cluster itself made it, as it does at its first start
-    since_edit_us: int | None = None  # from "Last change" to "Last updated", if somebody else made that change
+    last_edit: LastEdit | None = None  # "Last change", if somebody else made it
+    incomplete_groups: list[str] = field(default_factory=list)  # it says that they have members which it leaves out
     # The resources that it does not list but counts as disabled, each with the line of the count.
     counted_as_disabled: dict[str, Source] = field(default_factory=dict)
     host: str | None = None  # the node that printed it, if a prompt or a caption in a paste names one

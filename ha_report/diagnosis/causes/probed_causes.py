@@ -104,6 +104,7 @@ def _cause_of(node: str, said: Sequence[ProgramMessage], fault: Fault, others: M
         verify=merged_steps({name: each.verify for name, each in faults.items()}),
         key=(fault.culprit, fault.title),
         open_question=fault.open_question,
+        needs_node=fault.needs_node,
     )
 
 

@@ -3,10 +3,11 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import has_name
 from ha_report.common.reasons import with_reason
 from ha_report.common.sentence_case import begins_with_pronoun, capitalised, with_subject
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.cause import CauseKind, Decision
+from ha_report.diagnosis.cause import Cause, CauseKind, Decision
 from ha_report.diagnosis.causes.triggers.model import Trigger
 from ha_report.diagnosis.causes.triggers.wording import trigger_clause
 from ha_report.diagnosis.findings.remedy import FindingFrame
@@ -29,6 +30,8 @@ def gist_of_failures(data: ClusterData, failures: list[Failure], decision: Decis
         if cause.kind is CauseKind.EARLIER:  # it makes no sense without the operation
             return Gist(with_fencing(data, failures, framed(failures, clause, None)))
         alone = _standing_alone(root, failures[0].resource)
+        if node := _unnamed_faulty_node(cause, failures, alone):
+            alone = Phrase("{what} on {node}", what=alone, node=node)
         return Gist(
             with_fencing(data, failures, alone),
             failure=framed(failures, Phrase.joined(effects, "; "), None),
@@ -62,6 +65,15 @@ def gist_of_trouble(decision: Decision, frame: FindingFrame) -> Gist:
     if frame.heading:
         clause = with_reason(frame.heading, clause)
     return Gist(clause if cause.basis.names_cause else clause + frame.occasion)
+
+
+def _unnamed_faulty_node(cause: Cause, failures: list[Failure], headline: str) -> str | None:
+    """Return the one node of which a cause is true, if its headline would seem to be true of all."""
+    nodes = {failure.node for failure in failures}
+    if not cause.needs_node or cause.also_on or len(nodes) != 1:
+        return None
+    node = nodes.pop()
+    return None if node is None or has_name(headline, node) else node
 
 
 def _standing_alone(clause: str, subject: str) -> str:

@@ -194,9 +194,12 @@ def _denial_fault(inquiry: Inquiry, name: str, status: PathStatus, letter: str) 
         and has_permission(account._replace(groups=(status.group,)), status, _BITS[letter])
     ):
         fault = _group_membership_fault(inquiry, name, status.group, path)
-    is_new = fault is not None or inquiry.has_changed(status)
+    has_known_reason = fault is not None
+    is_new = has_known_reason or inquiry.has_changed(status)
     fault = fault or Fault(POSSIBLE, path, title, (), inquiry.on_node(_step_to_grant(inquiry, account, status, letter)))
     fact = inquiry.fact(sentence, need_tests_on(inquiry.data, inquiry.node).source(path, name), status.source)
+    if has_known_reason:
+        fact = fact._replace(addition="")  # the headline and the program's message say as much
     return fault._replace(confidence=POSSIBLE, parts=(fact, *fault.parts), kind="no-access", is_new=is_new)
 
 
@@ -319,7 +322,8 @@ def _other_rights(inquiry: Inquiry, status: PathStatus) -> Fault | None:
         step = step_to_mount_as_on(inquiry, peer, mount)
     elif not may_restore_from(inquiry, status, peer, name):
         step = _step_without_change(inquiry, status.path, name)
-    return Fault(POSSIBLE, status.path, title, (part,), inquiry.on_node(step), kind="no-access", is_new=True)
+    steps = inquiry.on_node(step)
+    return Fault(POSSIBLE, status.path, title, (part,), steps, kind="no-access", is_new=True, needs_node=True)
 
 
 def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:

@@ -52,6 +52,7 @@ class Fault(NamedTuple):
     is_ending: bool = False  # it says how the process ended, not why
     open_question: str | None = None  # what such an ending leaves open
     is_new: bool = False  # a peer does not have it, or it arose since the service last started
+    needs_node: bool = False  # as a headline, its title takes "on NODE"
 
 
 class ProbeResult(NamedTuple):

@@ -22,6 +22,7 @@ from ha_report.cluster.model.changes import (
 )
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ONE_MOMENT, SLOW_COMMAND
 from ha_report.common.times import SECOND
+from ha_report.history.changes.last_edits import unlogged_edits
 from ha_report.history.changes.machines import node_changes
 from ha_report.history.changes.tickets_and_dates import rule_date_changes, ticket_changes
 from ha_report.history.later_recovery import end_of_set_up
@@ -49,7 +50,7 @@ def changes_of(data: ClusterData) -> tuple[Change, ...]:
         if change.time_us > constraint_edit_times.get(change.subject, START_OF_TIME)
     ]
     named = (_with_node_name(data, change) for change in cib_changes)
-    changes = [*named, *ticket_changes(data), *dates, *node_changes(data)]
+    changes = [*named, *unlogged_edits(data, cib_changes), *ticket_changes(data), *dates, *node_changes(data)]
     if not changes:
         return ()
     begin_us, set_up_us = _input_begin_us(data), _end_of_set_up_us(data, first_resources_us)
@@ -128,7 +129,7 @@ def _could_have_made(command: Change, change: Change) -> bool:
         return False
     if change.kind in CONFIGURATION_KINDS or change.kind == TICKET:
         names_subject = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
-        max_delay_us = SLOW_COMMAND if names_subject else ONE_MOMENT
+        max_delay_us = SLOW_COMMAND if names_subject or change.is_unspecified else ONE_MOMENT
         return command.subject in _CIB_TOOLS and delay_us <= max_delay_us
     if change.kind == PACKAGE:
         return _affects_package(command.subject, words, change)

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
-from ha_report.answer.headline import opening_statement
+from ha_report.answer.headline import opening_statement, orderly_stop_text
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.common.translation import Phrase
@@ -104,7 +104,7 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
     """Shorten an account to its fault, and a later one that prolonged the outage."""
     fault = account.fault.finding
     setback = account.setback
-    title = fault.title if fault else opening_statement(account).text
+    title = fault.title if fault else opening_statement(account, orderly_stop_text(data, account)).text
     entry = _entry(data, incident, account, title)
     return entry._replace(
         cause=fault.headline if fault else title,

@@ -17,7 +17,7 @@ from ha_report.views.postmortem.proposals import recommendations_in
 from ha_report.views.postmortem.review import Review
 from ha_report.wording.times import when_phrase
 from reports.content.report_data import FormRow
-from reports.findings.block_parts import full_headline
+from reports.findings.block_parts import full_headline, text_with_certainty
 from reports.incident_list.model import IncidentEntry
 
 _MAX_SENTENCES = 12  # of a row
@@ -123,11 +123,16 @@ def _cause(review: Review) -> FormRow:
     effect = fault.gist.failure if fault and fault.is_explained else None
     if effect:
         texts.append(labelled(Phrase("Effect"), effect))
+    block = review.report.answer.blocks[0]
+    on_nodes = {finding.number for finding in block.causes_on_nodes}
     for later in review.setbacks:
-        if later.headline not in (review.cause, effect):
+        if later.headline not in (review.cause, effect) and later.number not in on_nodes:
             label = Phrase("Also blocking") if later.claim.outages else Phrase("Then")
             text = full_headline(later)
             texts.append(labelled(label, _with_confidence(text, later) if later.basis.names_cause else text))
+    if block.node_lines:
+        lines = [text_with_certainty(line) for line in block.node_lines.lines]
+        texts.append(labelled(block.node_lines.heading, Phrase.joined(lines, "; ")))
     question = ""
     if fault is None or not fault.is_explained or fault.open_question:
         question = Phrase("What was the underlying cause?")

@@ -134,7 +134,7 @@ def test_a_service_that_died_has_its_failure_cleared_on_each_node_that_it_died_o
 
 def test_a_ban_ended_by_failure_timeout_is_not_reported_as_current():
     [died] = errors(diagnosed_copy(DATA / "service-died" / "positive-expired"))
-    assert "Past failures stopped keeping r_app off node01 at 13:59:27." in died.cause
+    assert "The failures of r_app on node01 were cleared or expired at 13:59:27." in died.cause
     assert "until a clean-up" not in died.cause
 
 

@@ -133,7 +133,7 @@ def test_a_row_keeps_the_error_in_the_middle_of_a_message(error):
 
 @pytest.mark.parametrize(
     ("cause", "said"),
-    [(BanCause.CONSTRAINT, "The ban of web"), (BanCause.FAILURES, "Past failures stopped keeping web off")],
+    [(BanCause.CONSTRAINT, "The ban of web"), (BanCause.FAILURES, "The failures of web on")],
 )
 def test_only_a_constraint_ends_as_a_ban(cause, said):
     assert describe_end(

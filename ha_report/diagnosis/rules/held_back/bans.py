@@ -18,6 +18,7 @@ from ha_report.cluster.config.constraint_graph import (
 from ha_report.cluster.config.lookups import (
     is_user_service,
     parents_of,
+    primitives_in,
     properties_of,
     property_source,
     states_of,
@@ -53,11 +54,13 @@ from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
-from ha_report.facts.model import FactKind, ids_of
+from ha_report.facts.model import Fact, FactKind, ids_of
+from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.history.model import BanCause
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.statuses import statuses
 from ha_report.history.waiting_resources import blocking_roots
+from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
@@ -178,15 +181,12 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
         bans_current_node = any(_bans_where_it_runs(data, name, constraint) for constraint in move_constraints)
         bans = [ban for ban in present_state(data).facts_of_resource(name, FactKind.BANNED) if ban.constraint]
         trouble = trouble_of_refusal(data, [name], context=ids_of(*bans))
-        offer = state_cause(
-            Phrase(
-                "{name} {what}, because of constraints that an earlier move or ban left behind",
-                name=name,
-                what=listed(clauses),
-            ),
-            CERTAIN,
-            _effect_sentence(name, move_constraints, is_banned=bool(banned_from)),
+        title = _ban_by_user(data, name, bans) or Phrase(
+            "{name} {what}, because of constraints that an earlier move or ban left behind",
+            name=name,
+            what=listed(clauses),
         )
+        offer = state_cause(title, CERTAIN, _effect_sentence(name, move_constraints, is_banned=bool(banned_from)))
         removal = Step.run(
             Phrase("Remove the constraint that the move of {name} left behind, unless you still need it:", name=name),
             clear_bans(data, name),
@@ -199,6 +199,22 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
             checks=(Step.run(Phrase("The constraint must no longer be listed:"), constraints_of(data, name)),),
         )
         yield decided_finding(data, trouble, draft, offer)
+
+
+def _ban_by_user(data: ClusterData, name: str, bans: Sequence[Fact]) -> Phrase | None:
+    """Return who banned a resource that is now down, if one user made all its bans."""
+    if present_state(data).unintended_outages.isdisjoint(primitives_in(data, name)):
+        return None
+    users = set()
+    for ban in bans:
+        change = change_at(data, ban.time_us, ban.constraint)
+        users.add(change_of(data, change).user if change else None)
+    if len(users) != 1 or None in users:
+        return None
+    nodes = listed(dict.fromkeys(str(ban.node) for ban in bans))
+    return Phrase(
+        "{user} banned {name} from {nodes}, and that ban is still in force", user=users.pop(), name=name, nodes=nodes
+    )
 
 
 def _bans_where_it_runs(data: ClusterData, name: str, constraint: Constraint) -> bool:

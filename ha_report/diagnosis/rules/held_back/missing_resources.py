@@ -82,7 +82,7 @@ def counted_as_disabled_findings(data: ClusterData) -> Iterator[Finding]:
     names = list(sources)
     steps = (
         Step.search(Phrase("See which resource or group is disabled:"), watch(data)),
-        Step.run(Phrase("If it should run, enable it:"), *start(data, Blank("NAME"))),
+        Step.run(Phrase("If the disabled resource or group should run, enable it:"), *start(data, Blank("NAME"))),
     )
     finding = not_started_finding(
         data, names, Phrase("target-role is Stopped"), "", quotes(data, sources.values()), steps

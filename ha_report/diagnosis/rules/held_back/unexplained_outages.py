@@ -3,29 +3,41 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import outermost_resource
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.changes import Change
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import show_scores
+from ha_report.diagnosis.advice import clear_bans, constraints_of, show_scores
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.held_back.bans import finding_on_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.facts.specifics import StopCause
 from ha_report.history.waiting_resources import blocking_roots
+from ha_report.incidents.planned_work import request_before
 from ha_report.incidents.present_state import present_state
+from ha_report.incidents.survived_troubles import was_survived
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib_at_time import latest_evaluation
+from ha_report.results.command import Blank
 from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.results.step import Step
 
 
 @rule("service-down", topic=Topic.HELD_BACK, after_others=True)
 def service_down(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
-    """Say what the scheduler makes of a service that is down, if no other finding explains that."""
+    """Say what the scheduler makes of a service that is down, if no other finding explains that.
+
+    Without a CIB, say so if the cluster stopped it upon the "Last change" of a status.
+    """
+    if not latest_evaluation(data):
+        yield from _stopped_by_edit_findings(data, findings)
+        return
     explained = {name for finding in findings for name in finding.claim.outages}
     present = present_state(data)
     down = sorted(name for name in present.unintended_outages - explained if present.is_stopped(name))
-    if not down or not latest_evaluation(data):
-        return
     for first, edges in blocking_roots(data, down).items():
         names = [first, *(edge.dependent for edge in edges)]
         blocking = obstacles(data).get(first)
@@ -44,3 +56,62 @@ def _no_obstacle_finding(data: ClusterData, names: list[str]) -> Finding:
     steps = (Step.search(Phrase("Check what the cluster plans, and each node's score:"), show_scores(data)),)
     finding = not_started_finding(data, names, why, "", proof, steps, confidence=LIKELY, is_explained=False)
     return finding._replace(severity="warning", claim=finding.claim._replace(depth=Depth.STATE))
+
+
+def _stopped_by_edit_findings(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Report the services that an edit has stopped, where no obstacle on their node is on record."""
+    present = present_state(data)
+    explained: set[str] = set()
+    for finding in findings:
+        if not was_survived(data, finding):
+            explained.update(finding.claim.outages)
+    stops_by_edit: dict[tuple[Fact, str], list[Fact]] = {}
+    for name in sorted(present.unintended_outages - explained):
+        for stop in present.facts_of_resource(name, FactKind.DOWN):
+            edit = _edit_behind(data, stop)
+            if edit and stop.node and present.is_stopped(name) and not _has_known_obstacle(data, name, stop.node):
+                stops_by_edit.setdefault((edit, stop.node), []).append(stop)
+    for (edit, node), stops in stops_by_edit.items():
+        yield _stopped_by_edit_finding(data, change_of(data, edit), node, stops)
+
+
+def _edit_behind(data: ClusterData, stop: Fact) -> Fact | None:
+    """Return the edit of unknown content upon which the cluster stopped a healthy resource."""
+    if stop.follows or stop.stop_cause not in (StopCause.PLACEMENT, StopCause.REQUEST, StopCause.DEPENDENCY):
+        return None
+    request = request_before(data, stop)
+    if request is None or request.kind is not FactKind.CHANGED:
+        return None
+    return request if change_of(data, request).is_unspecified else None
+
+
+def _has_known_obstacle(data: ClusterData, resource: str, node: str) -> bool:
+    present = present_state(data)
+    if present.facts(FactKind.NO_QUORUM, FactKind.MAINTENANCE) or present.facts_of_resource(resource, FactKind.HELD):
+        return True
+    if present.facts_of_nodes([node], FactKind.STANDBY, FactKind.ABSENT):
+        return True
+    return any(ban.node in (node, None) for ban in present.facts(FactKind.BANNED))
+
+
+def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: Sequence[Fact]) -> Finding:
+    names = [str(stop.resource) for stop in sorted(stops, key=order_of, reverse=True)]  # in the order of their start
+    why = Phrase("the cluster stopped it on {node} when {change}", node=node, change=edit.what)
+    if len(names) > 1:
+        why = Phrase("the cluster stopped them on {node} when {change}", node=node, change=edit.what)
+    details = Phrase("These files do not show what was changed. A ban from {node} would have this effect.", node=node)
+    holders = {outermost_resource(data, name) for name in names}
+    holder = holders.pop() if len(holders) == 1 else Blank("NAME")  # they may be in a group that no file names
+    steps = (
+        Step.search(Phrase("List the constraints of {resource}:", resource=names[0]), constraints_of(data, names[0])),
+        Step.run(
+            Phrase(
+                "If a manual ban keeps {resource} off {node}, and is no longer needed, lift it:",
+                resource=names[0],
+                node=node,
+            ),
+            clear_bans(data, holder, node),
+        ),
+    )
+    proof = quotes(data, [*edit.sources, *stops[0].sources[:1]])
+    return not_started_finding(data, names, why, details, proof, steps, node=node, confidence=LIKELY)

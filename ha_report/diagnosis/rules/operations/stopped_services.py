@@ -138,6 +138,7 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         basis=Basis.STATED,
         confidence=CERTAIN if is_certain else LIKELY,
         clause=Phrase("{address} was gone", address=subject),
+        needs_node=True,
         details=Phrase.joined([no_stop_sentence(last) if last else "", removed, *doubts, *quotations]),
         evidence=(*quotes(data, [last, preceding_address_stop(data, first)]), *lines),
         fix=(_keep_address_step(node, lines).with_purpose(Purpose.PREVENT),),
