@@ -134,7 +134,8 @@ def _findings_with_steps(causes: Causes, subject: Subject) -> list[Finding]:
     findings = [causes.fault.finding, causes.fault.reminder]
     if causes.data_loss is None:
         findings.append(causes.headline.finding)
-    findings += [related.finding for related in causes.related_troubles]
+    # The node of a trouble that the service has survived is repaired as a spare.
+    findings += [each.finding for each in causes.related_troubles if each.finding.number not in causes.survived]
     findings += [causes.headline.finding, *explanatory_findings(subject.findings)]
     return list({finding.number: finding for finding in findings if finding}.values())
 

@@ -21,10 +21,11 @@ from ha_report.answer.surrounding_events import (
     stop_links,
 )
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.time_tolerances import SLOW_COMMAND
+from ha_report.cluster.time_tolerances import SETTLED, SLOW_COMMAND
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.model import BanCause
+from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, link_of, position_of
 from ha_report.incidents.account.trouble_links import links_for_failures
@@ -128,7 +129,8 @@ def _add_surroundings(
         return
     stops: list[Fact] = []
     for own in services[:MAX_ROWS]:
-        table.add(last_turn_links(data, own, incident), _Need.ESSENTIAL)
+        is_main = own.is_down or (incident.main_outage and incident.main_outage.service == own.service.name)
+        table.add(last_turn_links(data, own, incident), _Need.ESSENTIAL if is_main else _Need.CONTEXT)
         back_us = table.final_return_us(own)
         if back_us is not None:
             stops += lasting_stops(data, own, back_us)
@@ -137,6 +139,13 @@ def _add_surroundings(
 
 def _resources_of(services: Sequence[ServiceObstacles]) -> set[str]:
     return {resource for own in services for resource in own.service.resources}
+
+
+def _followed_fencing(data: ClusterData, absence: AccountLink, fencing: AccountLink) -> bool:
+    """Say whether a node left only because it was fenced."""
+    onset = fact_with_id(data, absence.statement.facts[0]).onset
+    delay_us = position_of(absence)[0] - position_of(fencing)[0]
+    return onset is Onset.FENCED or 0 <= delay_us <= SETTLED
 
 
 def _is_undated_failure(fact: Fact) -> bool:
@@ -278,6 +287,9 @@ class _Table:
                 return position
             are_requests = link.role is other.role is LinkRole.TRIGGER and other.kind is FactKind.CHANGED
             if are_requests and link.kind is FactKind.STANDBY and other.time.is_near(link.time, SLOW_COMMAND):
+                return position
+            is_its_fencing = other.kind is FactKind.FENCED and other.node == link.node
+            if link.kind is FactKind.ABSENT and is_its_fencing and _followed_fencing(self._data, link, other):
                 return position
         return None
 

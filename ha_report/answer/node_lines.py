@@ -4,12 +4,14 @@ With one reason for all, or a cause that holds in the whole cluster, the headlin
 """
 
 from collections.abc import Hashable, Sequence
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.answer.node_obstacles import NodeObstacle, ObstacleKind, ServiceObstacles
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_promotable, multi_node_resources
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import has_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, ids_of
@@ -20,8 +22,10 @@ from ha_report.history.model import BanCause
 from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.fault import cause_key
+from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.present_state import present_state
 from ha_report.placement.cib_at_time import latest_answers
+from ha_report.placement.reasons.for_all_nodes import merge_across_nodes
 from ha_report.placement.reasons.reason import Reason, links_of, without_dependencies
 from ha_report.placement.reasons.without_cib import reasons_without_cib
 from ha_report.results.finding import Finding, Topic
@@ -32,7 +36,7 @@ MAX_LINES = 4
 _NO_NEWS = (ObstacleKind.STANDBY, ObstacleKind.CONFIGURED_BAN)  # the state has the one, and the other is by design
 _HOLD_EVERYWHERE = (FactKind.NO_QUORUM, FactKind.SPLIT, FactKind.FENCING_FAILED, FactKind.MAINTENANCE)
 _REASONS_EVERYWHERE = ("ticket", "stop-all", "starts", "waits-for-fencing", "waits-for-node")
-_REASONS_OF_ONE_NODE = ("promotion-ban", "location", "left-by-move", "health")
+_REASONS_OF_ONE_NODE = ("promotion-ban", "location", "left-by-move", "health", "probe-failed")
 
 
 class _Reasons(NamedTuple):
@@ -56,7 +60,8 @@ def node_lines_of(
         return None
     reasons = _reasons_of(data, own, down, unpromoted)
     alike = list(grouped(reasons.with_obstacle, _reason_key).values())
-    count = len(reasons.by_scheduler) + sum(group[0].kind not in _NO_NEWS for group in alike)
+    by_scheduler = list(grouped(reasons.by_scheduler, attrgetter("kind", "element", "name", "value")).values())
+    count = len(by_scheduler) + sum(group[0].kind not in _NO_NEWS for group in alike)
     if reasons.unexplained:
         if unpromoted or not _is_beyond_the_files(data, own, state, findings):
             return None
@@ -64,14 +69,23 @@ def node_lines_of(
     if count < 2:  # noqa: PLR2004
         return None
     lines = [_obstacle_line(data, group, headline) for group in alike]
-    lines += [NodeLine((str(reason.node),), reason.text) for reason in reasons.by_scheduler]
-    lines.sort(key=lambda line: line.finding is None or line.finding is not headline)
+    lines += [_reason_line(data, same, findings, headline) for same in by_scheduler]
+    lines.sort(key=lambda line: not _is_of_headline(line, headline))
     if reasons.unexplained:
         text = Phrase("These files do not show what keeps it off {nodes}", nodes=listed(reasons.unexplained))
         lines.append(NodeLine(tuple(reasons.unexplained), text))
     if len(lines) > MAX_LINES:
         return None
-    return NodeLines(_heading(own, unpromoted), tuple(lines))
+    return NodeLines(_heading(own, unpromoted), tuple(lines), is_complete=not reasons.unexplained)
+
+
+def _is_of_headline(line: NodeLine, headline: Finding | None) -> bool:
+    """Say whether a line has the obstacle that a headline is about.  One on a setting has no finding of its own."""
+    if headline is None:
+        return False
+    if line.finding is None:
+        return headline.claim.topic is Topic.HELD_BACK and any(has_name(headline.title, node) for node in line.nodes)
+    return line.finding is headline
 
 
 def _has_cause_everywhere(data: ClusterData, own: ServiceObstacles, state: ServiceState) -> bool:
@@ -166,6 +180,23 @@ def _obstacle_line(data: ClusterData, alike: Sequence[NodeObstacle], headline: F
     elif finding.claim.chosen_clauses:
         text = Phrase("{label}: {text}", label=text, text=finding.claim.chosen_clauses[0])
     return NodeLine(tuple(nodes), text, ids_of(*facts), finding, tells_cause=True)
+
+
+def _reason_line(
+    data: ClusterData, same: Sequence[Reason], findings: Sequence[Finding], headline: Finding | None
+) -> NodeLine:
+    """Return the line on the nodes for which only the scheduler has a reason.  A failed probe may have a known cause."""
+    first, nodes = same[0], tuple(str(reason.node) for reason in same)
+    if first.kind == "probe-failed" and len(nodes) == 1:
+        for finding in findings:
+            probes = {(each.resource, each.node) for each in explained_failures(data, finding) if each.is_probe}
+            if (first.resource, first.node) in probes and finding is not headline and finding.claim.chosen_clauses:
+                ban = Phrase(
+                    "{resource} is banned from {nodes} after failing there", resource=first.resource, nodes=nodes[0]
+                )
+                text = Phrase("{label}: {text}", label=ban, text=finding.claim.chosen_clauses[0])
+                return NodeLine(nodes, text, (), finding, tells_cause=True)
+    return NodeLine(nodes, Phrase.joined([reason.text for reason in merge_across_nodes(same)], "; "))
 
 
 def _ban_sentence(data: ClusterData, obstacle: NodeObstacle, nodes: Sequence[str]) -> Phrase:

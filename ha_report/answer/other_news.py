@@ -68,11 +68,17 @@ def other_news_of(
         lines.append(line)
         if is_excerpt:
             pointer = Phrase("Recent outage: {text}.", text=line.text)
-        elif not told.has_row_for(recent):
+        elif not (told.has_row_for(recent) and _is_of_told_services(recent, told)):
             pointer = Phrase("Recent outage: {text} (--incident {number}).", text=line.text, number=str(recent.number))
     leading = told.causes.headline.finding
     others = tuple(_dated_if_earlier(data, finding, leading) for finding in told.causes.other_troubles)
     return OtherNews(tuple(lines), others, pointer, is_excerpt)
+
+
+def _is_of_told_services(incident: Incident, told: Told) -> bool:
+    """Say whether an incident took down only services whose returns the events tell."""
+    services = {own.service.name for own in told.causes.services}
+    return all(outage.service in services for outage in incident.outages)
 
 
 def _has_unread_periods(data: ClusterData) -> bool:

@@ -264,7 +264,7 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
     elif state.failing_daemons:
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
-    elif state.disabled and not _runs_any_service(data):
+    elif state.disabled and not (state.in_maintenance or _runs_any_service(data)):
         yield StateLine("good", Phrase("No service runs, as all are stopped on purpose"), None, _running_fact_ids(data))
     else:
         yield StateLine(

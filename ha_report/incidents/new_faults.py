@@ -72,7 +72,9 @@ def _is_new_fault(
         return False
     troubles = [piece.trouble for piece in spell if piece.trouble]
     if troubles:
-        return _kind_of_fault(min(troubles, key=cause_first)) not in earlier_faults
+        first = min(troubles, key=cause_first)
+        ran_twice = (first.resource,) in earlier_faults  # the stop of one copy can break the other
+        return not ran_twice and _kind_of_fault(first) not in earlier_faults
     return any(_was_left_stopped(data, outage) for outage in outages)
 
 

@@ -68,13 +68,15 @@ def explanation_of(
     first = without_parts(best, lambda part: _is_idle(part, block, events))
     if finding and finding.is_cause_settled:  # the headline and its explanation tell the difference that proves it
         first = without_parts(first, lambda part: part.aspect is Aspect.DIFFERS and bool({*part.proof[:1]} & {*worded}))
-        first = without_parts(first, lambda part: _compares_quoted_path(part, quote))
+        first = without_parts(first, lambda part: _compares_file_in_faulty_folder(part, finding))
         first = _without_further_messages(first, quote)
     if (
         any(line.clause for line in report.answer.risk_lines)
         and finding is report.answer.from_first_fault.headline.finding
     ):
         first = without_parts(first, lambda part: part.lacks_spare)
+    if finding and finding.claim.topic is Topic.HELD_BACK and block.node_lines and block.node_lines.is_complete:
+        first = [group for group in first if group.aspect is not Aspect.CAUSE]  # the same reasons, in one paragraph
     if len(report.answer.blocks) > 1:
         first = [group for group in first if group.aspect is not Aspect.IMPACT]
     first = without_repeated_messages(first, quote.part if quote else None)
@@ -131,11 +133,12 @@ def _sentences_in(text: str) -> Iterator[str]:
         yield text
 
 
-def _compares_quoted_path(part: Part, quote: Quote | None) -> bool:
-    """Say whether a difference is only about a file of which the program complains, such as one that it could not create."""
-    if quote is None or part.aspect is not Aspect.DIFFERS:
+def _compares_file_in_faulty_folder(part: Part, finding: Finding) -> bool:
+    """Say whether a difference is about a file in the directory that a headline blames, which explains that, too."""
+    if part.aspect is not Aspect.DIFFERS:
         return False
-    return any(word.startswith("/") and word in quote.words for word in words_in([part.sentence]))
+    folders = tuple(f"{word}/" for word in words_in([finding.headline]) if word.startswith("/"))
+    return any(word.startswith(folders) for word in words_in([part.sentence]))
 
 
 def _without_further_messages(groups: list[LabelledParts], quote: Quote | None) -> list[LabelledParts]:

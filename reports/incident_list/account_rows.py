@@ -59,7 +59,9 @@ def merged_by_time(
     events: Sequence[AccountLink], changes: Iterable[DatedChange]
 ) -> Iterator[AccountLink | DatedChange]:
     """Yield events in their order, each after the changes up to its time.  Changes with one time keep their order."""
-    waiting = deque(sorted(changes, key=attrgetter("time_us")))
+    told = {(link.time.time_us, link.statement.text) for link in events}
+    untold = [change for change in changes if (change.time_us, change.text) not in told]
+    waiting = deque(sorted(untold, key=attrgetter("time_us")))
     for link in events:
         while waiting and waiting[0].time_us <= (link.time.time_us or math.inf):
             yield waiting.popleft()

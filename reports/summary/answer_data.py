@@ -106,6 +106,7 @@ class NodeLines(NamedTuple):
 
     heading: str
     lines: tuple[NodeLine, ...]
+    is_complete: bool  # the obstacle of every node is known
 
 
 class Block(NamedTuple):
