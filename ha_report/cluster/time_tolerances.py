@@ -112,6 +112,7 @@ RECENT_PAST = DAY  # what is older no longer describes the present
 # Readers
 
 APPROXIMATE_TIME = 10 * SECOND  # times this close are one to a reader, and are shown with "about"
+UNNOTICED_TROUBLE = 10 * MINUTE  # for this long, a machine may be in trouble before the cluster notices
 QUICK_RECOVERY = 10 * SECOND  # nobody asks why a shorter one took so long
 WIDEST_RANGE = 5 * MINUTE  # bounds that are further apart no longer say when something happened
 JUST_NOW = 5 * MINUTE  # whoever asks so soon after an outage may be asking about it

@@ -36,7 +36,9 @@ from ha_report.history.model import (
 )
 from ha_report.history.nodes.absences import Absence, absence_at
 from ha_report.history.nodes.ended_units import kill_of_unit
+from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.operations.monitor_durations import longest_logged_interval_us, monitor_delay_us
+from ha_report.history.operations.old_records import is_dated_by_repeat
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import recorded_operation_times
 from ha_report.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
@@ -282,10 +284,17 @@ def _last_good_monitor_us(data: ClusterData, last: ResourcePeriod, failed: Timed
     requested_us = _requested_us(data, failed, None)
     is_newly_requested = requested_us is not None and not is_same_or_later(known_us, requested_us)
     is_first_run = is_newly_requested or (index and results[index - 1].status == CANCELLED)
-    if interval_us is None or is_first_run:
+    if interval_us is None or is_first_run or _may_be_old(data, failed):
         return known_us
     delay_us = monitor_delay_us(data, failed.resource, failed.node, good_us=known_us, failed_us=time_us)
     return last_of(known_us, time_us - interval_us - delay_us)
+
+
+def _may_be_old(data: ClusterData, failed: ResourcePeriod) -> bool:
+    """Say whether a period begins with a line that only repeats a failure."""
+    for failure in failures_at(data, failed.resource, failed.node)[:1]:
+        return failed.source in failure.first.sources and is_dated_by_repeat(data, failure.first)
+    return False
 
 
 def _interval_us(data: ClusterData, failed: ResourcePeriod, result: Event | None) -> int | None:

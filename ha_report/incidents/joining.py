@@ -16,6 +16,7 @@ from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failures_by_fact
 from ha_report.facts.specifics import Operation, StopCause
+from ha_report.history.operations.old_records import is_dated_by_repeat
 from ha_report.history.unobserved_runs import long_gaps_of
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.group_requests import is_intended, request_of
@@ -120,6 +121,8 @@ def _failed_together(data: ClusterData, first: TroublePiece, second: TroublePiec
         return False
     failures = failures_by_fact(data)
     one, other = failures[first.trouble.id], failures[second.trouble.id]
+    if is_dated_by_repeat(data, one.first) or is_dated_by_repeat(data, other.first):
+        return False
     apart_us = second.begin_us - first.begin_us
     if apart_us <= CLOCK_SKEW:
         return True

@@ -1,12 +1,14 @@
 """Turns troubles and outages into the pieces that incidents are put together from."""
 
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.configured_tolerances import attribute_reaction_us
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, logged_by
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import RETRY_PAUSE, ROUNDING, SETTLED, STACK_START_OR_STOP, WIDEST_RANGE
 from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
@@ -18,6 +20,8 @@ from ha_report.facts.specifics import DaemonDeath, DaemonEnding, Operation, Stal
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import COROSYNC
 from ha_report.history.nodes.fencing import fencings
+from ha_report.history.operations import folded_failures
+from ha_report.history.operations.old_records import is_dated_by_repeat
 from ha_report.history.time_bounds import Bounds, first_of, last_of
 from ha_report.history.unlogged_operations import long_gaps
 from ha_report.incidents.client_services import family_of, service_of
@@ -68,11 +72,28 @@ def outage_piece(data: ClusterData, outage: ServiceOutage) -> TroublePiece:
     return TroublePiece(
         begin_us=last_of(onset_us(outage.begin), outage.seen_from_us),
         end_us=first_of(outage.seen_until_us, end_us) or END_OF_TIME,
-        subjects=frozenset({family_of(data, outage.service)}),
+        subjects=frozenset({_subject_of_outage(data, outage)}),
         shared=outage.facts,
         outage=outage,
         lasts=end is None,
     )
+
+
+def _subject_of_outage(data: ClusterData, outage: ServiceOutage) -> str:
+    first = outage.facts[0]
+    if first.resource in _resources_with_old_failures(data):
+        return str(first.resource)
+    return family_of(data, outage.service)
+
+
+@per_cluster
+def _resources_with_old_failures(data: ClusterData) -> set[str]:
+    """Return the resources whose failures the scheduler only repeats.  That it lists two at once does not tie them."""
+    names = set()
+    for name, own in grouped(folded_failures.failures(data), attrgetter("resource")).items():
+        if family_of(data, name) == "" and all(is_dated_by_repeat(data, failure.first) for failure in own):
+            names.add(name)
+    return names
 
 
 def links_by_absence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[tuple[int, int]]:
@@ -119,6 +140,8 @@ def _resource_piece(data: ClusterData, fact: Fact) -> TroublePiece:
 def _subjects_of(data: ClusterData, fact: Fact) -> frozenset[str | None]:
     """A fence device that worked again at once has no part in what happened to the nodes at that time."""
     name = str(fact.resource)
+    if name in _resources_with_old_failures(data):
+        return frozenset({name})
     if is_user_service(data, name):
         return frozenset({family_of(data, name)})
     return frozenset({name} if is_lapse_of_fence_device(data, fact) else {name, MEMBERSHIP})

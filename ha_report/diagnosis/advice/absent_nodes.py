@@ -1,7 +1,6 @@
 """Steps for a machine that went down or was frozen: how to find out why, and how to bring it back."""
 
 from collections.abc import Iterator
-from datetime import timedelta
 from math import ceil
 from shlex import quote
 
@@ -9,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import collected_nodes, corosync_node_list
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, token_timeout, token_timeout_at
+from ha_report.cluster.time_tolerances import UNNOTICED_TROUBLE
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, journal, start_cluster, system
@@ -26,7 +26,6 @@ from ha_report.results.command import Command
 from ha_report.results.step import Purpose, Step, StepKind
 
 _MARGIN, _STEP_S = 1.5, 5  # the advised timeout is the pause times the margin, rounded up to the step
-_LOOK_BACK = timedelta(minutes=10)  # a machine may be in trouble for a while before the cluster notices
 _MAX_TOLERATED_PAUSE_MS = 40_000  # no value is advised for longer pauses: a failover would take minutes
 
 
@@ -73,7 +72,7 @@ def _status_since_first_fault(data: ClusterData, time_us: int) -> Command:
         first_us = incident.begin.latest_us
         if first_us is not None and first_us <= time_us and (incident.end_us is None or time_us <= incident.end_us):
             begin_us = min(begin_us, first_us)
-    since = instant(begin_us) - _LOOK_BACK
+    since = instant(begin_us - UNNOTICED_TROUBLE)
     text = f"{since:%Y-%m-%d %H:%M} UTC" if data.has_zone else f"{since.astimezone(data.zone):%Y-%m-%d %H:%M}"
     return Command(f"ha-report status --from {quote(text)}", "system").on(Place.ANY_NODE)
 

@@ -35,6 +35,13 @@ def may_all_be_recovered(data: ClusterData, resource: str) -> bool:
     return bool(failures) and all(may_be_recovered(data, failed) for failed in failures)
 
 
+def is_dated_by_repeat(data: ClusterData, failed: FailedOperation) -> bool:
+    """Say whether a failure has only the time at which the scheduler repeated it.  It may be of any age."""
+    if failed.time is None or not failed.sources or not _undated_records(data).issuperset(failed.sources):
+        return False
+    return not _has_planned_action(data, failed, microseconds(failed.time))
+
+
 def shutdown_beside_repeat(data: ClusterData, failed: FailedOperation) -> Event | None:
     """Return the shutdown that the scheduler planned in the run in which it first repeated a failure of unknown time."""
     if failed.time is not None:

@@ -333,5 +333,5 @@ def test_only_a_node_that_a_collection_could_not_reach_has_to_be_up_first(asked,
     collection = {name: text.replace("node02", asked) for name, text in manifest().items()}
     with cluster_of(collection | files) as data:
         steps = list(absent_nodes.previous_boot_steps(data, "blue", at(100)))
-    assert ("once it is up" in sentences(steps)) is must_wait
+    assert ("Once blue is up" in sentences(steps)) is must_wait
     assert bool(texts(steps)) is not must_wait
