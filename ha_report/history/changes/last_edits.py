@@ -10,6 +10,7 @@ from ha_report.cluster.event_lookups import any_between, between, events_of
 from ha_report.cluster.model.changes import CHANGED, OBJECT, Change
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SLOW_COMMAND
+from ha_report.history.transitions import STOPPING_ACTIONS
 from ha_report.logs.reader.positions import first_lines
 
 _MAX_STATUS_LINES = 40
@@ -33,10 +34,11 @@ def edits_in_statuses(data: ClusterData) -> list[Change]:
 
 
 def unlogged_edits(data: ClusterData, logged: Sequence[Change]) -> Iterator[Change]:
-    """Yield those that no `logged` change stands for, and upon which the scheduler at once planned an action."""
+    """Yield those that no `logged` change stands for, and upon which the scheduler at once stopped or moved something."""
     logged_times = sorted(change.time_us for change in logged)
     for edit in edits_in_statuses(data):
         if any_between(logged_times, edit.time_us - SLOW_COMMAND, edit.time_us + SLOW_COMMAND):
             continue
-        if between(events_of(data, "action-planned"), edit.time_us, edit.time_us + CLOCK_SKEW):
+        plans = between(events_of(data, "action-planned"), edit.time_us, edit.time_us + CLOCK_SKEW)
+        if any(plan.operation in STOPPING_ACTIONS for plan in plans):
             yield edit
