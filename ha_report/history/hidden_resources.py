@@ -38,9 +38,13 @@ def hidden_resources(data: ClusterData) -> HiddenResources | None:
 
 def add_failed_and_inactive(data: ClusterData) -> None:
     """Add to the last status, as stopped, the resources that it leaves out but that other lines name."""
-    if (hidden := _count_hidden(data)) is None:
+    statuses = [each for each in data.snapshots if each.shows_state and not each.lacks_resources]
+    if {each.format for each in statuses} != {"crm_mon-text"}:
         return
-    status = _with_resource_states(data)[-1]
+    status = statuses[-1]
+    hidden = _hidden_by(data, status)
+    if hidden is None:
+        return
     failed = (
         operation
         for operation in data.failed_operations
