@@ -40,6 +40,7 @@ from parsers.text.forms.log_times import NEWEST_FIRST, NON_SYSLOG_TIMES
 from parsers.text.forms.mail import MAIL, QUOTED_PRINTABLE, UUENCODED
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined, numbered
 from parsers.text.forms.prefixes import INDENTED, PREFIXED
+from parsers.text.forms.recording import RECORDING
 from parsers.text.forms.rtf import RTF
 from parsers.text.forms.terminal import BARE_COLOURS, ESCAPE_SEQUENCES, MAC_LINE_ENDINGS, REDRAWN
 from parsers.text.forms.wrapped import FLOWED, WRAPPED
@@ -48,7 +49,7 @@ from parsers.text.forms.yaml_text import YAML
 
 # Tried in this order, again from the first one after each that was found: a mail may contain a page with a log.
 FORMS: tuple[Form | Export, ...] = (
-    MAIL, UUENCODED, QUOTED_PRINTABLE, RTF, *JOURNAL_FORMS, MAC_LINE_ENDINGS, LINE_SEPARATORS, ESCAPE_SEQUENCES, BARE_COLOURS, REDRAWN, XML_TABLE, HTML_PAGE, XML_PAGE, HTML_ENTITIES, MOJIBAKE, UNUSUAL_SPACES,
+    MAIL, UUENCODED, QUOTED_PRINTABLE, RTF, *JOURNAL_FORMS, MAC_LINE_ENDINGS, LINE_SEPARATORS, RECORDING, ESCAPE_SEQUENCES, BARE_COLOURS, REDRAWN, XML_TABLE, HTML_PAGE, XML_PAGE, HTML_ENTITIES, MOJIBAKE, UNUSUAL_SPACES,
     YAML, TYPOGRAPHIC_QUOTES, MARKDOWN_ESCAPES, BULLETS, *JSON_FORMS, ESCAPED_LINES, TABLE, KEYS_AND_VALUES, NON_SYSLOG_TIMES, PREFIXED, WRAPPED_XML, FLOWED, WRAPPED,
     XML_IN_TEXT, ONE_LINE_XML, INDENTED, NEWEST_FIRST,
 )  # fmt: skip
