@@ -15,6 +15,7 @@ from ha_report.cluster.model.configuration import Configuration, MachineFacts, N
 from ha_report.cluster.model.core import CLUSTER_STOPPED, PARTLY_READ, Evidence, InputFile, Snapshot, Source
 from ha_report.cluster.model.node_system import SystemFacts
 from ha_report.cluster.model.return_codes import is_degraded_result
+from ha_report.cluster.model.transcript import Transcript
 from ha_report.placement.cluster_model import ClusterModel
 from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
 from parsers.configuration import cib_sections, cib_tree
@@ -22,22 +23,20 @@ from parsers.logs.log_file import EXAMPLE_LENGTH, MAX_EXAMPLES
 from parsers.readers_by_format import FORMATS_WITH_TIMES, READERS, SAR, SYSTEM_READERS, TITLE, pasted_outputs, reader_of
 from parsers.recognise import CLUSTER_CONF, HEAD_BYTES, HEADING, formats_in, has_sections, text_format, xml_format
 from parsers.status import bans
-from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
 from parsers.status.recognise import looks_like_status
+from parsers.status.text import MAX_STATUS_LINE
 from parsers.system import tables
 from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
+from parsers.transcripts import Paste, read_paste
 
 _SYSSTATS = "sysstats.txt"
 _MAX_PADDING_LINES = 5_000_000  # limit on the padding lines for one file; real files need a few hundred thousand
-# Characters of a line of crm_mon that are read, as some regexes take quadratic time.  The beginning of a line is enough to
-# show which operation failed.  Lines of configurations are not shortened, since half a value would be a wrong one.
-MAX_STATUS_LINE = 8192
 MAX_DOCUMENT_BYTES = 64 << 20  # bytes that are read; real ones have a few kilobytes
 
-Facts = NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
+Facts = NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts | Transcript
 
 _CONFIGURATION_FORMATS = ("crm-configure", "pcs-config")
 XML_FORMATS = ("cib", "crm_mon-xml", CLUSTER_CONF)
@@ -49,6 +48,7 @@ class ParsedDocument:
     def __init__(self) -> None:
         self.snapshots: list[Snapshot] = []
         self.facts: list[Facts] = []
+        self.networks: dict[str, NetworkFacts] = {}  # of the nodes that the prompts of a paste name
         self.undecoded: list[Source] = []
         self.damage: str | None = None  # why it was not read to its end
         self.is_cut_off = False  # its last lines show that more followed
@@ -130,13 +130,12 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
     if xml in XML_FORMATS:
         _read_xml(_without_comments(text).encode(), xml, file, zone, document)
         return
-    lines = text.split("\n")
     has_status = looks_like_status(body)
-    if has_status:
-        status_lines = [line[:MAX_STATUS_LINE] for line in lines]
-        document.snapshots += crm_mon_text.read_all(status_lines, file, zone)
-        document.facts += bans.bans_in_text(status_lines, document.snapshots[-1])
-        document.undecoded += document.snapshots[-1].undecoded
+    paste = read_paste(text.split("\n"), file, zone, has_status=has_status)
+    _add_paste(paste, document)
+    lines = paste.lines
+    if paste.transcript:
+        body = "\n".join(lines).lstrip("\n")[:HEAD_BYTES]
     known_format = kind if kind in READERS else text_format(body)
     facts = reader_of(known_format)(lines, file) if known_format in READERS else None
     if isinstance(facts, Snapshot):
@@ -159,6 +158,24 @@ def _disks_in_sysstats(lines: Sequence[str], file: str) -> list[Facts]:
 
     disks = read_last_output(lines, file)
     return [disks] if disks.file_systems else []
+
+
+def _add_paste(paste: Paste, document: ParsedDocument) -> None:
+    document.networks |= paste.networks
+    if paste.transcript:
+        document.facts.append(paste.transcript)
+    if paste.snapshots:
+        present = paste.snapshots[-1]
+        commands = paste.transcript.commands if paste.transcript else []
+        document.snapshots += paste.snapshots
+        document.facts += bans.bans_in_text(_lines_of_present(paste), present) or bans.typed_bans(commands, present)
+        document.undecoded += present.undecoded
+
+
+def _lines_of_present(paste: Paste) -> list[str]:
+    """Return the lines from the first status that still holds; the earlier ones are empty."""
+    earlier_count = min(snapshot.line for snapshot in paste.snapshots) - 1
+    return [*[""] * earlier_count, *(line[:MAX_STATUS_LINE] for line in paste.lines[earlier_count:])]
 
 
 def _system_facts(facts: Facts, known_format: str | None, lines: Sequence[str], file: str) -> list[Facts]:
@@ -217,6 +234,8 @@ def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, 
     entry.is_cut_off = document.is_cut_off
     if damage := damage or document.damage:
         entry.skipped = f"{PARTLY_READ}: {damage}"
+    entry.first_time_us = entry.first_time_us or min(_times_of_steps(document), default=None)
+    entry.last_time_us = max(filter(None, (entry.last_time_us, *_times_of_steps(document))), default=None)
     for snapshot in document.snapshots:
         entry.events += len(snapshot.operations) + len(snapshot.fencings)
         _set_degraded_results_apart(snapshot)
@@ -227,8 +246,8 @@ def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, 
             readings.cibs[entry.path] = partial(cib_tree.read, path)
     readings.snapshots += document.snapshots
     readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in document.facts]
-    if entry.node is None and document.snapshots and any(isinstance(facts, NetworkFacts) for facts in document.facts):
-        readings.facts += _networks_in_session(data, entry.path, document.snapshots[-1])
+    if entry.node is None:
+        readings.facts += [FileFacts(entry.path, node, None, facts) for node, facts in document.networks.items()]
     entry.undecoded_count += len(document.undecoded)
     entry.undecoded += _undecoded_examples(data, document.undecoded)
 
@@ -239,11 +258,10 @@ def _set_degraded_results_apart(snapshot: Snapshot) -> None:
     snapshot.operations = [record for record in records if not is_degraded_result(record.rc, record.status)]
 
 
-def _networks_in_session(data: bytes, file: str, status: Snapshot) -> list[FileFacts]:
-    from parsers.network.sessions import networks_by_host  # noqa: PLC0415 - readers are loaded at their first use
-
-    networks = networks_by_host(data.decode("utf-8", "replace").split("\n"), file, [node.name for node in status.nodes])
-    return [FileFacts(file, node, None, facts) for node, facts in networks.items()]
+def _times_of_steps(document: ParsedDocument) -> Iterator[int]:
+    for facts in document.facts:
+        if isinstance(facts, Transcript):
+            yield from (status.snapshot.time_us for status in facts.statuses if status.snapshot.time_us)
 
 
 def _undecoded_examples(data: bytes, sources: list[Source]) -> Iterable[Evidence]:

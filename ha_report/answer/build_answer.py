@@ -63,6 +63,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     blocks, omits_outages = blocks_of(data, choice, causes, state, plan)
     events = events_of_answer(data, choice, causes, account, state_lines, blocks)
     news = other_news_of(data, choice, findings, state, Told(causes, state_lines, blocks, events.rows))
+    notes = _notes(account, causes, warnings, events.rows) if account else ()
     is_anything_bad = bool(data_warnings) or any(line.kind == "bad" for line in (*state_lines, *risk_lines))
     is_only_trouble = not (is_anything_bad or causes.related_troubles or len(blocks) > 1)
     return Answer(
@@ -78,7 +79,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         data_warnings=data_warnings,
         events=events.rows,
         undated_failures=events.undated_failures,
-        notes=_notes(account, causes, warnings, events.rows) if account else (),
+        notes=(*notes, *events.notes),
         plan=plan,
         other_incidents=news.other_incidents,
         gaps=tuple(gaps_for(data, causes, incident, findings)),

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from ha_report.answer.causes import Causes
 from ha_report.answer.failures_on_record import failures_with_steps, recent_failures_on_record
+from ha_report.answer.healthy_headline import has_dated_messages
 from ha_report.answer.incident_events import incident_events, unnoticed_events
 from ha_report.answer.node_obstacles import ObstacleKind, ServiceObstacles
 from ha_report.answer.planned_events import planned_events
@@ -20,20 +21,23 @@ from ha_report.answer.surrounding_events import (
     origin_link,
     stop_links,
 )
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData
 from ha_report.cluster.time_tolerances import SETTLED, SLOW_COMMAND
+from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.model import BanCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, link_of, position_of
+from ha_report.incidents.account.of_transcripts import main_session_links, session_links
 from ha_report.incidents.account.trouble_links import links_for_failures
 from ha_report.incidents.model import Incident
 from ha_report.wording.statements import describe_facts
 from reports.summary.answer_data import Block, StateLine
 
 MAX_ROWS = 8
+MAX_STEPS = 12  # of a transcript, whose every test takes a command and a status
 
 
 class Events(NamedTuple):
@@ -41,6 +45,7 @@ class Events(NamedTuple):
 
     rows: tuple[AccountLink, ...]  # in order of time, and then the states that hold now
     undated_failures: tuple[AccountLink, ...]
+    notes: tuple[tuple[str, str], ...] = ()  # on what the rows leave out, each with its label
 
 
 class _Need(IntEnum):
@@ -69,6 +74,8 @@ def events_of_answer(
     """Return the events.  An incident that is over, and that the user has asked for, gets only its own."""
     incident = choice.subject.incident
     own = _events_of_subject(data, causes, account, state_lines)
+    if _is_told_by_transcript(data, choice, own):
+        return _events_of_transcript(data, own)
     undated_links = [link for link in own if link.kind is FactKind.FAILED and link.time.time_us is None]
     table = _Table(data, [link for link in own if link not in undated_links])
     is_about_past = choice.is_chosen and incident is not None and not incident.lasts
@@ -80,6 +87,30 @@ def events_of_answer(
     table.join_arrivals()
     undated = [fact for fact in (*(incident.troubles if incident else ()), *failures) if _is_undated_failure(fact)]
     return Events(table.shortened(), _undated_failures(data, causes, undated, undated_links))
+
+
+def _is_told_by_transcript(data: ClusterData, choice: Choice, own: Sequence[AccountLink]) -> bool:
+    """Say whether the steps of a transcript are the events: the answer is about all of it, and no log has another fault."""
+    steps = session_links(data)
+    if not steps or choice.is_chosen or data.asked != ALL_TIMES:
+        return False
+    if not (own and has_dated_messages(data)):
+        return True
+    told = {fact for step in steps for fact in step.statement.facts}
+    faults = [link for link in own if link.role is LinkRole.FAULT or link.kind is FactKind.FAILED]
+    has_sequence = sum(step.time.time_us is not None for step in steps) > 1
+    return has_sequence and all(not told.isdisjoint(link.statement.facts) for link in faults)
+
+
+def _events_of_transcript(data: ClusterData, own: Sequence[AccountLink]) -> Events:
+    """Return its main steps, and then the obstacles that stand at its end."""
+    steps = session_links(data)
+    shown = main_session_links(steps, MAX_STEPS)
+    obstacles = [link for link in own if link.role is LinkRole.OBSTACLE and link.holds and link.time.time_us is None]
+    if len(shown) == len(steps):
+        return Events((*shown, *obstacles), ())
+    omitted = Phrase.counted("{count} step of the paste", "{count} steps of the paste", len(steps) - len(shown))
+    return Events((*shown, *obstacles), (), ((Phrase("Not shown"), omitted),))
 
 
 def _events_of_subject(

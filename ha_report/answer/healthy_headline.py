@@ -18,6 +18,8 @@ from ha_report.facts.model import FactKind
 from ha_report.history.coverage.collected_period import covered_period
 from ha_report.history.periods import history_of
 from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.present_state import present_state
 from ha_report.results.finding import Aspect, Finding, Topic
@@ -50,6 +52,9 @@ def no_failure_headline(
     if not problems and is_healthy(state, findings):
         return _healthy_headline(data, findings, files_read, state)
     has_cluster_data = bool(data.event_rows) or any(each.nodes or each.resources for each in data.snapshots)
+    has_only_advice = all(each.severity == "notice" or each.claim.is_about_future for each in findings)
+    if session_links(data) and has_only_advice and not (problems or data.event_rows or state.has_trouble):
+        return Headline(_session_sentence(data), "notice", None, None, None)
     if not files_read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
     elif has_cluster_data:
@@ -119,6 +124,8 @@ def _healthy_headline(
     ]
     coverage = [text for text in coverage_sentences(data, files_read) if text is not _NO_MESSAGES or has_logs(data)]
     sentence = _nothing_failed_sentence(data, findings)
+    if session_links(data) and not has_dated_messages(data):
+        sentence, coverage = _session_sentence(data), []
     held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
     standby_findings = (finding for finding in held if finding.node in state.members.standby)
     service_findings = (
@@ -130,6 +137,18 @@ def _healthy_headline(
     ]
     cause = Phrase.joined([*settings, *coverage])
     return Headline(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
+
+
+def _session_sentence(data: ClusterData) -> str:
+    """Return the headline of a pasted session that ends without a problem."""
+    if any(link.role is LinkRole.FAULT for link in session_links(data)):
+        return Phrase("The cluster reports no problem at the end of the paste")
+    return Phrase("The paste shows no failure")
+
+
+def has_dated_messages(data: ClusterData) -> bool:
+    """Return whether the files have lines of a cluster's log, rather than only the messages of commands."""
+    return has_logs(data) and any(event.time_us for event in data.event_rows)
 
 
 def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> str:

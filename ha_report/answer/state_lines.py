@@ -25,6 +25,8 @@ from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.recent_failures import InDoubt
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds, last_of
+from ha_report.history.transcripts import ends_with_command, ends_with_interruption, ends_without_time
+from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.client_services import services_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
@@ -85,9 +87,12 @@ def state_lines_of(
         lines += recovered_lines(data, headline_incident, is_healthy=is_healthy)
     has_gaps = misses_files(data) or unread_failures(data)
     could_miss_failure = has_gaps or _may_have_failed(data, state)
-    if not (has_failures or could_miss_failure):
+    if not (has_failures or could_miss_failure or session_links(data)):
         lines += nothing_failed_lines(state, has_logs=has_logs)
-    return (*lines, *as_of_lines(data, state))
+    lines += as_of_lines(data, state)
+    if ends_with_command(data):
+        lines.append(StateLine("caveat", None, Phrase("The paste shows no status after its last command")))
+    return tuple(lines)
 
 
 def _may_have_failed(data: ClusterData, state: ServiceState) -> bool:
@@ -129,14 +134,19 @@ def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[State
     if strays := list(data.stray_nodes):
         absences = present.facts_of_nodes(strays, FactKind.ABSENT)
         yield StateLine("bad", Phrase("In a cluster of its own"), list_text(strays), ids_of(*absences))
-    for label, is_confirmed_down in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
-        names = (
-            node.name
-            for node in nodes
-            if node.is_confirmed_down is is_confirmed_down and node.name not in (*unclean, *separated, *strays)
-        )
+    for label, absent in absent_nodes_by_label(nodes):
+        names = (name for name in absent if name not in (*unclean, *separated, *strays))
         if facts := {name: present.facts_of_nodes([name], FactKind.ABSENT) for name in names}:
             yield _line_with_start_times(data, "bad", label, facts)
+
+
+def absent_nodes_by_label(nodes: Sequence[NodeOutage]) -> list[tuple[str, list[str]]]:
+    """Return the nodes that are down, those that are lost, and those of which nothing shows how they left."""
+    return [
+        (Phrase("Node down"), [node.name for node in nodes if node.is_confirmed_down]),
+        (Phrase("Node lost"), [node.name for node in nodes if node.is_lost]),
+        (Phrase("Node offline"), [node.name for node in nodes if node.is_merely_offline]),
+    ]
 
 
 def _starting_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
@@ -251,6 +261,8 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
 def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
     if is_state_unknown(state):
         yield StateLine("doubtful", UNKNOWN_STATE, _unread_resources_text(data))
+    elif not state.hidden and ends_with_interruption(data):
+        yield StateLine("doubtful", UNKNOWN_STATE, None)
     elif state.hidden:
         yield StateLine("doubtful", LABELS["down"], _hidden_text(state))
     elif pending := [request.base_resource for request, _ in operations_under_way(data) if request.operation == "stop"]:
@@ -399,7 +411,9 @@ def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     time_us = state.confirmed_us or max([state.time_us, *failed_us, *known_times(outages)])
     # With its date, as nobody knows how old a report is when it is read.
     time = Phrase.joined([TimeWord(time_us, dated=True), _zone_name(data)])
-    if state.has_status:
+    if ends_without_time(data):
+        yield StateLine("source", None, Phrase("as of the end of the paste, after {time}", time=time))
+    elif state.has_status:
         yield StateLine("source", None, Phrase("as of {time}", time=time))
     else:
         yield StateLine("source", None, Phrase("from logs up to {time}; no crm_mon output was read", time=time))

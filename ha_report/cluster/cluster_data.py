@@ -41,6 +41,7 @@ if TYPE_CHECKING:
     )
     from ha_report.cluster.model.metrics import Metric
     from ha_report.cluster.model.node_system import SystemFacts
+    from ha_report.cluster.model.transcript import Transcript
     from ha_report.files.bundle_format import Manifest
 
 # Returns the number of log lines before each of the sorted times; empty if the log can no longer be read.
@@ -84,12 +85,12 @@ ALL_TIMES = Window()
 
 
 class FileFacts(NamedTuple):
-    """The parsed content of a file other than a log: network, configuration, membership or versions."""
+    """The parsed content of a file other than a log: network, configuration, membership, versions or typed steps."""
 
     file: str
     node: str | None
     time_us: int | None  # when it was collected; None if no file of its folder shows that
-    facts: NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
+    facts: NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts | Transcript
 
 
 SamplesIn = Callable[[Window], Iterable["Metric"]]  # gives the samples of one file that meet a period

@@ -4,7 +4,14 @@ from collections.abc import Iterator
 
 from ha_report.answer.outage_names import named_outages
 from ha_report.answer.service_checks import ailing_lines, unmanaged_service_names
-from ha_report.answer.state_lines import IN_DOUBT, LABELS, UNKNOWN_STATE, nodes_text, nothing_down_text
+from ha_report.answer.state_lines import (
+    IN_DOUBT,
+    LABELS,
+    UNKNOWN_STATE,
+    absent_nodes_by_label,
+    nodes_text,
+    nothing_down_text,
+)
 from ha_report.commands.status_queries import LiveState
 from ha_report.common.translation import Phrase
 from ha_report.evidence.unnoticed.all_faults import ailing_instances
@@ -75,8 +82,4 @@ def _parts(live: LiveState, state: ServiceState) -> Iterator[StateLine]:
 def _nodes_in_trouble(live: LiveState, state: ServiceState) -> list[tuple[str, list[str]]]:
     members = [node.name for node in live.data.nodes if node.is_unclean and not node.is_offline]
     absent = [node for node in state.members.down if node.name not in members]
-    return [
-        (Phrase("Node to be fenced"), members),
-        (Phrase("Node down"), [node.name for node in absent if node.is_confirmed_down]),
-        (Phrase("Node lost"), [node.name for node in absent if not node.is_confirmed_down]),
-    ]
+    return [(Phrase("Node to be fenced"), members), *absent_nodes_by_label(absent)]

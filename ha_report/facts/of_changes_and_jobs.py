@@ -3,12 +3,13 @@
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.changes import BOOT, CONFIGURATION_KINDS, TICKET, Change
 from ha_report.cluster.model.core import Source
-from ha_report.facts.model import Fact, FactKind, sorted_with_ids
+from ha_report.facts.model import Fact, FactKind, sorted_with_ids, with_ids_by_key
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.specifics import ChangeSummary, NamedJob
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
-from ha_report.history.time_bounds import at, within
+from ha_report.history.time_bounds import Bounds, at, within
+from ha_report.history.transcripts import change_by, typed_commands
 from ha_report.logs.reader.scheduled_jobs import ScheduledJob
 
 _MAX_MONITORS = 20  # failed monitors; limited, as the log is read again around each
@@ -17,8 +18,11 @@ _MAX_MONITORS = 20  # failed monitors; limited, as the log is read again around 
 @per_cluster
 def change_facts(data: ClusterData) -> dict[Change, Fact]:
     """Return the fact of each change; a boot is a fact of its own."""
-    distinct = list(dict.fromkeys(change for change in changes_of(data) if change.kind != BOOT))
-    return dict(zip(distinct, sorted_with_ids(map(_change_fact, distinct)), strict=True))
+    facts = {change: _change_fact(change) for change in changes_of(data) if change.kind != BOOT}
+    for command in typed_commands(data):
+        change, time = change_by(command), Bounds(command.earliest_us, command.latest_us)
+        facts[change] = _change_fact(change)._replace(begin=time, end=time)
+    return with_ids_by_key(facts)
 
 
 def change_of(data: ClusterData, fact: Fact) -> Change:

@@ -14,6 +14,7 @@ from ha_report.facts.of_cluster import quorum_loss_facts
 from ha_report.facts.of_failures import last_failure
 from ha_report.facts.of_nodes import id_of_absence
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us
+from ha_report.facts.outages_in_sessions import outages_in_session
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import StopCause
 from ha_report.facts.unseen_before_loss import split_at_loss, trouble_after_doubt, unplanned_absences
@@ -73,6 +74,7 @@ def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
         for part in _split_at_unobserved(data, name, fact, stopped.latest_us):
             yield from _split_at_first_doubt(data, name, part)
     yield from _outages_ended_by_status(data, name)
+    yield from outages_in_session(data, name)
     is_down = final_resources(data).is_down(name)
     if is_down is not False and not (gaps and gaps[-1].end_us is None):
         fact = _final_outage(data, name, runs, is_down=bool(is_down))

@@ -38,7 +38,8 @@ def last_status(data: ClusterData) -> ClusterStatus | None:
 
     If the cluster is split, the side with quorum is preferred.
     """
-    candidates = tuple(status for status in statuses(data) if not status.snapshot.is_cut_off) or statuses(data)
+    not_replaced = [status for status in statuses(data) if not status.is_outdated]
+    candidates = [status for status in not_replaced if not status.snapshot.is_cut_off] or not_replaced
     current = (status for status in candidates if status.snapshot.file not in data.series.outdated)
     crm_mon_outputs = [status for status in current if status.snapshot.nodes and not status.is_cib]
     dated = [status for status in crm_mon_outputs if status.time_us is not None]
@@ -146,8 +147,14 @@ class NodeOutage(NamedTuple):
     """A node that is not an active member at the end of the files."""
 
     name: str
-    is_confirmed_down: bool  # False: other nodes lost it, and it may still run
+    is_confirmed_down: bool  # False: it may still run
     since_us: int | None
+    is_merely_offline: bool = False  # it may still run, but nothing shows that the other nodes lost it
+
+    @property
+    def is_lost(self) -> bool:
+        """Whether a status or a log shows that the other nodes lost it, and it may still run."""
+        return not (self.is_confirmed_down or self.is_merely_offline)
 
 
 class Members(NamedTuple):
@@ -213,9 +220,11 @@ def _has_lost_unnamed_node(data: ClusterData) -> bool:
 
 
 def _node_outage(data: ClusterData, name: str) -> NodeOutage:
-    first = current_away_periods(data, name)[0]
-    since_us = first.begin_us if first.is_exact else None
-    return NodeOutage(name, is_node_up(data, name) is False, since_us)
+    periods = current_away_periods(data, name)
+    since_us = periods[0].begin_us if periods[0].is_exact else None
+    is_down = is_node_up(data, name) is False
+    has_no_record = all(period.state is Membership.OFFLINE for period in periods)
+    return NodeOutage(name, is_down, since_us, is_merely_offline=has_no_record and not is_down)
 
 
 def _logged_member_count(data: ClusterData) -> int:

@@ -11,9 +11,8 @@ from ha_report.cluster.config.lookups import configured_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, events_of
 from ha_report.cluster.model.core import UNPROMOTED, ResourceState, Snapshot, Source, base_name
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.logs.reader.positions import first_lines
+from ha_report.logs.reader.status_lines import lines_of_status
 
-_MAX_STATUS_LINES = 400
 _CONFIGURED_COUNT = lazy_compile(r"(?<!\d)(?P<all>\d{1,5}) [Rr]esources?(?: instances?)? configured(?: \([^)]*\))?")
 _DISABLED = lazy_compile(r"(\d{1,5}) DISABLED")
 _ONLY_ACTIVE = lazy_compile(r"^\W*Active [Rr]esources:")
@@ -151,7 +150,7 @@ def _count_hidden(data: ClusterData) -> HiddenResources | None:
 
 
 def _hidden_by(data: ClusterData, status: Snapshot) -> HiddenResources | None:
-    lines = first_lines(data, status.file, _MAX_STATUS_LINES)
+    lines = lines_of_status(data, status)
     counts = [(match, line) for line in lines if (match := _CONFIGURED_COUNT.search(line.text))]
     if (
         not counts

@@ -9,6 +9,7 @@ from ha_report.cluster.model.core import FailedOperation
 from ha_report.common.times import microseconds
 from ha_report.history.final_resources import final_resources
 from ha_report.history.operations.monitor_durations import monitor_delay_us, monitor_interval_us
+from ha_report.history.transcripts import interference_before_failures
 
 
 class InDoubt(NamedTuple):
@@ -45,7 +46,13 @@ def _timed_monitors(data: ClusterData, name: str, failures: list[FailedOperation
     monitors = (
         (microseconds(failure.time), failure.node, monitor_interval_us(data, name, failure))
         for failure in failures
-        if failure.operation == "monitor" and failure.time and failure.node
+        if failure.operation == "monitor" and failure.time and failure.node and not _was_provoked(data, failure)
         if not is_clone or failure.node in final_resources(data).promoted_nodes(name)
     )
     return sorted((time_us, node, interval_us) for time_us, node, interval_us in monitors if interval_us)
+
+
+def _was_provoked(data: ClusterData, failure: FailedOperation) -> bool:
+    """Say whether somebody had just killed something on its node, so that there is no reason for it to recur."""
+    command = interference_before_failures(data).get(min(failure.sources))
+    return command is not None and failure.node in command.nodes

@@ -39,6 +39,7 @@ from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import first_of, is_later, last_of
+from ha_report.history.transcripts import cleared_failure_lines
 
 _CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")
 _DEPARTED_STATES = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED, Membership.CUT_OFF)
@@ -55,6 +56,8 @@ def is_cleaned_up(data: ClusterData, failure: Failure) -> bool:
     """Say whether the cluster no longer has a record of a failure, which therefore bans nothing and needs no clean-up."""
     if history_of(data).disabled_or_removed(failure.resource) == REMOVED:
         return True
+    if was_cleared_in_session(data, failure):
+        return True
     if (last := failure.operations[-1].time) is None:
         return False
     since_us, cleared = microseconds(last), _last_clean_ups(data, failure.resource)
@@ -64,6 +67,12 @@ def is_cleaned_up(data: ClusterData, failure: Failure) -> bool:
         return True
     status_us, still_failed = _failures_in_last_status(data, failure.node)
     return status_us > since_us + PROPAGATION_DELAY and failure.resource not in still_failed
+
+
+def was_cleared_in_session(data: ClusterData, failure: Failure) -> bool:
+    """Say whether only statuses of a pasted session list a failure, and somebody cleaned it up after the last of them."""
+    cleared = cleared_failure_lines(data)
+    return bool(cleared) and all(cleared.issuperset(operation.sources) for operation in failure.operations)
 
 
 @per_cluster
@@ -142,6 +151,9 @@ def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
         return None
     start = next_start(data, failure.resource, failure.node, failed_us)
     started_us = start.begin_us if start else None
+    if started_us is None and was_cleared_in_session(data, failure):
+        runs_there = failure.node in final_resources(data).location(failure.resource).running
+        started_us = data.window_us[1] if runs_there else None
     if failure.is_probe:
         return started_us or _next_good_probe_us(data, failure, failed_us)
     if failure.operation == "monitor" and is_node_up(data, str(failure.node)) is not False:

@@ -33,9 +33,10 @@ from ha_report.common.times import MILLISECOND, SECOND
 from ha_report.history.changes.earlier_settings import was_fencing_off
 from ha_report.history.model import ANY_NODE, Observation, PeriodCause, State
 from ha_report.history.nodes.node_views import View, last_views
-from ha_report.history.nodes.own_views import without_lone_inputs
+from ha_report.history.nodes.own_views import has_not_joined, without_lone_inputs
 from ha_report.history.results import STATE_AFTER_SUCCESS
 from ha_report.history.time_bounds import Bounds, is_later, is_same_or_later, last_of
+from ha_report.history.transcripts import earlier_snapshots
 
 _FORMATS_WORST_FIRST = ("cib", "crm_mon-text", "crm_mon-xml")
 
@@ -47,11 +48,12 @@ class ClusterStatus(NamedTuple):
     time_us: int | None  # of a CIB that does not show when it was taken: of its latest operation
     node_states: Mapping[str, str]  # in lower case, without the nodes that are up on the other side of a partition
     unobserved_nodes: frozenset[str]  # nodes whose resources it cannot see
+    is_outdated: bool = False  # a later status of its pasted session has replaced it
 
     @property
     def source(self) -> Source:
-        """The file, as proof."""
-        return Source(self.snapshot.file, 1)
+        """The file, or its place in a pasted session, as proof."""
+        return Source(self.snapshot.file, self.snapshot.line)
 
     @property
     def order_us(self) -> int:
@@ -88,6 +90,11 @@ def statuses(data: ClusterData) -> tuple[ClusterStatus, ...]:
         for snapshot in without_lone_inputs(data.snapshots)
         if snapshot.shows_state
     ]
+    earlier = [
+        _build_status(snapshot, snapshot.time_us, (), is_fencing_on=not was_fencing_off(data, snapshot.time_us))
+        for snapshot in earlier_snapshots(data)
+        if snapshot.shows_state and not has_not_joined(snapshot)
+    ]
     # Undated output, such as crm_simulate's, adds nothing to crm_mon's XML in the same folder, and may be older.
     with_xml = {
         _folder(output.file) for output in data.snapshots if output.time_us and output.format == "crm_mon-xml"
@@ -97,7 +104,9 @@ def statuses(data: ClusterData) -> tuple[ClusterStatus, ...]:
         for candidate in all_statuses
         if candidate.time_us is not None or not (candidate.is_cib or _folder(candidate.snapshot.file) in with_xml)
     ]
-    return tuple(sorted(datable or all_statuses, key=_sort_key))
+    return tuple(
+        sorted([*(each._replace(is_outdated=True) for each in earlier), *(datable or all_statuses)], key=_sort_key)
+    )
 
 
 def _folder(file: str) -> str:

@@ -123,6 +123,11 @@ def refusals() -> tuple[Refusal, ...]:
     return tuple(Refusal(**row) for row in _index()["refusals"])
 
 
+def typed_command_rows() -> list[dict[str, Any]]:
+    """Return the table of the commands that people type."""
+    return _index()["typed_commands"]
+
+
 def decisive_words() -> list[str]:
     """Return the keywords that make the scanner keep a line below the level "error", as it may name a cause."""
     words: list[str] = _index()["decisive"]

@@ -36,6 +36,16 @@ def events_in(name: str) -> list[Table]:
     return [{**row, "regex": with_parts(row["regex"], parts)} for row in content["event"]]
 
 
+def typed_commands() -> list[Table]:
+    """Return the rows on typed commands without their examples, with the {PART} placeholders expanded."""
+    content = read_data_file("typed_commands.toml")
+    rows: list[Table] = []
+    for row in content["command"]:
+        regexes = {key: with_parts(row[key], content["parts"]) for key in ("words", "options") if key in row}
+        rows.append({key: value for key, value in row.items() if key != "examples"} | regexes)
+    return rows
+
+
 def index_text() -> str:
     """Return the index for the current TOML files."""
     commands = {
@@ -56,6 +66,7 @@ def index_text() -> str:
         "decisive": read_data_file("decisive.toml")["words"],
         "harmless": read_data_file("harmless.toml")["regexes"],
         "refusals": read_data_file("refusals.toml")["refusal"],
+        "typed_commands": typed_commands(),
         "known_issues": read_data_file("known_issues.toml")["issue"],
     }
     return "{\n" + ",\n".join(f'"{name}": [\n{_json_lines(rows)}\n]' for name, rows in parts.items()) + "\n}\n"

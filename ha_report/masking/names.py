@@ -9,7 +9,9 @@ from collectors.redaction.mask_texts import TEXT_SEPARATOR, mask_across_lines
 from ha_report.cluster.config.lookups import configurations, configured_resources, known_nodes
 from ha_report.cluster.model.configuration import MachineFacts, NetworkFacts, StackFacts
 from ha_report.cluster.model.node_system import SystemFacts
+from ha_report.cluster.model.transcript import Transcript
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.transcripts import transcripts_of
 from ha_report.masking.text_fields import TextKind, Texts, encoded
 
 if TYPE_CHECKING:
@@ -42,6 +44,9 @@ def learn_names(pseudonyms: Pseudonyms, data: ClusterData, settings: Iterable[tu
         if isinstance(file.facts, NetworkFacts):
             networks = [f"{address.address}/{address.prefix}" for address in file.facts.addresses]
             pseudonyms.addresses.learn(encoded(" ".join(networks)))
+        elif isinstance(file.facts, Transcript):
+            for user in file.facts.users:
+                pseudonyms.learn_account(encoded(user))
         elif isinstance(file.facts, SystemFacts):
             _learn_kinds_of_accounts(pseudonyms, file.facts)
             for account in dict.fromkeys(filter(None, _accounts(file.facts))):
@@ -55,6 +60,8 @@ def _learn_resources(pseudonyms: Pseudonyms, data: ClusterData) -> None:
     present = {encoded(resource.id) for resource in data.resources}
     of_all_times = {encoded(resource.id) for resource in configured_resources(data)}
     of_all_times.update(map(encoded, filter(None, {event.resource for event in data.event_rows})))
+    for transcript in transcripts_of(data).values():
+        of_all_times.update(map(encoded, transcript.resources))
     pseudonyms.resources |= present | of_all_times
     latest = next(configurations(data), None)
     if latest and latest.is_whole:
@@ -95,6 +102,8 @@ def _hosts(data: ClusterData) -> Iterator[str | None]:
         if isinstance(file.facts, StackFacts):
             for member in (*file.facts.nodes, *file.facts.lost_nodes):
                 yield from (member.name, *member.addresses)
+        elif isinstance(file.facts, Transcript):
+            yield from file.facts.hosts
         elif isinstance(file.facts, MachineFacts):
             yield from (node.name for node in file.facts.nodes)
             yield from (slot.node for slot in file.facts.sbd_slots)

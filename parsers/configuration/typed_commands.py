@@ -13,13 +13,9 @@ from itertools import dropwhile, takewhile
 from ha_report.cluster.model.configuration import TYPED_COMMANDS, Configuration
 from ha_report.cluster.model.core import Source
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.logs.lines.shell_prompt import parse_any_prompt
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft
-from parsers.text.plain_text import without_terminal_codes
+from parsers.text.steps import steps_in
 
-_SHELL = lazy_compile(r"(?:sudo +)?(?:pcs|crm) ")
-_LINES_OF_ANSWER = 3  # warnings may precede an error
-_REFUSAL = lazy_compile(r"(?:Error|ERROR): |Usage: ")
 _EXPANDED = lazy_compile(r"\$[\w({]|`")  # the shell put in a value that we do not see
 _END_OF_PARAMETERS = (
     "op",
@@ -30,8 +26,6 @@ _END_OF_PARAMETERS = (
     "bundle",
     "utilization",
     "operations",
-    ";",
-    "&&",
     "|",
 )
 
@@ -49,24 +43,13 @@ def read(lines: Sequence[str], file: str) -> Configuration:
 
 def _accepted_commands(lines: Sequence[str]) -> Iterator[tuple[int, list[str]]]:
     """Yield the line and the words of each call of a cluster shell."""
-    texts = [without_terminal_codes(line).strip() for line in lines]
-    end = 0
-    for number, text in enumerate(texts, start=1):
-        prompt = parse_any_prompt(text) if number > end else None
-        if prompt is None or not _SHELL.match(prompt.command):
-            continue
-        pieces, end = [prompt.command], number
-        while pieces[-1].endswith("\\") and end < len(texts):
-            pieces.append(texts[end].removeprefix("> "))
-            end += 1
-        answer = takewhile(lambda line: parse_any_prompt(line) is None, texts[end : end + _LINES_OF_ANSWER])
-        if any(map(_REFUSAL.match, answer)):
+    for step in steps_in(lines):
+        if not (step.has_prompt and step.took_effect and step.command.startswith(("pcs ", "crm "))):
             continue
         try:
-            words = shlex.split(" ".join(piece.removesuffix("\\") for piece in pieces))
+            yield step.line, shlex.split(step.command)
         except ValueError:  # a quote is still open
             continue
-        yield number, words[1:] if words[0] == "sudo" else words
 
 
 def _apply(builder: ConfigurationBuilder, words: list[str], source: Source) -> None:

@@ -8,6 +8,8 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.configuration import BANS_OF_STATUS, Configuration, Constraint
 from ha_report.cluster.model.core import Snapshot, Source, base_name
+from ha_report.cluster.model.transcript import TypedCommand
+from ha_report.common.command_effects import Effect
 from ha_report.common.safe_regex import lazy_compile
 from parsers.status.pasted_lines import restore_lines
 from parsers.text.xml_tree import XmlElement
@@ -35,6 +37,25 @@ def bans_in_text(lines: Sequence[str], snapshot: Snapshot) -> list[Configuration
     matches = ((line.number, ban) for line in restore_lines(lines) if (ban := _BAN.fullmatch(line.bare)))
     bans = (_Ban(ban["id"], ban["resource"], ban["node"], bool(ban["role"]), None, line) for line, ban in matches)
     return _configurations(bans, snapshot)
+
+
+def typed_bans(commands: Sequence[TypedCommand], snapshot: Snapshot) -> list[Configuration]:
+    """Return the bans that were typed before a status, unless a later command may have lifted them."""
+    by_resource: dict[str | None, list[_Ban]] = {}
+    for command in commands:
+        resource, line = command.resource, command.source.line
+        if command.effect is Effect.BAN and resource and line < snapshot.line:
+            is_for_role = "--promoted" in command.text or "--master" in command.text
+            for node in command.nodes:
+                ban = _Ban(f"cli-ban-{resource}-on-{node}", resource, node, is_for_role, None, line)
+                by_resource.setdefault(resource, []).append(ban)
+        elif command.effect in (Effect.MOVE, Effect.CONFIGURE) and resource:
+            by_resource.pop(resource, None)
+        elif command.effect in (Effect.MOVE, Effect.CONFIGURE):
+            by_resource.clear()
+    running = {(name, row.node) for row in snapshot.resources if row.runs for name in (row.id, row.parent)}
+    bans = {ban.id: ban for own in by_resource.values() for ban in own if (ban.resource, ban.node) not in running}
+    return _configurations(bans.values(), snapshot)
 
 
 def bans_in_xml(root: XmlElement, snapshot: Snapshot) -> list[Configuration]:

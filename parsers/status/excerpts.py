@@ -1,9 +1,10 @@
-"""Decides which of the statuses in one paste is the present, and which are the views of other nodes.
+"""Joins the excerpts of a paste into statuses, and compares the statuses of one moment.
 
 Excerpts that add to each other, such as `pcs status nodes` and `pcs resource`, form one status.  One that has its own
-header, or lists something in another state, is a new status.
+header, lists something in another state, or follows a change, is a new status.
 """
 
+from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
@@ -24,7 +25,10 @@ class Excerpt:
     snapshot: Snapshot
     header: StatusHeader = field(default_factory=StatusHeader)
     host: str | None = None  # as the prompt or caption above it has it
+    line: int = 0  # the first with its time or a state; 0 if it has none
     is_beginning: bool = False  # it has a line that only the top of a status has
+    lists_only_active: bool = False
+    is_filtered: bool = False  # its command had a pipe, or asked for one node or resource
     listing: str | None = None  # whether it lists "all" instances or a "part"; None: it does not say
 
     @property
@@ -44,6 +48,9 @@ class Excerpt:
         own.attributes |= other.attributes
         self.header.complete_from(later.header)
         self.listing = later.listing or self.listing
+        self.line = self.line or later.line
+        self.lists_only_active = self.lists_only_active or later.lists_only_active
+        self.is_filtered = self.is_filtered or later.is_filtered
 
     def finished(self) -> Snapshot:
         """Return its snapshot, with what the header says."""
@@ -51,6 +58,7 @@ class Excerpt:
         snapshot.time_us, snapshot.cluster = header.time_us, header.facts()
         snapshot.own_change_us = header.own_change_us
         snapshot.last_edit = header.last_edit()
+        snapshot.lacks_resources = not (snapshot.resources or self.listing == "part" or header.instances == 0)
         snapshot.nodes = [
             node._replace(roles=("DC", *node.roles)) if node.name == header.dc else node for node in snapshot.nodes
         ]
@@ -63,14 +71,15 @@ class Excerpt:
         return snapshot
 
 
-def joined_statuses(excerpts: Iterable[Excerpt]) -> list[Excerpt]:
+def joined_statuses(excerpts: Iterable[Excerpt], change_lines: Sequence[int] = ()) -> list[Excerpt]:
     """Join each excerpt to the one before, unless it is a new status."""
     statuses: list[Excerpt] = []
     known: _States = {}
     for excerpt in excerpts:
         states = _states_in(excerpt)
         has_own_header = excerpt.is_beginning and (excerpt.lists_states or excerpt.header.time_us is not None)
-        if not statuses or has_own_header or any(known.get(key, state) != state for key, state in states.items()):
+        differs = any(known.get(key, state) != state for key, state in states.items())
+        if not statuses or has_own_header or differs or _follows_change(statuses[-1], excerpt, change_lines):
             statuses.append(excerpt)
             known = states
         else:
@@ -78,6 +87,10 @@ def joined_statuses(excerpts: Iterable[Excerpt]) -> list[Excerpt]:
             statuses[-1].add(excerpt)
             known |= states
     return statuses
+
+
+def _follows_change(before: Excerpt, excerpt: Excerpt, change_lines: Sequence[int]) -> bool:
+    return bool(before.line) and bisect_left(change_lines, before.line) < bisect_left(change_lines, excerpt.line)
 
 
 def _states_in(excerpt: Excerpt) -> _States:
@@ -103,10 +116,10 @@ def other_views(statuses: Iterable[Snapshot], present: Snapshot) -> list[Snapsho
     by_viewer: dict[object, list[Snapshot]] = defaultdict(list)
     for status in statuses:
         by_viewer[status.host or frozenset(_online(status))].append(status)
-    return [view for view in map(latest_status, by_viewer.values()) if _is_apart(view, present)]
+    return [view for view in map(latest_status, by_viewer.values()) if is_apart(view, present)]
 
 
-def _is_apart(view: Snapshot, present: Snapshot) -> bool:
+def is_apart(view: Snapshot, present: Snapshot) -> bool:
     """Say whether two statuses are of nodes that do not see each other.  Those that do share one status."""
     online, online_now = _online(view), _online(present)
     if view.host and present.host and view.host != present.host:

@@ -24,6 +24,7 @@ _IGNORED_LINE = lazy_compile(
     r"|WARNING: .*|No stonith devices and stonith-enabled is not false|(?:Ok|Warning): ?\d.*|CLUSTER (?:OK|WARN).*",
     re.IGNORECASE,
 )
+_DISABLED_COUNT = lazy_compile(r"\b(\d{1,5}) (?:resources? )?DISABLED")
 _RESOURCE_COUNT = lazy_compile(r"(?<!of )\b(\d{1,5}) resources?(?: instances?)? configured", re.IGNORECASE)
 _FIRST_LINE = lazy_compile(
     r"=====+|Last updated:|Stack:|Cluster Summary:|Current cluster status:|Cluster name:|Status of pacemakerd:"
@@ -42,6 +43,7 @@ class StatusHeader:
     own_change_us: int | None = None  # the last change of the configuration, if the cluster itself made it
     edit: tuple[int, str] | None = None  # if somebody else made it: when, and the words after "by"
     instances: int | None = None  # the number of configured resource instances
+    disabled_instances: int | None = None
 
     def facts(self) -> ClusterFacts:
         """Return the facts about the cluster as a whole."""
@@ -66,8 +68,7 @@ class StatusHeader:
         """Read a line; return whether it belongs to the header."""
         match = _FIELD.fullmatch(bare)
         if match is None:
-            if "onfigured" in bare and (counted := _RESOURCE_COUNT.search(bare)):
-                self.instances = int(counted[1])
+            self._read_counts(bare)
             return _IGNORED_LINE.fullmatch(bare) is not None
         value = match["value"].strip()
         if match["name"] == "Current DC":
@@ -87,6 +88,12 @@ class StatusHeader:
         elif match["name"] == "Cluster name" and value:
             self.name = value
         return True
+
+    def _read_counts(self, bare: str) -> None:
+        if "onfigured" in bare and (counted := _RESOURCE_COUNT.search(bare)):
+            self.instances = int(counted[1])
+        if "DISABLED" in bare and (counted := _DISABLED_COUNT.search(bare)):
+            self.disabled_instances = int(counted[1])
 
     def _read_dc(self, value: str) -> None:
         name = value.partition(" ")[0]

@@ -2,15 +2,17 @@
 
 Parts of such output inside other text are read as well: the meaning of a line follows from its own words and the
 heading above it, not from its position.  Unknown lines between known ones are counted as undecoded; text before
-and after them is ignored.  A prompt, a caption or an entry that is listed again begins a new excerpt.
+and after them is ignored.  A command, a caption or an entry that is listed again begins a new excerpt.
 """
 
+from bisect import bisect_left
 from collections.abc import Sequence
+from dataclasses import dataclass, field
 from datetime import tzinfo
 
 from ha_report.cluster.model.core import NodeState, OperationRecord, ResourceState, Snapshot, Source
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.logs.lines.shell_prompt import name_in_caption, parse_host_prompt
+from ha_report.logs.lines.shell_prompt import name_in_caption
 from parsers.status import fencing, nodes, resources
 from parsers.status import history as crm_mon_history
 from parsers.status.excerpts import Excerpt, joined_statuses, latest_status, other_views
@@ -18,21 +20,30 @@ from parsers.status.failed_action_lines import read_entry
 from parsers.status.failed_actions import ENTRY_START
 from parsers.status.header import begins_snapshot
 from parsers.status.history import failure_in_history, merge_with_history
+from parsers.status.locations import locations_in
+from parsers.status.partial_statuses import add_inactive_resources
 from parsers.status.pasted_lines import StatusLine, restore_lines
 from parsers.status.resources import Parent
 from parsers.status.retyped_failures import SUBJECT, read_retyped
 from parsers.status.sections import StatusSection, is_ignored_line, section_of
+from parsers.text.steps import Step, steps_in
 
 FORMAT = "crm_mon-text"
 
-# Both end the output: a shell's prompt, and a paragraph without bullet and indentation that is not a heading.
-_PROMPT = lazy_compile(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
+# Characters of a line that are read, as some regexes take quadratic time.  The beginning of a line is enough to show
+# which operation failed.  Lines of configurations are not shortened, since half a value would be a wrong one.
+MAX_STATUS_LINE = 8192
+_LINES_ABOVE_TIME = 8  # the stack, the DC and the warnings of pcs
+
+# A paragraph without bullet and indentation ends the output, unless it is a heading.
 _HEADING = lazy_compile(r"[A-Z][A-Za-z /-]+:")
 _NO_ENTRY = lazy_compile(r"(?i)\(?(?:none|no fail(?:ures?|ed (?:resource )?actions?))\)?\.?|[-=`~]+")
 # Whether all instances are listed: some outputs have only those that run, or count more members of a bundle than they list.
 _LISTING = lazy_compile(
     r"(?P<all>^Full [Ll]ist)|(?P<part>^No (?:active )?resources|ontainer(?: bundle)?(?: set)?: |\):\s*Active\b)"
 )
+_ONLY_ACTIVE = lazy_compile(r"Active [Rr]esources:|No active resources")
+_FILTER = lazy_compile(r"\||--(?:node|resource)\b")
 _RESOURCE_WORDS = lazy_compile(r"\b(?:ocf|lsb|stonith|systemd)::?\w|(?<!=)(?:Started|Stopped)|FAILED")
 
 
@@ -43,8 +54,11 @@ def _is_other_text(line: StatusLine) -> bool:
 class SnapshotReader:
     """Builds the excerpts from lines, and remembers the headings above them."""
 
-    def __init__(self, file: str, zone: tzinfo) -> None:
+    def __init__(self, file: str, zone: tzinfo, steps: Sequence[Step] = ()) -> None:
         self.zone = zone
+        self._steps = {step.line: step for step in steps}
+        self.step_lines = list(self._steps)
+        self.failures_in_prose: set[Source] = set()
         self.snapshot = Snapshot(file, FORMAT)  # of the last excerpt
         self.excerpts = [Excerpt(self.snapshot)]
         self.operations: list[OperationRecord] = []  # of all excerpts: a failure remains a fact
@@ -67,12 +81,19 @@ class SnapshotReader:
         if line.blank:
             self._end_paragraph()
             return 1
+        if step := self._steps.get(line.number):
+            self._begin_step(step)
+            return 1
+        return self._read_output(lines, position)
+
+    def _read_output(self, lines: Sequence[StatusLine], position: int) -> int:
+        line = lines[position]
         if begins_snapshot(line.bare) and self._section is not StatusSection.HEADER:
             self._begin_snapshot()
         elif line.bare.startswith("Cluster Name:") and self._has_nodes:
             self._enter_section(StatusSection.FORECAST)  # `pcs config`, whose lists of nodes show no state
         if self._section is StatusSection.FORECAST:
-            self._note_origin(line)
+            self._note_caption(line)
             return 1
         self._note_listing(line.bare)
         if (section := section_of(line.bare)) is not None:
@@ -93,6 +114,8 @@ class SnapshotReader:
     def _note_listing(self, bare: str) -> None:
         if listing := _LISTING.search(bare):
             self.excerpts[-1].listing = listing.lastgroup
+        if _ONLY_ACTIVE.match(bare):
+            self.excerpts[-1].lists_only_active = True
 
     def is_cut_off(self, status: Excerpt) -> bool:
         """Return whether the last status ends before it has listed the resources that its summary counts."""
@@ -121,20 +144,35 @@ class SnapshotReader:
         self._begin_excerpt()
         self.excerpts[-1].is_beginning = True
 
-    def _begin_excerpt(self) -> None:
+    def _begin_excerpt(self, *, is_forced: bool = False) -> None:
         """Set the states that were read so far aside, as another output may follow."""
-        if self.excerpts[-1].lists_states:
+        if self.excerpts[-1].lists_states or (is_forced and self.excerpts[-1].line):
             self.snapshot = Snapshot(self.snapshot.file, FORMAT)
             self.excerpts.append(Excerpt(self.snapshot, host=self.excerpts[-1].host))
             self._listed.clear()
 
-    def _note_origin(self, line: StatusLine) -> None:
-        """Begin an excerpt at a prompt or a caption, which may name its host."""
-        prompt, name = parse_host_prompt(line.bare), name_in_caption(line.bare)
-        if prompt or name or (line.bare.endswith(":") and not (line.bullet or line.indent)):
+    def _begin_step(self, step: Step) -> None:
+        """End the output above a command.  Its prompt may name the host of the next."""
+        if step.meaning or self._section is not StatusSection.FORECAST:  # a configuration has comments
+            self._enter_section(None)
+        self._begin_excerpt(is_forced=step.is_change)
+        self.excerpts[-1].is_filtered = _FILTER.search(step.command) is not None
+        if step.host or step.user:
+            self.excerpts[-1].host = step.host
+
+    def _note_caption(self, line: StatusLine) -> None:
+        """Begin an excerpt at a caption, which may name its host."""
+        name = name_in_caption(line.bare)
+        if name or (line.bare.endswith(":") and not (line.bullet or line.indent)):
             self._begin_excerpt()
-        if prompt or name:
-            self.excerpts[-1].host = prompt.host if prompt else name
+        if name:
+            self.excerpts[-1].host = name
+
+    def note_position(self, line: StatusLine) -> None:
+        """Remember the line that was just read, if it is the first to show the time or a state of its excerpt."""
+        excerpt = self.excerpts[-1]
+        if not excerpt.line and (excerpt.lists_states or excerpt.header.time_us):
+            excerpt.line = line.number
 
     def _note_entries(self, section: StatusSection, names: Sequence[str]) -> None:
         """Begin an excerpt if one of these nodes or resources is listed again."""
@@ -156,10 +194,10 @@ class SnapshotReader:
         if is_recognised:
             self._after_blank = False
             return
-        self._note_origin(line)
+        self._note_caption(line)
         if self._may_list_failure(line):
             self._read_retyped(line)
-        elif _PROMPT.match(line.bare) or (self._after_blank and _is_other_text(line)):
+        elif self._after_blank and _is_other_text(line):
             self._enter_section(None)
             self._begin_excerpt()
         elif self._section is not None:
@@ -169,7 +207,7 @@ class SnapshotReader:
 
     def _may_list_failure(self, line: StatusLine) -> bool:
         """Return whether an unknown line begins an entry of the failed actions, and is no remark on the one before."""
-        if self._section is not StatusSection.FAILED or _PROMPT.match(line.bare) or _NO_ENTRY.fullmatch(line.bare):
+        if self._section is not StatusSection.FAILED or _NO_ENTRY.fullmatch(line.bare):
             return False
         if not (self.operations or self.snapshot.unread_failures):
             return True
@@ -197,7 +235,9 @@ class SnapshotReader:
             self._note_if_undecoded(line, is_recognised=self._read_line(line))
             return 1
         self._after_blank = False
-        self._section = self._section or StatusSection.FAILED
+        if self._section is None:
+            self.failures_in_prose.add(self._source(line))
+            self._section = StatusSection.FAILED
         self.operations.append(failure.record(self.zone, self._source(line)))
         return line_count
 
@@ -330,26 +370,77 @@ class SnapshotReader:
         return False
 
 
+@dataclass
+class PastedStatuses:
+    """All that a text has of statuses, before it is known which of its commands were run."""
+
+    reader: SnapshotReader | None = None
+    locations: list[Snapshot] = field(default_factory=list)  # of single resources
+    operations: list[OperationRecord] = field(default_factory=list)
+    failures_in_prose: set[Source] = field(default_factory=set)  # those of the operations that are in no status
+    undecoded: list[Source] = field(default_factory=list)
+    line_count: int = 0
+
+    @property
+    def excerpts(self) -> list[Excerpt]:
+        """The parts of statuses, in order."""
+        return self.reader.excerpts if self.reader else []
+
+    def in_order(self, change_lines: Sequence[int]) -> list[Snapshot]:
+        """Return the statuses of a session, each with its lines.  No status reaches across a change."""
+        joined = self._joined(change_lines)
+        self._set_positions(joined, self.reader.step_lines if self.reader else [])
+        add_inactive_resources(joined)
+        return [status.finished() for status in joined]
+
+    def _joined(self, change_lines: Sequence[int] = ()) -> list[Excerpt]:
+        """Join the excerpts, which uses them up."""
+        if self.reader is None:
+            return []
+        joined = joined_statuses(self.excerpts, change_lines)
+        joined[-1].snapshot.is_cut_off = self.reader.is_cut_off(joined[-1])
+        return joined
+
+    def _set_positions(self, statuses: Sequence[Excerpt], step_lines: Sequence[int]) -> None:
+        """Give each status its lines: from its header or the command above that, up to those of the next."""
+        end = self.line_count + 1
+        for status in reversed(statuses):
+            status.snapshot.line = status.line or 1
+            steps_above = bisect_left(step_lines, status.line)
+            command_line = step_lines[steps_above - 1] if steps_above else 1
+            begin = max(status.line - _LINES_ABOVE_TIME, command_line)
+            status.snapshot.own_lines = range(begin, max(end, status.line + 1))
+            end = begin
+
+    def at_one_moment(self) -> list[Snapshot]:
+        """Return the views of the nodes that are apart from that of the newest status, followed by the newest."""
+        statuses = [status.finished() for status in self._joined()]
+        if not statuses:
+            return []
+        present = latest_status(statuses)
+        present.operations, present.undecoded = self.operations, self.undecoded
+        return [*other_views(statuses, present), present]
+
+
+def read_statuses(lines: Sequence[str], file: str, zone: tzinfo, steps: Sequence[Step]) -> PastedStatuses:
+    """Read the lines of a text, which has these `steps`; times without a zone are in `zone`."""
+    reader = SnapshotReader(file, zone, steps)
+    status_lines = restore_lines([line[:MAX_STATUS_LINE] for line in lines])
+    position = 0
+    while position < len(status_lines):
+        line_count = reader.take(status_lines, position)
+        reader.note_position(status_lines[position])
+        position += line_count
+    locations = locations_in(status_lines, file, FORMAT) if steps else []
+    operations = merge_with_history(reader.operations, reader.history)
+    return PastedStatuses(reader, locations, operations, reader.failures_in_prose, reader.undecoded, len(lines))
+
+
 def read(lines: Sequence[str], file: str, zone: tzinfo) -> Snapshot:
     """Return the newest snapshot in the lines; times without a zone are in `zone`."""
     return read_all(lines, file, zone)[-1]
 
 
 def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
-    """Return the views of the nodes that are apart from that of the newest snapshot, followed by the newest."""
-    reader = SnapshotReader(file, zone)
-    status_lines = restore_lines(lines)
-    position = 0
-    while position < len(status_lines):
-        position += reader.take(status_lines, position)
-    statuses = joined_statuses(reader.excerpts)
-    last = statuses[-1]
-    last.snapshot.is_cut_off = reader.is_cut_off(last)
-    for status in statuses:
-        status.snapshot.lacks_resources = not (
-            status.snapshot.resources or status.listing == "part" or status.header.instances == 0
-        )
-    snapshots = [status.finished() for status in statuses]
-    present = latest_status(snapshots)
-    present.operations, present.undecoded = merge_with_history(reader.operations, reader.history), reader.undecoded
-    return [*other_views(snapshots, present), present]
+    """Return the present of a text as if nothing was changed between its statuses."""
+    return read_statuses(lines, file, zone, steps_in(lines)).at_one_moment()

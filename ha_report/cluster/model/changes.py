@@ -13,6 +13,7 @@ TICKET, RULE, PACKAGE, FILE, COMMAND, BOOT, KERNEL = "ticket", "rule", "package"
 CONFIGURATION_KINDS = frozenset({SETTING, RESOURCE, CONSTRAINT, OBJECT})
 NODE_KINDS = frozenset({PACKAGE, FILE, COMMAND, BOOT, KERNEL})
 ADDED, CHANGED, DELETED = "added", "changed", "deleted"
+TYPED = "typed"  # the effect of a command in a pasted session
 
 _MASK = lazy_compile(r"\*{4,}")  # as collectors write it in place of a secret
 _MAX_VALUE_LENGTH = (
@@ -36,6 +37,7 @@ SENTENCES = {
     (FILE, "modified"): "{subject} was modified",
     (FILE, CHANGED): "{subject} was replaced or moved, or its owner or mode was set (now {after})",
     (COMMAND, "ran"): "{user} ran sudo {command}",
+    (COMMAND, TYPED): '{user|Someone} ran "{command}"',
     (BOOT, "booted"): "{subject} booted",
     (KERNEL, CHANGED): "{subject} booted the kernel {after} (before: {before})",
 }

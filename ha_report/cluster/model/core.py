@@ -329,6 +329,9 @@ class Snapshot:
     # The resources that it does not list but counts as disabled, each with the line of the count.
     counted_as_disabled: dict[str, Source] = field(default_factory=dict)
     host: str | None = None  # the node that printed it, if a prompt or a caption in a paste names one
+    line: int = 1  # at which it begins in a pasted session
+    own_lines: range | None = None  # in a pasted session; other statuses have the rest of its file
+    is_implied: bool = False  # no status was printed: the command for it failed, as the cluster had been stopped
 
     @property
     def input_name(self) -> str | None:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list
 from ha_report.cluster.model.configuration import StackFacts
+from ha_report.common.command_effects import Effect
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import LINKS, start_cluster
@@ -14,6 +15,7 @@ from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.nodes.node_views import separate_memberships, unjoined_nodes
 from ha_report.history.nodes.partitions import partitions
 from ha_report.history.remaining_effects import outside_cluster
+from ha_report.history.transcripts import present_departure
 from ha_report.knowledge.actions import Place
 from ha_report.results.step import Step, Steps
 
@@ -44,9 +46,15 @@ def _steps_to_bring_up(data: ClusterData, nodes: list[str]) -> Iterator[Step]:
         yield from _steps_for_starting_nodes(starting)
     if not (nodes := [node for node in nodes if node not in starting]):
         return
-    if silent := [node for node in nodes if not (outside_cluster(data, node) or is_idle_outsider(data, node))]:
+    if silent := [node for node in nodes if not _is_powered_on(data, node)]:
         yield Step(Phrase("Power {nodes} on, or repair the cluster network.", nodes=listed(silent)))
     yield Step.run(Phrase("Start the cluster on {nodes}:", nodes=listed(nodes)), start_cluster(data).on(nodes))
+
+
+def _is_powered_on(data: ClusterData, node: str) -> bool:
+    command = present_departure(data, node)
+    was_only_stopped = command is not None and command.effect is Effect.STOP
+    return bool(was_only_stopped or outside_cluster(data, node) or is_idle_outsider(data, node))
 
 
 def steps_to_start_other_nodes(data: ClusterData, missing: Sequence[str]) -> Steps:

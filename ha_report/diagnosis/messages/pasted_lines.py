@@ -26,6 +26,7 @@ from ha_report.evidence.troubles.timestamps import stamps_of
 from ha_report.history.later_recovery import cluster_has_worked, cluster_recovered_after, is_cured_by_change
 from ha_report.history.operations.agent_traces import is_agent_trace
 from ha_report.history.operations.folded_failures import failures
+from ha_report.history.transcripts import transcripts_of
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER_DAEMONS
 from ha_report.logs.lines.message_form import is_complaint, without_varying_numbers
@@ -238,6 +239,7 @@ def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
     is_document = entry.format is not None and not entry.is_log  # of its lines, only errors are messages
     is_stopped_status = entry.format == CLUSTER_STOPPED  # its error has a finding of its own
     command, shows_settings = None, False
+    transcript = transcripts_of(data).get(entry.path)
     for line, event, stamp, latest_us in _lines_with_times(data, entry):
         text = line.text
         if shows_settings and text.lstrip().startswith("#") and not _TYPED_BY_ROOT.match(text):
@@ -245,6 +247,8 @@ def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
         if (prompt := parse_any_prompt(text.strip())) and (typed := _PROGRAM.match(prompt.command)):
             command = _writer_of_output(typed["command"], typed["program"])
             shows_settings = typed["program"] in _FILE_VIEWERS and bool(_SETTINGS_FILE.search(typed["command"]))
+            continue
+        if transcript and line.line in transcript.harmless_lines and not (event and event.time_us):
             continue
         kernel = "kernel" if _DMESG_PREFIX.match(text) else None
         is_log_line = kernel or _LEADING_TIME.match(text)

@@ -42,6 +42,7 @@ from ha_report.history.nodes.lone_starts import is_alone
 from ha_report.history.nodes.node_views import last_views, separate_memberships
 from ha_report.history.nodes.partitions import departures_of_absent, is_reported_only_by_cut_off_nodes, partitions
 from ha_report.history.statuses import ClusterStatus, statuses
+from ha_report.history.transcripts import was_shut_down
 
 # As peers and the scheduler report a member.
 _ONLINE_WORDS = (
@@ -274,6 +275,8 @@ def _from_statuses(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
             if node in members and node in remote_nodes(data) and _is_connecting(status, node):
                 continue
             state = Membership.CUT_OFF if node in cut_off else _membership_of(text)
+            if state is Membership.OFFLINE and was_shut_down(data, status.snapshot, node):
+                state = Membership.SHUT_DOWN
             # The node's own log shows that better than a scheduler input, or a status from before the first election.
             is_early = status.snapshot.input_name or (state == Membership.UNCLEAN and not members)
             is_joining = state != Membership.ONLINE and is_early and coverage.is_logged(node, status.order_us)

@@ -18,7 +18,7 @@ def has_not_joined(snapshot: Snapshot) -> bool:
     is_whole_list = len(snapshot.nodes) > 1 and all(node.state for node in snapshot.nodes)
     has_member = any(node.is_active or "(online)" in node.lowercase_state for node in snapshot.nodes)
     knows_activity = any(resource.runs for resource in snapshot.resources)
-    return is_whole_list and snapshot.cluster.dc is None and not (has_member or knows_activity)
+    return is_whole_list and snapshot.cluster.dc is None and not (has_member or knows_activity or snapshot.is_implied)
 
 
 def without_states(snapshot: Snapshot) -> Snapshot:

@@ -82,6 +82,7 @@ class AccountLink(NamedTuple):
     was_in_vain: bool = False  # of a repair: the resource failed again
     is_setback: bool = False  # the later trouble that prolonged the outage; an account has at most one
     is_outside_incident: bool = False  # an answer has it among its events, but its role is one in another incident
+    step_number: int | None = None  # in a pasted session, whose order is known even without times
 
     @property
     def is_outage(self) -> bool:

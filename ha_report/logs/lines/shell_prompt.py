@@ -10,7 +10,18 @@ from ha_report.common.safe_regex import lazy_compile
 _PROMPT = lazy_compile(
     r"\[?(?:[\w.-]{1,64}@(?P<host>[\w.-]{1,255})|(?P<bare>[\w.-]{1,255}):)[^#$]{0,255}[#$](?:\s+(?P<command>.*))?"
 )
-_PROMPT_WITHOUT_HOST = lazy_compile(r"[#$] (?P<command>\S.*)")
+# Without a space after it, without its sign, or with the ">" of an ordinary user on SUSE.
+_LOOSE_PROMPT = lazy_compile(
+    r"(?:\[[\w.-]{1,64}@(?P<host>[\w.-]{1,255}) [^\]]{1,255}\][#$ ]|[\w.-]{1,64}@(?P<bare>[\w.-]{1,255}):[~/]\S{0,255}?[>#$])"
+    r"\s*(?P<command>.*)"
+)
+_PROMPT_WITHOUT_HOST = lazy_compile(r"(?:\[\w{1,20}\]|(?:ba)?sh-[\d.]{1,9}|~ ?)?[#$] +(?P<command>\S.*)")
+# What people put before a prompt: the time, or the name of an environment.
+_DECORATION = lazy_compile(
+    r"(?:(?:\[[\d:. T/-]{5,26}\]|\d\d:\d\d(?::\d\d)?|\([\w.-]{1,40}\)) ?){1,2}(?=\[?[\w.-]{1,64}(?:@|:[~/]))"
+)
+_ROOT_PROMPT = lazy_compile(r"[\w.-]{1,255}:[~/]\S{0,255} ?#")
+_USER = lazy_compile(r"\[?(?P<user>[\w.-]{1,64})@")
 _SSH = lazy_compile(r"\bssh\b")  # then the prompt names another node than the one that answers
 _CAPTION = lazy_compile(
     r"(?i)[#=*\[ -]{0,40}(?:(?:output |status )?(?:on|from) )?(?:(?:node|host|server) )?"
@@ -29,7 +40,10 @@ class Prompt(NamedTuple):
 
 def parse_host_prompt(text: str) -> Prompt | None:
     """Parse a stripped line as a prompt that names a host; None for any other line."""
-    match = _PROMPT.fullmatch(text) if len(text) <= MAX_PROMPT_LENGTH else None
+    if len(text) > MAX_PROMPT_LENGTH:
+        return None
+    text = _undecorated(text)
+    match = _LOOSE_PROMPT.fullmatch(text) or _PROMPT.fullmatch(text)
     if match is None:
         return None
     command = match["command"] or ""
@@ -40,8 +54,21 @@ def parse_host_prompt(text: str) -> Prompt | None:
 
 def parse_any_prompt(text: str) -> Prompt | None:
     """Return the prompt in a line, with or without a host; None for any other line."""
-    match = _PROMPT_WITHOUT_HOST.fullmatch(text) if text[:1] in ("#", "$") and len(text) <= MAX_PROMPT_LENGTH else None
+    match = _PROMPT_WITHOUT_HOST.fullmatch(text) if len(text) <= MAX_PROMPT_LENGTH else None
     return parse_host_prompt(text) if match is None else Prompt(None, match["command"])
+
+
+def user_in_prompt(text: str) -> str | None:
+    """Return the user that a prompt names.  That of SUSE names nobody, and ends in "#" for root."""
+    text = _undecorated(text)
+    if match := _USER.match(text):
+        return match["user"]
+    return "root" if _ROOT_PROMPT.match(text) else None
+
+
+def _undecorated(text: str) -> str:
+    decoration = _DECORATION.match(text)
+    return text[decoration.end() :] if decoration else text
 
 
 def name_in_caption(text: str) -> str | None:

@@ -3,9 +3,11 @@
 from collections.abc import Callable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.core import Evidence, NodeState, Snapshot, has_name
+from ha_report.cluster.model.core import Evidence, NodeState, Snapshot, Source, has_name
 from ha_report.cluster.nodes.fence_devices import fence_devices
-from ha_report.logs.reader.positions import first_lines
+from ha_report.logs.reader.positions import first_lines, lines_from
+
+_MAX_LINES = 400
 
 
 def status_line_of(data: ClusterData, name: str, *words: str) -> tuple[Evidence, ...]:
@@ -24,10 +26,19 @@ def _latest_matching_lines(
 ) -> tuple[Evidence, ...]:
     is_node = name in data.strangers or any(node.name == name for node in data.nodes)
     for snapshot in reversed(snapshots):
-        lines = (line for line in first_lines(data, snapshot.file, 400) if matches(line.text))
+        lines = (line for line in lines_of_status(data, snapshot) if matches(line.text))
         if matching := tuple(line for line in lines if not name or has_name(line.text, name, of_node=is_node)):
             return matching
     return ()
+
+
+def lines_of_status(data: ClusterData, snapshot: Snapshot) -> list[Evidence]:
+    """Return the first lines of a status, which in a pasted session is only a part of its file."""
+    own = snapshot.own_lines
+    if own is None:
+        return first_lines(data, snapshot.file, _MAX_LINES)
+    lines = lines_from(data, Source(snapshot.file, own.start), min(len(own), _MAX_LINES))
+    return [line for line in lines if line.line in own]
 
 
 def pcs_no_device_warning(data: ClusterData) -> tuple[Evidence, ...]:

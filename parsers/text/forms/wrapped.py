@@ -26,6 +26,7 @@ _LOG_LINE_START = lazy_compile(
     r"|[A-Z][a-z]{2} \d{4}-\d\d-\d\d \d\d:\d\d|\d{1,2}月 *\d{1,2}|[\w/.-]{1,60}(?:\([^()\s]+\))?\[\d+\](?::\s|:?$)|-- |==> "
     r"|\S{1,200}(?::\d+:|-\d+-(?=[A-Z][a-z]{2} |\d{4}[-/]\d\d[-/]\d\d[T_ ])))"  # grep's file and line
 )
+_STATUS_LINE_START = lazy_compile(r" {2,}\* |Last (?:updated|change): ")  # of a status beside the log
 
 
 class _Break(NamedTuple):
@@ -46,6 +47,7 @@ def _breaks(head: str) -> tuple[list[str], list[_Break]]:
     return lines, [
         _Break(len(line), len(following.partition(" ")[0]), line.endswith(" "))
         for (line, following), (begins_line, begins_following) in zip(pairwise(lines), pairwise(begins), strict=False)
+        if not _STATUS_LINE_START.match(following)
         if following.strip() and not begins_following and (begins_line or len(line) >= _MIN_WIDTH) and line.strip()
     ]
 

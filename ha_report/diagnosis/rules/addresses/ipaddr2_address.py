@@ -30,10 +30,13 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.model import FactKind
 from ha_report.history.run_intervals import next_start
+from ha_report.history.transcripts import transcripts_of
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
-from ha_report.results.finding import Finding
+from ha_report.results.finding import Claim, Depth, Finding, Topic
 from ha_report.results.step import Purpose, Step
 
 _NOT_ANNOUNCED = lazy_compile(
@@ -119,6 +122,8 @@ def _only_address_finding(
             'IPaddr2, meta-data: "There must be at least one static IP address, which is not managed by the cluster"',
         ),
     )
+    if transcripts_of(data) and facts_of_resource(data, resource.id, FactKind.MOVED):  # somebody has tried it out
+        draft = draft._replace(claim=Claim(topic=Topic.RISK, depth=Depth.ADVICE))
     return decided_finding(data, trouble, draft, offer)
 
 

@@ -74,6 +74,7 @@ from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.operations.folded_failures import failures
+from ha_report.history.periods import history_of
 from ha_report.history.waiting_resources import blocking_roots
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
@@ -266,6 +267,7 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
         if not failures(data):
             yield from refused
         return
+    stopped = [name for name in stopped if not history_of(data).disabled_or_removed(name)]
     if not stopped or not any(is_node_up(data, node.name) for node in data.nodes):
         return
     if unclean := [node.name for node in unclean_nodes(data)]:

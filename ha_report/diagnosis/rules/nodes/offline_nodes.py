@@ -5,8 +5,10 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import Evidence, NodeState, Snapshot
+from ha_report.cluster.model.transcript import TypedCommand
 from ha_report.cluster.nodes.fence_devices import failed_devices, fencing_is_off
 from ha_report.cluster.nodes.membership_changes import other_names
+from ha_report.common.command_effects import SHUTDOWNS, Effect
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
@@ -41,6 +43,7 @@ from ha_report.history.nodes.node_views import unjoined_nodes
 from ha_report.history.nodes.own_views import awaits_first_election, has_unjoined_view
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.history.time_bounds import Bounds
+from ha_report.history.transcripts import change_by, departure_command, present_departure
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.reader.status_lines import (
@@ -60,7 +63,7 @@ _LOST_STATES = ("lost", "dead")
 def offline_node_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the offline nodes that no departure, fencing or problem of a daemon explains."""
     explained: set[str | None] = {departure.node for departure in departures(data)}
-    explained |= {fencing.node for fencing in fencings(data)}
+    explained |= {fencing.node for fencing in fencings(data) if not present_departure(data, fencing.node)}
     explained |= {death.writer for death in daemon_deaths(data) if death.value == COROSYNC and not data.snapshots}
     explained |= {problem.node for problem in daemon_problems(data) if problem.restarted is None}
     explained |= {node.name for node in data.nodes if other_names(data, node.name)}
@@ -157,6 +160,8 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     snapshots = [snapshot for snapshot in data.snapshots if any(state.name == name for state in snapshot.nodes)]
     if snapshots and not (stopped or lost) and node in unclean_nodes(data):
         return _unclean_finding(data, node, snapshots[-1])
+    if snapshots and not (stopped or lost) and (command := departure_command(data, snapshots[-1], name)):
+        return _commanded_finding(data, name, command, snapshots[-1])
     unknown = Phrase(
         "ha-report found no reason in these files. Look for the reason in the logs of {name} itself.", name=name
     )
@@ -201,6 +206,31 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     return decided_finding(data, trouble, draft, *offers)
 
 
+def _commanded_finding(data: ClusterData, name: str, command: TypedCommand, status: Snapshot) -> Finding:
+    """Return the finding that a node is offline after somebody took it down in a pasted session."""
+    if command.effect is Effect.STOP:
+        title = Phrase("The cluster was stopped on {name}", name=name)
+    else:
+        title = Phrase("{name} went offline after {change}", name=name, change=change_by(command).what)
+    is_orderly, absence = command.effect in SHUTDOWNS, ids_of(lasting_absence(data, name))
+    trouble = trouble_of_state(TroubleKind.LOST_NODE, node=name, time_us=status.time_us, facts=absence, context=absence)
+    draft = Finding(
+        severity="notice" if is_orderly else "warning",
+        claim=Claim(depth=Depth.CAUSE, stated=trouble.context),
+        evidence=(*quotes(data, [command.source]), *_offline_status_lines(data, name)),
+        steps=_steps_after_command(data, name, command),
+    )
+    return decided_finding(data, trouble, draft, state_cause(title, CERTAIN if is_orderly else LIKELY))
+
+
+def _steps_after_command(data: ClusterData, name: str, command: TypedCommand) -> Steps:
+    if command.effect is Effect.STOP:
+        sentence = Phrase("To bring {node} back, start the cluster there:", node=name)
+    else:
+        sentence = Phrase("When {node} is up, start the cluster there, unless it starts at boot:", node=name)
+    return (Step.run(sentence, start_cluster(data).on(name)),)
+
+
 def _steps_after_stop(data: ClusterData, name: str) -> Steps:
     sentence = Phrase("To bring {node} back, start the cluster there:", node=name)
     return (Step.run(sentence, start_cluster(data).on(name), cluster_daemons.CLUSTER_SERVICES.on(name)),)
@@ -216,6 +246,8 @@ def _steps_after_loss(data: ClusterData, name: str) -> Steps:
 def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> Finding:
     """Return the finding that a status shows a node that must be fenced, and was not."""
     devices = failed_devices(data)
+    is_member = "online" in node.lowercase_state
+    command = None if is_member else departure_command(data, snapshot, node.name)
     if devices:
         fault = Phrase.counted(
             "the fence device {devices} failed",
@@ -223,9 +255,10 @@ def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> 
             len(devices),
             devices=listed(devices),
         )
+    elif command:
+        fault = Phrase("it was lost after {change}", change=change_by(command).what)
     else:
         fault = Phrase("the cluster does not know whether it is still running resources")
-    is_member = "online" in node.lowercase_state
     if is_member:
         cause = Phrase(
             "The node is reachable, but the cluster wants to fence it: either a failure there requires fencing, or an"
@@ -243,8 +276,9 @@ def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> 
     ]
     if not is_member:
         remedy += confirm_off(data, node.name)
+    confidence = LIKELY if command else CAUSE_UNKNOWN
     offer = state_cause(
-        confidence=CERTAIN if devices and not is_member else CAUSE_UNKNOWN,
+        confidence=CERTAIN if devices and not is_member else confidence,
         headline=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
         details=cause,
     )

@@ -13,6 +13,7 @@ from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.core import Evidence, OcfRc
 from ha_report.cluster.nodes.node_network import canonical_form
 from ha_report.cluster.service_names import names_in_command
+from ha_report.common.command_effects import Effect
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -37,6 +38,8 @@ from ha_report.history.operations.address_failures import is_address, monitor_fo
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.run_events import results_before
+from ha_report.history.time_bounds import is_same_or_later
+from ha_report.history.transcripts import change_by, interference_before_failures
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.message_form import without_header
@@ -72,7 +75,7 @@ def address_removed(data: ClusterData) -> Iterator[Finding]:
     ):
         if not _was_stopped_by_cluster(data, failures[0]) and start_without_nic(data, failures[0]) is None:
             conclusion = _with_removal_by_hand(data, failures, _address_conclusion(data, failures))
-            yield finding_from(data, failures, conclusion)
+            yield finding_from(data, failures, _after_typed_command(data, failures, conclusion, Effect.NETWORK))
 
 
 @rule("service-died")
@@ -249,7 +252,7 @@ def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     title = Phrase("it was no longer running")
     if termination:
         title += Phrase(", {how}", how=termination)
-    return Cause(
+    conclusion = Cause(
         kind=CauseKind.RULE,
         basis=Basis.NONE if termination is None or is_cause_unknown else Basis.STATED,
         confidence=confidence,
@@ -263,6 +266,27 @@ def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         ),
         references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
         open_question=_open_question(data, trouble, termination),
+    )
+    return conclusion if termination else _after_typed_command(data, failures, conclusion, Effect.KILL)
+
+
+def _after_typed_command(data: ClusterData, failures: list[Failure], conclusion: Cause, effect: Effect) -> Cause:
+    """Name the command that a pasted session has on the same node, just before it first lists the failure."""
+    failure = failures[0]
+    command = interference_before_failures(data).get(min(failure.first.sources))
+    if len(failures) > 1 or command is None or command.effect is not effect or failure.node not in command.nodes:
+        return conclusion
+    may_be_older = command.earliest_us is None or not is_same_or_later(failure.time_us, command.earliest_us)
+    if may_be_older or command.resource not in (None, failure.resource):
+        return conclusion
+    return conclusion._replace(
+        basis=Basis.STATED,
+        confidence=LIKELY,
+        clause=Phrase("{what} after {change}", what=conclusion.clause, change=change_by(command).what),
+        details="",
+        evidence=(*quotes(data, [command.source]), *conclusion.evidence),
+        fix=tuple(steps_for_data(data, failure)),
+        open_question=None,
     )
 
 

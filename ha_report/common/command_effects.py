@@ -1,0 +1,47 @@
+"""What a command in a pasted session does."""
+
+from enum import Enum
+
+
+class Effect(Enum):
+    """The `action` of a row in the table of typed commands."""
+
+    STOP = "stop"  # the cluster's software on a node
+    START = "start"
+    STANDBY = "standby"
+    UNSTANDBY = "unstandby"
+    MOVE = "move"  # or lifts a ban, or sets one that expires
+    BAN = "ban"
+    DISABLE = "disable"
+    ENABLE = "enable"
+    CLEAN_UP = "clean-up"
+    CONFIGURE = "configure"
+    KILL = "kill"  # ends a process or a service without the cluster
+    NETWORK = "network"  # changes an address, a link or a firewall
+    REBOOT = "reboot"  # or powers off, in an orderly way
+    CRASH = "crash"  # of the machine, or of the cluster's software on it
+    FENCE = "fence"
+
+    NODE_WORK = "node work"  # on a file, a mount or a service; it is told, but what it does to the cluster is not known
+
+    STATUS = "status"
+    CONFIGURATION = "configuration"  # of the cluster, or a part of it
+    NETWORK_LISTING = "network listing"  # all addresses or routes
+    NETWORK_EXCERPT = "network excerpt"  # what a filter or an argument leaves out would seem to be missing
+    NODE_STATE = "node state"  # of the membership, the daemons or a replica
+
+    @property
+    def is_change(self) -> bool:
+        """Whether it ends what the outputs before it show."""
+        return not self.is_output and self is not Effect.NODE_WORK
+
+    @property
+    def is_output(self) -> bool:
+        """Whether it only shows something."""
+        return self in (Effect.STATUS, Effect.CONFIGURATION, Effect.NODE_STATE, *NETWORK_OUTPUTS)
+
+
+NETWORK_OUTPUTS = (Effect.NETWORK_LISTING, Effect.NETWORK_EXCERPT)
+SHUTDOWNS = (Effect.STOP, Effect.REBOOT)  # a node then leaves the cluster in an orderly way
+TAKE_NODE_DOWN = (*SHUTDOWNS, Effect.CRASH, Effect.FENCE)
+NODE_EFFECTS = (*TAKE_NODE_DOWN, Effect.START, Effect.STANDBY, Effect.UNSTANDBY)  # they change the state of a node

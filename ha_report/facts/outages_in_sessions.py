@@ -1,0 +1,60 @@
+"""The outages that only the statuses of a pasted session show, between two in which the service ran."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
+from ha_report.cluster.model.core import ResourceState
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import StopCause
+from ha_report.history.periods import history_of
+from ha_report.history.statuses import ClusterStatus, shown_resources, statuses
+from ha_report.history.time_bounds import Bounds
+from ha_report.history.transcripts import transcripts_of, was_shut_down
+
+
+def outages_in_session(data: ClusterData, name: str) -> list[Fact]:
+    """Return the outages of a service that are over, and whose reason a status shows."""
+    return _outages_by_resource(data).get(name, [])
+
+
+@per_cluster
+def _outages_by_resource(data: ClusterData) -> dict[str, list[Fact]]:
+    if not transcripts_of(data):
+        return {}
+    recorded = {result.resource for result in history_of(data).results}  # their operations tell it better
+    by_resource: dict[str, list[tuple[ClusterStatus, list[ResourceState]]]] = {}
+    for status in statuses(data):
+        for name, rows in shown_resources(status).items():
+            by_resource.setdefault(name, []).append((status, rows))
+    return {
+        name: list(_outages(data, name, shown))
+        for name, shown in by_resource.items()
+        if is_user_service(data, name) and name not in recorded and name not in multi_node_resources(data)
+    }
+
+
+def _outages(data: ClusterData, name: str, shown: list[tuple[ClusterStatus, list[ResourceState]]]) -> Iterator[Fact]:
+    ran_us, outage, stopped_us = None, None, None
+    for status, rows in shown:
+        if any(row.runs for row in rows):
+            if outage:
+                yield outage._replace(end=Bounds(stopped_us, status.time_us))
+            ran_us, outage = status.time_us, None
+        elif outage:
+            stopped_us = status.time_us
+        elif ran_us and status.time_us and (cause := _cause_of_stop(data, status, rows)):
+            stopped_us = status.time_us
+            begin = Bounds(ran_us, stopped_us)
+            outage = Fact(FactKind.DOWN, begin, None, name, specifics=cause, sources=(status.source,))
+
+
+def _cause_of_stop(data: ClusterData, status: ClusterStatus, rows: list[ResourceState]) -> StopCause | None:
+    """Return why a status shows a resource stopped.  Without a reason, it may just have been on its way to another node."""
+    if any(row.disabled for row in rows):
+        return StopCause.DISABLED
+    snapshot = status.snapshot
+    are_others_down = all(was_shut_down(data, snapshot, node.name) for node in snapshot.nodes if node.is_offline)
+    if snapshot.cluster.quorum is False and are_others_down:
+        return StopCause.NO_QUORUM
+    return None

@@ -1,0 +1,146 @@
+"""The changes that people typed in a pasted session, and what its order proves."""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.model.changes import COMMAND, TYPED, Change
+from ha_report.cluster.model.core import Snapshot, Source
+from ha_report.cluster.model.transcript import ShownStatus, Transcript, TypedCommand
+from ha_report.common.command_effects import SHUTDOWNS, TAKE_NODE_DOWN, Effect
+from ha_report.history.nodes.own_views import has_not_joined
+
+
+@per_cluster
+def transcripts_of(data: ClusterData) -> dict[str, Transcript]:
+    """Return the pasted sessions by their files."""
+    return {file.file: file.facts for file in data.facts if isinstance(file.facts, Transcript)}
+
+
+def typed_commands(data: ClusterData) -> list[TypedCommand]:
+    """Return the commands of all sessions."""
+    return [command for transcript in transcripts_of(data).values() for command in transcript.commands]
+
+
+def change_by(command: TypedCommand) -> Change:
+    """Return a command as a change.  Its time is only the latest possible; `END_OF_TIME` if nothing bounds it."""
+    return Change(
+        command.latest_us or END_OF_TIME,
+        COMMAND,
+        TYPED,
+        command.text.partition(" ")[0].rpartition("/")[2],
+        node=command.host,
+        user=command.user,
+        command=command.text,
+        since_us=command.earliest_us,
+        resources=(command.resource,) if command.resource else (),
+        sources=(command.source,),
+    )
+
+
+@per_cluster
+def _statuses_by_line(data: ClusterData) -> dict[Source, ShownStatus]:
+    return {status.source: status for transcript in transcripts_of(data).values() for status in transcript.statuses}
+
+
+def earlier_snapshots(data: ClusterData) -> list[Snapshot]:
+    """Return the dated statuses of sessions that later ones have replaced.
+
+    They are left out if the last status is only an excerpt, as they would seem to last.  So they are if it has no time
+    and shows something down, which would seem to have begun with them.
+    """
+    snapshots = []
+    for transcript in transcripts_of(data).values():
+        statuses = transcript.statuses
+        if statuses and _is_whole(statuses[-1].snapshot) and not _is_undated_outage(statuses[-1].snapshot):
+            earlier = (status.snapshot for status in statuses if status.is_outdated and not status.is_one_sided)
+            snapshots += [snapshot for snapshot in earlier if snapshot.time_us]
+    return snapshots
+
+
+def _is_whole(snapshot: Snapshot) -> bool:
+    has_nodes = bool(snapshot.nodes) and all(node.state for node in snapshot.nodes)
+    return has_nodes and not (snapshot.lacks_resources or snapshot.is_cut_off or has_not_joined(snapshot))
+
+
+def _is_undated_outage(snapshot: Snapshot) -> bool:
+    is_anything_down = any(node.is_offline for node in snapshot.nodes) or not all(
+        row.runs for row in snapshot.resources
+    )
+    return snapshot.time_us is None and is_anything_down
+
+
+def ends_without_time(data: ClusterData) -> bool:
+    """Say whether the last status of a session has no time, and so is later than any that the session shows."""
+    last = (status for transcript in transcripts_of(data).values() for status in transcript.statuses[-1:])
+    return any(status.snapshot.time_us is None for status in last) and not any(each.time_us for each in data.snapshots)
+
+
+def ends_with_command(data: ClusterData) -> bool:
+    """Say whether a session has a status, and goes on to change something without showing the result."""
+    for transcript in transcripts_of(data).values():
+        commands, statuses = transcript.commands, transcript.statuses
+        if commands and statuses and commands[-1].source > statuses[-1].source:
+            return True
+    return False
+
+
+def ends_with_interruption(data: ClusterData) -> bool:
+    """Say whether a session takes a node or a resource down after its last status."""
+    for transcript in transcripts_of(data).values():
+        for step in reversed(transcript.steps):
+            if isinstance(step, ShownStatus):
+                break
+            if isinstance(step, TypedCommand) and step.effect in (*TAKE_NODE_DOWN, Effect.DISABLE):
+                return True
+    return False
+
+
+def present_departure(data: ClusterData, node: str) -> TypedCommand | None:
+    """Return the command that took down a node that is offline at the end of a session."""
+    return departure_command(data, data.snapshots[-1], node) if data.snapshots else None
+
+
+def departure_command(data: ClusterData, snapshot: Snapshot, node: str) -> TypedCommand | None:
+    """Return the command that took down a node that a status shows offline."""
+    status = _statuses_by_line(data).get(Source(snapshot.file, snapshot.line))
+    return status.departures.get(node) if status else None
+
+
+def was_shut_down(data: ClusterData, snapshot: Snapshot, node: str) -> bool:
+    """Say whether a node is offline in a status because somebody stopped its cluster or rebooted it."""
+    command = departure_command(data, snapshot, node)
+    return command is not None and command.effect in SHUTDOWNS
+
+
+@per_cluster
+def interference_before_failures(data: ClusterData) -> dict[Source, TypedCommand]:
+    """Return for the line of a failed action the last command before it, if that was a kill or changed the network."""
+    by_line: dict[Source, TypedCommand] = {}
+    for transcript in transcripts_of(data).values():
+        last: TypedCommand | None = None
+        for step in transcript.steps:
+            if isinstance(step, TypedCommand):
+                last = step if step.effect in (Effect.KILL, Effect.NETWORK) else None
+            elif isinstance(step, ShownStatus) and last:
+                by_line |= dict.fromkeys(step.failures, last)
+    return by_line
+
+
+@per_cluster
+def cleared_failure_lines(data: ClusterData) -> set[Source]:
+    """Return the lines of the failed actions after which somebody cleaned up, and a later status listed resources."""
+    records = {record.source: record for snapshot in data.snapshots for record in snapshot.operations}
+    cleared = set()
+    for transcript in transcripts_of(data).values():
+        clean_ups: set[tuple[str | None, str | None]] = set()  # by resource and node; None stands for all
+        has_later_status = False
+        for step in reversed(transcript.steps):
+            if isinstance(step, TypedCommand) and step.effect is Effect.CLEAN_UP and has_later_status:
+                clean_ups.add((step.resource, step.nodes[0] if step.nodes else None))
+            elif isinstance(step, ShownStatus):
+                has_later_status = has_later_status or not step.snapshot.lacks_resources
+                parents = {row.id: row.parent for row in step.snapshot.resources}
+                for record in filter(None, map(records.get, step.failures)):
+                    names = None, record.resource, parents.get(record.resource)
+                    if any((name, node) in clean_ups for name in names for node in (None, record.node)):
+                        cleared.add(record.source)
+    return cleared

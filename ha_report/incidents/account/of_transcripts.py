@@ -1,0 +1,214 @@
+"""The links for a pasted session: its commands and what its outputs showed, in the order of its lines."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from heapq import merge
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import START_OF_TIME
+from ha_report.cluster.model.configuration import NetworkFacts
+from ha_report.cluster.model.core import Snapshot, Source, base_name
+from ha_report.cluster.model.transcript import ShownAddresses, ShownStatus, SideCommand, Transcript, TypedCommand
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
+from ha_report.common.command_effects import Effect
+from ha_report.common.phrases import abbreviated_list
+from ha_report.common.times import microseconds
+from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import fact_with_id, facts_of
+from ha_report.facts.model import Fact, FactKind, ids_of, order_of
+from ha_report.facts.of_changes_and_jobs import change_facts
+from ha_report.facts.of_failures import failed_facts
+from ha_report.history.time_bounds import Bounds, at
+from ha_report.history.transcripts import change_by, transcripts_of
+from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, link_of
+from ha_report.wording.statements import Statement, describe_start
+from ha_report.wording.status_changes import describe_changes, shows_trouble
+
+_SHOWN_KINDS = (FactKind.RAN, FactKind.PROMOTED, FactKind.DOWN, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY)
+_MAX_TROUBLES = 2  # the latest; each stays in a shortened session with the link before it
+
+
+@per_cluster
+def session_links(data: ClusterData) -> list[AccountLink]:
+    """Return the links of the only session in the files; none if it merely sets something up and shows the result."""
+    if len(transcripts_of(data)) != 1:  # the order of several files is not known
+        return []
+    [(file, transcript)] = transcripts_of(data).items()
+    if len(transcript.statuses) <= 1 and all(command.effect is Effect.CONFIGURE for command in transcript.commands):
+        return []
+    links = list(merge(_links(data, transcript), _ping_links(data, file), key=_line_of))
+    if not transcript.commands and sum(link.kind is not FactKind.FAILED for link in links) <= 1:  # nothing changed
+        return []
+    return [link._replace(step_number=number) for number, link in enumerate(links, 1)]
+
+
+def _line_of(link: AccountLink) -> int:
+    return link.statement.sources[0].line
+
+
+def _ping_links(data: ClusterData, file: str) -> Iterator[AccountLink]:
+    """Yield each ping that lost replies, at its last reply: it may have run in another window since long before."""
+    for facts in data.facts:
+        if (facts.file, facts.node) != (file, None) or not isinstance(facts.facts, NetworkFacts):
+            continue
+        for ping in (ping for ping in facts.facts.pings if ping.lost_sequence):
+            text = Phrase.counted(
+                "The ping to {target} lost {count} reply (icmp_seq {numbers})",
+                "The ping to {target} lost {count} replies (icmp_seq {numbers})",
+                len(ping.lost_sequence),
+                target=ping.target,
+                numbers=abbreviated_list([str(number) for number in ping.lost_sequence]),
+            )
+            source = ping.replies[-1].source if ping.replies else ping.source
+            yield AccountLink(LinkRole.RESPONSE, Bounds(), Statement(text, (), (source,)), tie=Tie.TIME)
+
+
+def main_session_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
+    """Shorten a session to its latest troubles, each with what preceded it, and its end."""
+    troubles = [position for position, link in enumerate(links) if link.role is LinkRole.FAULT][-_MAX_TROUBLES:]
+    kept = {position for trouble in troubles for position in (max(trouble - 1, 0), trouble)}
+    for position in reversed(range(len(links))):
+        if len(kept) < most:
+            kept.add(position)
+    return [links[position] for position in sorted(kept)]
+
+
+def _links(data: ClusterData, transcript: Transcript) -> Iterator[AccountLink]:
+    previous: Snapshot | None = None
+    was_split = False
+    seen_failures: set[Fact] = set()
+    moving = set() if transcript.statuses else _moving_addresses(transcript)
+    holders: dict[str, str] = {}
+    for step in transcript.steps:
+        if isinstance(step, TypedCommand):
+            fact = change_facts(data)[change_by(step)]
+            statement = Statement(change_by(step).sentence, ids_of(fact), fact.sources)
+            yield AccountLink(LinkRole.TRIGGER, Bounds(), statement, FactKind.CHANGED, step.host, Tie.TIME)
+        elif isinstance(step, SideCommand):
+            yield _side_link(step)
+        elif isinstance(step, ShownStatus):
+            since_us = _earliest_news_us(previous, step.snapshot)
+            failure_links = list(_failure_links(data, step, seen_failures, since_us, is_first=previous is None))
+            yield from failure_links
+            yield from _fencing_links(data, step, since_us)
+            before = None if was_split or step.is_one_sided else previous
+            if before and failure_links:  # where it runs after a failure is news, even if it is where it ran
+                before = _without_failed(data, before, failure_links)
+            if link := _status_link(data, before, step):
+                yield link
+            was_split = step.is_one_sided
+            previous = _as_last_shown(previous, step.snapshot)
+        elif arrived := [each for each in step.addresses if each in moving and holders.get(each) != step.host]:
+            holders |= dict.fromkeys(arrived, step.host)
+            text = Phrase("{host} had {addresses}", host=step.host, addresses=abbreviated_list(arrived))
+            yield AccountLink(LinkRole.RESPONSE, Bounds(), Statement(text, (), (step.source,)), tie=Tie.TIME)
+
+
+def _side_link(command: SideCommand) -> AccountLink:
+    words = {"user": command.user, "command": command.text, "host": command.host}
+    if command.was_refused:
+        text = Phrase('{user|Someone} tried "{command}", which failed', user=command.user, command=command.text)
+    elif command.host:
+        text = Phrase('{user|Someone} ran "{command}" on {host}', **words)
+    else:
+        text = Phrase('{user|Someone} ran "{command}"', user=command.user, command=command.text)
+    return AccountLink(LinkRole.TRIGGER, Bounds(), Statement(text, (), (command.source,)), tie=Tie.TIME)
+
+
+def _without_failed(data: ClusterData, status: Snapshot, failure_links: Sequence[AccountLink]) -> Snapshot:
+    failed = {fact_with_id(data, link.statement.facts[0]).resource for link in failure_links}
+    return replace(status, resources=[row for row in status.resources if base_name(row.id) not in failed])
+
+
+def _fencing_links(data: ClusterData, status: ShownStatus, since_us: int) -> Iterator[AccountLink]:
+    """Yield the fencings that a status lists, unless they are from before `since_us`."""
+    facts_by_line = _facts_by_line(data, FactKind.FENCED, FactKind.FENCING_FAILED)
+    for event in status.snapshot.fencings:
+        source = Source(event.file, event.line)
+        for fact in facts_by_line.get(source, ()):
+            if order_of(fact) >= since_us:
+                statement = describe_start([fact], None)._replace(sources=(source,))
+                yield link_of(LinkRole.RESPONSE, fact.begin, statement, [fact])
+
+
+def _as_last_shown(previous: Snapshot | None, status: Snapshot) -> Snapshot:
+    """Return a status with what an earlier one said of the things that it leaves out."""
+    if previous is None:
+        return status
+    nodes = {node.name: node for node in (*previous.nodes, *status.nodes) if node.state}
+    listed = {row.id for row in status.resources}
+    resources = [*status.resources, *(row for row in previous.resources if row.id not in listed)]
+    return replace(status, nodes=list(nodes.values()), resources=resources)
+
+
+def _earliest_news_us(previous: Snapshot | None, status: Snapshot) -> int:
+    """Return the time before which a failure that a status lists is older than the steps above that status."""
+    if previous is None and status.time_us:
+        return status.time_us - CAUSE_TO_EFFECT
+    return (previous and previous.time_us) or START_OF_TIME
+
+
+def _failure_links(
+    data: ClusterData, status: ShownStatus, seen: set[Fact], since_us: int, *, is_first: bool
+) -> Iterator[AccountLink]:
+    """Yield the new failures of a status.  One without a time is new only if an earlier status did not list it."""
+    for source in status.failures:
+        attempt = _attempts_by_line(data).get(source)
+        if attempt is None or attempt in seen:
+            continue
+        seen.add(attempt)
+        is_new = not is_first if attempt.time_us is None else attempt.time_us >= since_us
+        if is_new:
+            statement = describe_start([attempt], None)._replace(sources=(source,))
+            yield link_of(LinkRole.FAULT, attempt.begin, statement, [attempt])
+
+
+@per_cluster
+def _attempts_by_line(data: ClusterData) -> dict[Source, Fact]:
+    """Return each failed attempt by itself, as commands may lie between the repeats of a failure."""
+    attempts: dict[Source, Fact] = {}
+    for failure, fact in failed_facts(data).items():
+        for operation in failure.operations:
+            time = at(microseconds(operation.time)) if operation.time else fact.begin
+            attempts |= dict.fromkeys(operation.sources, fact._replace(begin=time, end=time, occurrences=1))
+    return attempts
+
+
+def _status_link(data: ClusterData, previous: Snapshot | None, status: ShownStatus) -> AccountLink | None:
+    clauses = describe_changes(previous, status.snapshot)
+    if not clauses:
+        return None
+    facts = _facts_by_line(data, *_SHOWN_KINDS).get(status.source, ())
+    text = Phrase.joined(clauses, "; ")
+    if status.is_one_sided:
+        viewer = status.snapshot.host or status.snapshot.cluster.dc
+        text = Phrase("As {node|one side} saw it, {what}", node=viewer, what=text)
+    statement = Statement(text, ids_of(*facts), (status.source,))
+    role = LinkRole.FAULT if status.is_one_sided or shows_trouble(status.snapshot) else LinkRole.RESPONSE
+    return AccountLink(role, at(status.snapshot.time_us), statement, tie=Tie.TIME)
+
+
+@per_cluster
+def _facts_by_line(data: ClusterData, *kinds: FactKind) -> dict[Source, list[Fact]]:
+    by_line = defaultdict(list)
+    for fact in facts_of(data, *kinds):
+        for source in fact.sources:
+            by_line[source].append(fact)
+    return dict(by_line)
+
+
+def _moving_addresses(transcript: Transcript) -> set[str]:
+    """Return the addresses that several hosts listed, one of them not always.  Each host may have a bridge's."""
+    listings = [step for step in transcript.steps if isinstance(step, ShownAddresses)]
+    hosts: dict[str, set[str]] = defaultdict(set)
+    permanent: dict[str, set[str]] = {}
+    for listing in listings:
+        permanent[listing.host] = permanent.get(listing.host, set(listing.addresses)).intersection(listing.addresses)
+        for address in listing.addresses:
+            hosts[address].add(listing.host)
+    return {
+        address
+        for address, holders in hosts.items()
+        if len(holders) > 1 and any(address not in permanent[host] for host in holders)
+    }

@@ -1,0 +1,124 @@
+"""Decides which outputs in a pasted session no longer hold at its end.
+
+An output holds until the next change, until a later status differs, or until its command is run again.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.cluster.canonical_names import short_host_name
+from ha_report.cluster.model.core import Snapshot, base_name
+from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
+from ha_report.common.command_effects import NETWORK_OUTPUTS, TAKE_NODE_DOWN, Effect
+from parsers.status.partial_statuses import running_places
+from parsers.text.steps import Step
+
+_LEAVE_NODES_ALONE = (Effect.CLEAN_UP, Effect.CONFIGURE, Effect.ENABLE)  # their daemons and replicas are as before
+_CHANGE_CONSTRAINTS = (Effect.MOVE, Effect.BAN)
+_CHANGE_SETTINGS = (Effect.CONFIGURE, Effect.ENABLE, Effect.DISABLE, Effect.STANDBY, Effect.UNSTANDBY)
+_ERROR_LINES = 4  # that a status command prints where no cluster runs
+
+
+class OutdatedOutputs(NamedTuple):
+    """The numbers of the lines that no longer hold."""
+
+    states: set[int]  # no reader may take them for the present
+    messages: set[int]  # they report no problem, whatever their words
+
+
+class _Turns(NamedTuple):
+    """The last line at which each thing changed, if the paste shows anything of the time after it; otherwise 0."""
+
+    placement: int
+    constraints: int
+    settings: int
+    anything: int
+
+
+def outdated_outputs(
+    steps: Sequence[Step], in_order: Sequence[TypedCommand | ShownStatus], last_output: int, *, has_failures: bool
+) -> OutdatedOutputs:
+    """Return the outputs that are over.  `last_output` is the last line at which the paste shows any state."""
+    turns = _turns_in(in_order, last_output)
+    statuses = [step for step in in_order if isinstance(step, ShownStatus)]
+    states: set[int] = set()
+    messages: set[int] = set()
+    for step in _expected_errors(steps, in_order):
+        states.update(step.output[:_ERROR_LINES])
+        messages.update(step.output[:_ERROR_LINES])
+    ends_well = bool(statuses) and not has_failures and _runs_everything(statuses[-1].snapshot)
+    last_runs = {(step.host, step.command): step.line for step in steps}
+    for step in steps:
+        if step.line < _end_of_state(step, turns, has_failures=has_failures):
+            states.update(step.output)
+        is_over = step.line < max(turns.anything, last_runs[step.host, step.command])
+        # After a failure, or while something is stopped, any earlier message may be the reason.
+        if step.has_prompt and (_is_noise(step) or (ends_well and is_over)):
+            messages.update(step.output)
+    return OutdatedOutputs(states, messages)
+
+
+def _turns_in(in_order: Sequence[TypedCommand | ShownStatus], last_output: int) -> _Turns:
+    placement = constraints = settings = anything = 0
+    previous: TypedCommand | ShownStatus | None = None
+    for step in in_order:
+        line = step.source.line
+        if isinstance(step, ShownStatus):
+            if isinstance(previous, ShownStatus) and _has_moved(previous.snapshot, step.snapshot):
+                placement = anything = line
+        elif line < last_output:
+            anything = line
+            if step.effect not in _LEAVE_NODES_ALONE:
+                placement = line
+            if step.effect in _CHANGE_CONSTRAINTS:
+                constraints = line
+            if step.effect in _CHANGE_SETTINGS:
+                settings = line
+        previous = step
+    return _Turns(placement, constraints, settings, anything)
+
+
+def _has_moved(before: Snapshot, after: Snapshot) -> bool:
+    return running_places(before.resources) != running_places(after.resources)
+
+
+def _end_of_state(step: Step, turns: _Turns, *, has_failures: bool) -> int:
+    """Return the last line that outdates the kind of state that a step shows.
+
+    A new resource adds its address, and changes the configuration.  If it failed, what was before is the best clue.
+    """
+    if step.effect in NETWORK_OUTPUTS:
+        return turns.placement if has_failures else turns.anything
+    if step.effect is Effect.CONFIGURATION:
+        return turns.constraints if has_failures else max(turns.constraints, turns.settings)
+    return turns.placement if step.effect is Effect.NODE_STATE else 0
+
+
+def _runs_everything(status: Snapshot) -> bool:
+    """Say whether each resource runs somewhere or is disabled."""
+    in_order = {base_name(row.id) for row in status.resources if row.disabled or (row.runs and not row.failed)}
+    return all(base_name(row.id) in in_order for row in status.resources)
+
+
+def _is_noise(step: Step) -> bool:
+    """Say whether an output is a login, a listing of addresses, or the answer to a mistyped command."""
+    return step.is_login or step.is_mistyped or step.effect in NETWORK_OUTPUTS
+
+
+def _expected_errors(steps: Sequence[Step], in_order: Sequence[TypedCommand | ShownStatus]) -> Iterator[Step]:
+    """Yield the status commands that failed where the cluster had been taken down, or was started afterwards."""
+    commands = {step.source.line: step for step in in_order if isinstance(step, TypedCommand)}
+    last_status = max((step.source.line for step in in_order if isinstance(step, ShownStatus)), default=0)
+    starts = [line for line, command in commands.items() if command.effect is Effect.START and line < last_status]
+    last_start = max(starts, default=0)
+    down: set[str] = set()
+    for step in steps:
+        if command := commands.get(step.line):
+            hosts = {short_host_name(name) for name in command.nodes or [command.host or ""]}
+            if command.effect in TAKE_NODE_DOWN:
+                down |= hosts
+            elif command.effect is Effect.START:
+                down -= hosts
+        is_expected = step.line < last_start or short_host_name(step.host or "") in down or (down and not step.host)
+        if step.effect is Effect.STATUS and step.was_refused and last_status and is_expected:
+            yield step

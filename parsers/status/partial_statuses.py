@@ -1,0 +1,119 @@
+"""Completes a part of a status in a session with what the status before it showed, as far as that still holds."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot, base_name
+from ha_report.cluster.model.transcript import TypedCommand
+from ha_report.common.command_effects import NODE_EFFECTS, Effect
+from parsers.status.excerpts import Excerpt
+
+_STOP_NOTHING = (Effect.MOVE, Effect.CLEAN_UP, Effect.ENABLE)
+
+
+def add_inactive_resources(statuses: Sequence[Excerpt]) -> None:
+    """Add to each status that lists only what runs the stopped resources, if an earlier one names all that it counts."""
+    whole: Excerpt | None = None
+    for status in statuses:
+        if whole and status.lists_only_active and not status.is_filtered and not status.snapshot.is_cut_off:
+            status.snapshot.resources += _inactive_resources(status, whole)
+        if status.header.instances == len(status.snapshot.resources):
+            whole = status
+
+
+def _inactive_resources(status: Excerpt, whole: Excerpt) -> list[ResourceState]:
+    listed = {base_name(row.id) for row in status.snapshot.resources}
+    unlisted = [row for row in whole.snapshot.resources if base_name(row.id) not in listed]
+    count, disabled_count = status.header.instances, status.header.disabled_instances or 0
+    is_all = count == whole.header.instances == len(status.snapshot.resources) + len(unlisted)
+    if not is_all or disabled_count not in (0, len(unlisted)):  # else it is not known which are disabled
+        return []
+    return [
+        ResourceState(row.id, row.agent, "Stopped", parent=row.parent, disabled=bool(disabled_count))
+        for row in unlisted
+    ]
+
+
+def after_stops(previous: Snapshot, commands: Sequence[TypedCommand], line: int) -> Snapshot | None:
+    """Return what is known at a `line` where a status command fails; None unless the `commands` have stopped a node."""
+    stopped: set[str] = set()
+    for command in commands:
+        if command.effect is Effect.STOP:
+            stopped.update(command.nodes)
+        elif command.effect is Effect.START:
+            stopped.difference_update(command.nodes or list(stopped))
+    if stopped.isdisjoint(node.name for node in previous.nodes):
+        return None
+    nodes = []
+    for node in previous.nodes:
+        is_down = node.name in stopped or (node.is_offline and not node.is_unclean)
+        nodes.append(NodeState(node.name, "OFFLINE" if is_down else None))
+    resources = []
+    if all(node.state for node in nodes) and all(row.managed is not False for row in previous.resources):
+        resources = [row._replace(role="Stopped", node=None, failed=False) for row in previous.resources]
+    status = Snapshot(previous.file, previous.format, nodes=nodes, resources=resources, lacks_resources=not resources)
+    return replace(status, line=line, own_lines=range(line, line + 1), is_implied=True)
+
+
+def as_members(location: Snapshot, previous: Snapshot) -> Snapshot:
+    """Return where a resource, group or clone runs as the rows that the previous status has for it."""
+    name = location.resources[0].id
+    members = {row.id: row for row in previous.resources if name in (row.id, row.parent)}
+    rows = [
+        member._replace(role=state.role, node=state.node, failed=False, blocked=None, disabled=None)
+        for member in members.values()
+        for state in location.resources
+    ]
+    return replace(location, resources=rows or location.resources)
+
+
+def is_known(location: Snapshot, previous: Snapshot) -> bool:
+    """Say whether a status has the resources of a location on the same nodes."""
+    names = {row.id for row in location.resources}
+    before = [row for row in previous.resources if row.id in names]
+    return bool(before) and running_places(before) == running_places(location.resources)
+
+
+def running_places(rows: Sequence[ResourceState]) -> set[tuple[str, str | None, bool]]:
+    """Return what runs on which node, and whether it is promoted there."""
+    return {(base_name(row.id), row.node, row.role in ("Promoted", "Master")) for row in rows if row.runs}
+
+
+def completed(part: Snapshot, previous: Snapshot, commands: Sequence[TypedCommand]) -> Snapshot:
+    """Return a status that lacks its nodes or resources with those of the one before the `commands`."""
+    if part.nodes and not part.lacks_resources:
+        return part
+    resources = [*part.resources, *_unlisted_resources(part, previous, commands)]
+    nodes = part.nodes or [_node_after(node, part, commands) for node in previous.nodes]
+    return replace(part, nodes=nodes, resources=resources, lacks_resources=not resources)
+
+
+def _unlisted_resources(part: Snapshot, previous: Snapshot, commands: Sequence[TypedCommand]) -> list[ResourceState]:
+    """Return the other resources, unless a command may have stopped or started them.  They may have moved along."""
+    listed = {name for row in part.resources for name in (row.id, row.parent) if name}
+    if not all(command.effect in _STOP_NOTHING and command.resource in listed for command in commands):
+        return []
+    unlisted = [row for row in previous.resources if row.id not in listed]
+    return [row._replace(node=None) if row.role == "Started" and not row.failed else row for row in unlisted]
+
+
+def _node_after(node: NodeState, part: Snapshot, commands: Sequence[TypedCommand]) -> NodeState:
+    """Return a node as the commands have left it, and as online if it runs something nevertheless."""
+    state = node.state
+    for command in commands:
+        if command.effect in NODE_EFFECTS and node.name in command.nodes:
+            state = _state_after(command.effect, state)
+        elif command.effect in NODE_EFFECTS and not command.nodes:
+            state = None
+    hosts_resource = any(row.runs and row.node == node.name for row in part.resources)
+    if hosts_resource and not (node.is_unclean or node.is_in_maintenance):
+        state = "online"
+    return node._replace(state=state, roles=tuple(role for role in node.roles if role != "DC"))
+
+
+def _state_after(effect: Effect, state: str | None) -> str | None:
+    """Return the state of a node after a command; None if that depends on more than the command."""
+    is_member = (state or "").lower().startswith(("online", "standby"))
+    if not is_member:
+        return None
+    return {Effect.STANDBY: "standby", Effect.UNSTANDBY: "online", Effect.STOP: "OFFLINE"}.get(effect)

@@ -1,0 +1,217 @@
+"""Splits a pasted session into its steps: each command, with its host and the lines that follow it.
+
+    [root@node01 ~]# pcs node standby node01        after a prompt
+    node01% crm_mon -1                              after a prompt of another form, if the table of commands knows it
+    crm(live)resource# migrate web node02           in the crm shell
+    sudo crm node online node01                     alone on its line, if the table of commands knows it
+    Then `pcs cluster start` and a look:            quoted in a sentence that introduces an output
+
+Prose is not told from output: no reader takes more from a step than the lines that it knows.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.common.command_effects import TAKE_NODE_DOWN, Effect
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.knowledge.typed_commands import Meaning, meaning_of
+from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, name_in_caption, parse_any_prompt, user_in_prompt
+from parsers.text.plain_text import without_terminal_codes
+
+_MAIL_QUOTE = lazy_compile(r"(?:>\s*)+")
+_CRM_PROMPT = lazy_compile(r"crm\((?P<cib>[\w-]+)(?:/(?P<host>[\w.-]+))?\)(?P<level>[a-z ]*)#\s*(?P<command>.*)")
+_OTHER_PROMPT = lazy_compile(
+    r"\[?(?:(?P<user>[\w.-]{1,64})@)?(?P<host>[A-Za-z][\w.-]{0,254})(?:[ :][~/]\S{0,255})?\]? ?[#$%>] (?P<command>\S.*)"
+)
+_REMARK = lazy_compile(r"\w[\w.-]*: ")  # "Online: [ a b ]  # both" resembles the prompt "node01:~ # both"
+_QUOTED = lazy_compile(r"`([^`]+)`")
+_WRAPPER = lazy_compile(
+    r"(?:(?:sudo(?: +-[inE])*|time|timeout +\d+s?|nohup|setsid|LC_ALL=\S+|LANG=\S+"
+    r"|watch(?: +(?:-[cdt]*n|--interval)[ =]?[\d.]+| +-[cdt]+| +--[a-z-]+)*) +)+"
+)
+_SSH = lazy_compile(r"ssh(?: +-[tqnAT]+| +-[oip] ?\S+)* +(?:(?P<user>[\w.-]+)@)?(?P<host>\w[\w.-]*) +(?P<command>.+)")
+# Quoted text, or else the end of a command: a separator or a comment.
+_QUOTE_OR_END = lazy_compile(r"""'[^']*'|"[^"]*"|(?P<end>;|&&|\s&(?:\s|$)|\s#.*|\s//.*)""")
+_REDIRECTION = lazy_compile(r"(?: +(?:[12&]?> ?/dev/null|2>&1))+$")
+_LINES_OF_ANSWER = 3  # warnings may precede an error
+_REFUSAL = lazy_compile(
+    r"(?:Error|ERROR)\b|[Uu]sage: |Failed to |Job for \S+ failed|Sorry, "
+    r"|.*(?:not found$|Permission denied|not permitted|No such (?:process|device|file)|no process found|\[ *FAILED *\])"
+)
+_TYPO = lazy_compile(r"[Uu]sage: |.*(?:[Cc]ommand (?:'\S+' )?not found|No such command)")
+_NO_CLUSTER = lazy_compile(
+    r"is pacemaker running|[Cc]onnect(?:ion)? to (?:the )?(?:cluster|CIB)(?: failed|:)|cluster is not (?:currently running|available)"
+)
+_LOGIN = lazy_compile(r"ssh(?: +-[tqnAT]+| +-[oip] ?\S+)* +[\w@.-]+|exit|logout")
+# pcs has then made the change, and waited in vain for its result.
+_UNMET_WAIT = lazy_compile(r"Error: (?:waiting timeout|[Rr]esource '\S+' is (?:not )?running on )")
+
+
+class Step(NamedTuple):
+    """A command in a pasted session."""
+
+    line: int  # 1 is the first
+    command: str  # without sudo; in the crm shell, as it would be typed outside.  Empty for a bare prompt
+    meaning: Meaning | None
+    host: str | None = None  # that ran it, as the paste spells it
+    user: str | None = None
+    caption: str | None = None  # a name in the line above, as in "On node01:", which need not be a host's
+    has_prompt: bool = True
+    output: range = range(0)  # the numbers of the lines up to the next step
+    took_effect: bool = True  # False if it was refused, or never committed
+    was_refused: bool = False  # its output begins with an error
+    is_mistyped: bool = False  # that error is a usage, or says that there is no such command
+
+    @property
+    def effect(self) -> Effect | None:
+        """What it does, or would have done; None if the table of commands does not know it."""
+        return self.meaning.effect if self.meaning else None
+
+    @property
+    def is_login(self) -> bool:
+        """Whether it opens a shell on another host, or closes one."""
+        return _LOGIN.fullmatch(self.command) is not None
+
+    @property
+    def is_change(self) -> bool:
+        """Whether it has changed the cluster or a node."""
+        return self.took_effect and self.meaning is not None and self.meaning.effect.is_change
+
+
+def steps_in(lines: Sequence[str]) -> list[Step]:
+    """Return the steps of a text in order.  A line with several commands has a step for each."""
+    texts = [_bare(line) for line in lines]
+    typed = _typed_lines(texts)
+    next_lines = [*(step.line for step in typed[1:]), len(texts) + 1]
+    steps = []
+    for step, next_line in zip(typed, next_lines, strict=False):
+        output = range(step.output.start, next_line)
+        answer = (texts[number - 1][:MAX_PROMPT_LENGTH] for number in output[:_LINES_OF_ANSWER])
+        if error := _refusal_in(answer):
+            refused = step._replace(took_effect=False, was_refused=True, is_mistyped=bool(_TYPO.match(error)))
+            steps += _single_commands(refused._replace(output=output), finds_no_cluster=bool(_NO_CLUSTER.search(error)))
+        else:
+            steps += _single_commands(step._replace(output=output))
+    return steps
+
+
+def _bare(line: str) -> str:
+    text = without_terminal_codes(line).strip()
+    return _MAIL_QUOTE.sub("", text, count=1) if text.startswith(">") else text
+
+
+def _refusal_in(answer: Iterator[str]) -> str | None:
+    """Return the error in the first paragraph of an output.  pcs prints an empty line before its usage."""
+    for position, text in enumerate(answer):
+        if not text and position == 0:
+            following = next(answer, "")
+            return following if following.startswith("Usage: ") else None
+        if not text or _UNMET_WAIT.match(text):
+            break
+        if _REFUSAL.match(text) or _NO_CLUSTER.search(text):
+            return text
+    return None
+
+
+def _typed_lines(texts: Sequence[str]) -> list[Step]:
+    """Return a step for each line on which something was typed, with its continuation lines."""
+    steps: list[Step] = []
+    uncommitted: list[int] = []  # positions of the steps in the crm shell's level "configure"
+    number, text_above = 0, ""
+    while number < len(texts):
+        text = texts[number]
+        number += 1
+        if not text or len(text) > MAX_PROMPT_LENGTH or text.startswith("```"):
+            continue
+        step = _in_crm_shell(text, number, steps[-1] if steps else None) or _in_shell(text, number, text_above)
+        text_above = text
+        if step is None:
+            continue
+        parts = [step.command]
+        while parts[-1].endswith("\\") and number < len(texts):
+            parts.append(texts[number])
+            number += 1
+        command = " ".join(part.removesuffix("\\").strip() for part in parts)
+        steps.append(step._replace(command=command, output=range(number + 1, number + 1)))
+        if command == "crm configure commit":
+            for position in uncommitted:
+                steps[position] = steps[position]._replace(took_effect=True)
+        if step.took_effect or command == "crm configure commit":
+            uncommitted.clear()
+        else:
+            uncommitted.append(len(steps) - 1)
+    return steps
+
+
+def _in_crm_shell(text: str, number: int, previous: Step | None) -> Step | None:
+    """Read a line of the interactive crm shell, which runs where the step before it did."""
+    prompt = _CRM_PROMPT.fullmatch(text)
+    if prompt is None:
+        return None
+    host, user = prompt["host"], None
+    if previous and previous.command.partition(" ")[0] == "crm" and host in (None, previous.host):
+        host, user = previous.host, previous.user
+    command = " ".join(["crm", *prompt["level"].split(), prompt["command"]]).strip()
+    if prompt["cib"] != "live":
+        command = f"crm -c {prompt['cib']}{command.removeprefix('crm')}"
+    return Step(number, command, None, host, user, took_effect=prompt["level"] != "configure")
+
+
+def _in_shell(text: str, number: int, text_above: str) -> Step | None:
+    prompt = None if _REMARK.match(text) else parse_any_prompt(text)
+    if prompt:
+        return Step(number, prompt.command, None, prompt.host, user_in_prompt(text), name_in_caption(text_above))
+    other = _OTHER_PROMPT.fullmatch(text)
+    if other and any(map(_is_known, _commands_in(other["command"]))):
+        return Step(number, other["command"], None, other["host"], other["user"])
+    candidates = _QUOTED.findall(text) if "`" in text and text.endswith((":", "：", "`")) else [text]
+    known = [command for command in candidates if _is_known(next(_commands_in(command), ""))]
+    if not known:
+        return None
+    return Step(number, "; ".join(known), None, caption=name_in_caption(text_above), has_prompt=False)
+
+
+def _is_known(command: str) -> bool:
+    command = _without_wrappers(command)
+    remote = _SSH.fullmatch(command)
+    return meaning_of(_without_wrappers(remote["command"].strip("'\"")) if remote else command) is not None
+
+
+def _single_commands(step: Step, *, finds_no_cluster: bool = False) -> list[Step]:
+    """Return a step for each command of a line.  The output counts as that of the last."""
+    steps = []
+    for typed in _commands_in(step.command):
+        command, host, user = _without_wrappers(typed), step.host, step.user
+        if remote := _SSH.fullmatch(command):
+            host, user = remote["host"], remote["user"] or user
+            commands = [_without_wrappers(each) for each in _commands_in(remote["command"].strip("'\""))]
+        else:
+            commands = [command]
+        steps += [step._replace(command=each, meaning=meaning_of(each), host=host, user=user) for each in commands]
+    silent = [each._replace(output=range(0)) for each in steps[:-1]]
+    if finds_no_cluster and steps and steps[-1].effect is Effect.STATUS:  # "systemctl stop pacemaker; crm_mon -1"
+        silent = [_as_accepted(each) if each.effect in TAKE_NODE_DOWN else each for each in silent]
+    return [*silent, *steps[-1:]] or [step]
+
+
+def _as_accepted(step: Step) -> Step:
+    return step._replace(took_effect=True, was_refused=False)
+
+
+def _commands_in(line: str) -> Iterator[str]:
+    begin = 0
+    for match in _QUOTE_OR_END.finditer(line):
+        if match["end"]:
+            yield line[begin : match.start()].strip()
+            begin = match.end()
+    if rest := line[begin:].strip():
+        yield rest
+
+
+def _without_wrappers(command: str) -> str:
+    wrapper = _WRAPPER.match(command)
+    if wrapper:
+        command = command[wrapper.end() :]
+        if len(command) > 1 and command[0] == command[-1] and command[0] in "'\"":  # as watch takes it
+            command = command[1:-1]
+    return _REDIRECTION.sub("", command) if ">" in command else command

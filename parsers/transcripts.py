@@ -1,0 +1,200 @@
+"""Reads a paste as a sequence of steps: what somebody changed, what the outputs showed, and which of them still hold.
+
+Commands are only read, never run.
+"""
+
+from bisect import bisect_right
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from datetime import tzinfo
+from typing import NamedTuple
+
+from ha_report.cluster.canonical_names import short_host_name
+from ha_report.cluster.model.configuration import NetworkFacts
+from ha_report.cluster.model.core import OperationRecord, Snapshot, Source, base_name
+from ha_report.cluster.model.transcript import (
+    ShownAddresses,
+    ShownStatus,
+    SideCommand,
+    Transcript,
+    TranscriptStep,
+    TypedCommand,
+)
+from ha_report.common.command_effects import NETWORK_OUTPUTS, Effect
+from ha_report.files.sudo_arguments import LEFT_OUT, without_private_arguments
+from ha_report.knowledge.typed_commands import Meaning
+from parsers.outdated_outputs import outdated_outputs
+from parsers.readers_by_format import reader_of
+from parsers.status.sequence import sequence_of
+from parsers.status.text import PastedStatuses, read_statuses
+from parsers.text.steps import Step, steps_in
+
+_MAX_SHOWN_WORDS = 12  # of a command
+
+
+class Paste(NamedTuple):
+    """What a text holds at its end, and how it came to that."""
+
+    snapshots: list[Snapshot]  # the views of nodes that are apart, then the latest
+    lines: Sequence[str]  # with empty lines in place of the outputs that no longer hold
+    networks: dict[str, NetworkFacts]  # of the nodes whose prompt is above a whole listing
+    transcript: Transcript | None = None  # None if it shows one moment
+
+
+def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: bool) -> Paste:
+    """Return the content of a text that a person may have put together; times without a zone are in `zone`."""
+    steps = steps_in(lines)
+    pasted = read_statuses(lines, file, zone, steps) if has_status else PastedStatuses()
+    nodes = {short_host_name(node.name): node.name for part in pasted.excerpts for node in part.snapshot.nodes}
+    last_output = _last_output_line(steps, pasted)
+    commands = [_typed(step, file, nodes) for step in steps if step.is_change and _was_run(step, nodes, last_output)]
+    is_script = not has_status and not any(step.host for step in steps)  # whose comments look like prompts
+    if is_script or not (commands or _has_repeated_status(steps, pasted)):
+        return Paste(pasted.at_one_moment(), lines, _networks_by_node(lines, steps, file, nodes))
+    statuses = pasted.in_order([command.source.line for command in commands])
+    sequence = sequence_of(statuses, pasted.locations, commands, _final_error_line(steps))
+    failures, foreign = _own_and_foreign_failures(pasted)
+    if sequence.present:
+        sequence.present[-1].operations, sequence.present[-1].undecoded = failures, [*pasted.undecoded, *foreign]
+    in_order = _with_failures(sequence.steps, failures)
+    outdated = outdated_outputs(steps, in_order, last_output, has_failures=bool(failures))
+    current_lines = ["" if number in outdated.states else line for number, line in enumerate(lines, 1)]
+    all_steps = [*in_order, *_side_commands(steps, file, nodes), *_shown_addresses(lines, steps, file, nodes)]
+    all_steps.sort(key=lambda step: step.source.line)
+    harmless = outdated.messages | {step.line for step in steps if step.meaning}
+    transcript = Transcript(tuple(all_steps), frozenset(harmless))
+    return Paste(sequence.present, current_lines, _networks_by_node(current_lines, steps, file, nodes), transcript)
+
+
+def _has_repeated_status(steps: Sequence[Step], pasted: PastedStatuses) -> bool:
+    """Say whether somebody asked one host for its status at different times."""
+    asked = Counter(step.host for step in steps if step.effect is Effect.STATUS and step.host)
+    times: dict[str | None, set[int]] = defaultdict(set)
+    for excerpt in pasted.excerpts:
+        if excerpt.header.time_us and excerpt.host and asked[excerpt.host] > 1:
+            times[excerpt.host].add(excerpt.header.time_us)
+    return any(len(own) > 1 for own in times.values())
+
+
+def _final_error_line(steps: Sequence[Step]) -> int:
+    """Return the line of the last status command if that failed, and nothing was changed after it; otherwise 0."""
+    for step in reversed(steps):
+        if step.effect is Effect.STATUS:
+            return step.output.start if step.was_refused else 0
+        if step.is_change:
+            break
+    return 0
+
+
+def _last_output_line(steps: Sequence[Step], pasted: PastedStatuses) -> int:
+    """Return the last line at which the paste shows the state of anything."""
+    shown = (step.line for step in steps if step.has_prompt and step.effect and step.effect.is_output)
+    excerpts = [excerpt.line for excerpt in pasted.excerpts]
+    locations = [location.line for location in pasted.locations]
+    return max([*shown, *excerpts, *locations], default=0)
+
+
+def _was_run(step: Step, nodes: dict[str, str], last_output: int) -> bool:
+    """Say whether a command is more than a suggestion, or a sentence that begins like one."""
+    if step.has_prompt:
+        return True
+    named = step.meaning.nodes if step.meaning else ()
+    return step.line < last_output and all(short_host_name(name) in nodes for name in named)
+
+
+def _host_of(step: Step, nodes: dict[str, str]) -> str | None:
+    """Return the host of a step, by the cluster's name for it.  A caption counts only if it names a node."""
+    if step.host:
+        return nodes.get(short_host_name(step.host), step.host)
+    return nodes.get(short_host_name(step.caption)) if step.caption else None
+
+
+def _typed(step: Step, file: str, nodes: dict[str, str]) -> TypedCommand:
+    assert step.meaning is not None  # noqa: S101 - it is a change
+    meaning, host = step.meaning, _host_of(step, nodes)
+    targets = [nodes.get(short_host_name(name), name) for name in meaning.nodes]
+    if meaning.is_for_all_nodes:
+        targets = list(nodes.values())
+    elif meaning.is_local and host and (not nodes or short_host_name(host) in nodes):
+        targets = [host]
+    text = _shown_text(step.command, meaning)
+    return TypedCommand(
+        Source(file, step.line), text, meaning.effect, host, step.user, tuple(targets), meaning.resource
+    )
+
+
+def _side_commands(steps: Sequence[Step], file: str, nodes: dict[str, str]) -> Iterator[SideCommand]:
+    """Yield the work on the nodes, and the changes that were refused for another reason than a typo."""
+    for step in steps:
+        if step.meaning is None or not step.has_prompt or step.is_mistyped:
+            continue
+        is_refused_change = step.was_refused and step.meaning.effect.is_change
+        if is_refused_change or (step.effect is Effect.NODE_WORK and not step.was_refused):
+            text = _shown_text(step.command, step.meaning)
+            yield SideCommand(Source(file, step.line), text, _host_of(step, nodes), step.user, step.was_refused)
+
+
+def _shown_text(command: str, meaning: Meaning) -> str:
+    """Return a command without what may be private, such as all parameters of the resource that it configures."""
+    words = command.split()
+    configured = meaning.resource if meaning.effect is Effect.CONFIGURE else None
+    count = min(words.index(configured) + 1 if configured in words else len(words), _MAX_SHOWN_WORDS)
+    text = " ".join(words[:count])
+    has_fixed_arguments = meaning.effect is Effect.CRASH or "init.d/" in words[0]  # the table allows no others
+    if not has_fixed_arguments:
+        text = without_private_arguments(text)
+    return text if count == len(words) or text.endswith(LEFT_OUT) else f"{text} {LEFT_OUT}"
+
+
+def _own_and_foreign_failures(pasted: PastedStatuses) -> tuple[list[OperationRecord], list[Source]]:
+    """Set aside the failures in the prose whose node and resource no status has: they are of another cluster."""
+    nodes = {node.name for part in pasted.excerpts for node in part.snapshot.nodes}
+    resources = {base_name(row.id) for part in pasted.excerpts for row in part.snapshot.resources}
+    own, foreign = [], []
+    for record in pasted.operations:
+        is_unknown = record.node not in nodes and base_name(record.resource) not in resources
+        if nodes and resources and is_unknown and record.source in pasted.failures_in_prose:
+            foreign.append(record.source)
+        else:
+            own.append(record)
+    return own, foreign
+
+
+def _with_failures(
+    steps: Sequence[TypedCommand | ShownStatus], failures: Sequence[OperationRecord]
+) -> list[TypedCommand | ShownStatus]:
+    """Give each status the failed actions between it and the next step."""
+    lines = [step.source.line for step in steps]
+    by_position = defaultdict(list)
+    for record in failures:
+        by_position[bisect_right(lines, record.source.line) - 1].append(record.source)
+    return [
+        step._replace(failures=tuple(by_position[position])) if isinstance(step, ShownStatus) else step
+        for position, step in enumerate(steps)
+    ]
+
+
+def _shown_addresses(
+    lines: Sequence[str], steps: Sequence[Step], file: str, nodes: dict[str, str]
+) -> Iterator[TranscriptStep]:
+    for step in steps:
+        host = _host_of(step, nodes) if step.effect in NETWORK_OUTPUTS else None
+        if host is None:
+            continue
+        network = reader_of("ip-addr")([lines[number - 1] for number in step.output], file)
+        if addresses := tuple(row.address for row in network.addresses if row.scope not in ("host", "link")):
+            yield ShownAddresses(Source(file, step.line), host, addresses)
+
+
+def _networks_by_node(
+    lines: Sequence[str], steps: Sequence[Step], file: str, nodes: dict[str, str]
+) -> dict[str, NetworkFacts]:
+    """Return what the whole listings show of the network of each node."""
+    outputs: dict[str, list[str]] = {}
+    for step in steps:
+        node = nodes.get(short_host_name(step.host or ""))
+        if node and step.effect is Effect.NETWORK_LISTING and any(lines[number - 1] for number in step.output):
+            own = outputs.setdefault(node, [])
+            own += [""] * (step.output.start - 1 - len(own))  # to keep the line numbers
+            own += [lines[number - 1] for number in step.output]
+    return {node: reader_of("ip-addr")(own, file)._replace(undecoded=()) for node, own in outputs.items()}
