@@ -13,6 +13,10 @@ from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, Prompt, parse_a
         ("[root@node01 ~]# lsof /srv", Prompt("node01", "lsof /srv")),
         ("node01:~ # crm_node -p", Prompt("node01", "crm_node -p")),
         ("[root@node01 ~]# ssh node02 ps", Prompt(None, "ssh node02 ps")),
+        ("[10:21:02] root@node01:~# crm_mon -1", Prompt("node01", "crm_mon -1")),
+        ("(venv) [root@node01 ~]# crm_mon -1", Prompt("node01", "crm_mon -1")),
+        ("[root@node01 ~]#crm_mon -1", Prompt("node01", "crm_mon -1")),
+        ("ops@node01:~> crm_mon -1", Prompt("node01", "crm_mon -1")),
         ("UID PID CMD", None),
     ],
 )

@@ -17,7 +17,7 @@ from reports.terminal.style import Terminal
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none
 from tests.support.all_cases import each_case
 from tests.support.finding_numbers import with_numbers
-from tests.support.outputs import printed, screen
+from tests.support.outputs import printed, screen, unwrapped
 
 WORDS = "could not bind the socket"
 LINE = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 shop[7]: {WORDS}")
@@ -137,9 +137,14 @@ def test_the_same_repair_for_three_nodes_is_explained_once(case):
     assert (text.count("Fix what sysinfo reported"), text.count("attrd_updater --delete")) == (1, 3)
 
 
-@each_case(["field/small/before-and-after-merged"])
-def test_a_time_without_counts_continues_the_all_clear(case):
-    assert screen(case).startswith("Nothing is down, as of 2026-06-09 10:04:00. Client access")
+def test_a_time_without_counts_continues_the_all_clear(tmp_path):
+    (tmp_path / "paste.txt").write_text(
+        "  * mail\t(systemd:postfix):\t Started elm\n\nFailed Resource Actions:\n"
+        "  * mail_monitor_30000 on ash 'not running' (7): call=31, status='complete',"
+        " last-rc-change='Tue Jun  9 10:04:00 2026', queued=0ms, exec=0ms\n"
+    )
+    text = unwrapped(printed("show", tmp_path / "paste.txt"))
+    assert text.startswith("Nothing is down, as of 2026-06-09 10:04:00. Client access")
 
 
 def test_the_source_of_a_paste_and_its_caveat_are_sentences_that_stand_together(tmp_path):
