@@ -100,6 +100,10 @@ class BundleDates:
                 dated.quoted_year = year_in_first_lines(dated.file.head) or dated.quoted_year
                 if dated.quoted_year is None and dated.file.log:
                     dated.quoted_year = year_from_nearby_date(dated.file.log, dated.file.head)
+        for dated in self._logs:  # a log may go on for days after the status that was pasted with it
+            file = dated.file
+            if dated.quoted_year is None and file.log and file.has_snapshot and not file.is_collected:
+                dated.quoted_year = year_from_nearby_date(file.log, file.head)
 
     def _collect_clues(self) -> None:
         self._find_quoted_years()

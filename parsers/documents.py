@@ -30,6 +30,7 @@ from parsers.system import tables
 from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
+from parsers.text.xml_beside_text import separate_xml
 from parsers.transcripts import Paste, read_paste
 
 _SYSSTATS = "sysstats.txt"
@@ -74,6 +75,9 @@ def read_document(
         for section, kind in _sections(text, document):
             _read_section(section, kind, file, time, document)
     else:
+        if known_format not in SYSTEM_READERS and (parts := separate_xml(text)):
+            _read_xml(parts.xml.encode(), parts.xml_format, file, zone, document)
+            text = parts.rest
         _read_section(text, known_format, file, time, document)
         document.is_cut_off = _is_cut_off(text, known_format)
     return document

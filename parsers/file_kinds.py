@@ -46,6 +46,7 @@ from parsers.text.file_head import BINARY, read_head
 from parsers.text.forms.html_page import HTML_PAGE
 from parsers.text.forms.wrapped import looks_wrapped
 from parsers.text.restored_text import RestoredText, restore
+from parsers.text.xml_beside_text import separate_xml
 
 HTML_SKIP_REASON = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
 _LAST_DUMMY_YEAR = 1980  # reproducible archives date their files to 1970, or to 1980 if they are ZIP files
@@ -218,7 +219,16 @@ def _set_format(file: BundleFile) -> None:
     if kind == bundle_layouts.LOG:
         file.log = ParsedLog(file.input)
         return
-    if is_cluster_stopped(file.head) and not looks_like_status(file.head):
+    _set_format_by_content(file)
+
+
+def _set_format_by_content(file: BundleFile) -> None:
+    is_paste = not (file.found.bundles or file.found.folders)
+    if is_paste and separate_xml(file.head):
+        file.has_snapshot, file.log = True, ParsedLog(file.input)
+        return
+    has_other_parts = is_paste and "\n\n" in file.head.strip() and xml_format(file.head) is None
+    if is_cluster_stopped(file.head) and not (has_other_parts or looks_like_status(file.head)):
         file.input.format = CLUSTER_STOPPED
         return
     file.input.format = xml_format(file.head)

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES, FileFacts, Readings, Window
 from ha_report.cluster.model.configuration import BANS_OF_STATUS, TYPED_COMMANDS, Configuration
-from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, NoteKind, Source
+from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, NoteKind, Snapshot, Source
 from ha_report.cluster.model.node_system import SudoCommand, SystemFacts
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import instant
@@ -44,6 +44,7 @@ from parsers.logs.rotated_logs import LogHead, logs_outside, remove_overlap, rem
 from parsers.logs.timestamps_and_year_rollover import CachedZone
 from parsers.logs.unpacked_copy import planned_copies
 from parsers.logs.window import LogSection, ReadWindow, find_section
+from parsers.pasted_sessions import configuration_in, mark_filtered_status, session_facts
 from parsers.readers_by_format import METRIC_READERS, pasted_outputs
 from parsers.recognise import has_sections
 from parsers.source_files import FoundFile, files_of
@@ -255,7 +256,10 @@ def _add_content(dated: DatedFile, duplicates: set[Source], collected_us: int, r
         from parsers.metric_files import metric_file  # noqa: PLC0415 - many bundles have none
 
         readings.metric_files[file.found.name] = metric_file(file, dated.zone)
+    known_count = len(readings.snapshots)
     _add_document(file, dated.document_zone, collected_us, readings)
+    if not file.is_collected:
+        _add_session(file, NodeTime(dated.document_zone, collected_us), readings.snapshots[known_count:], readings)
     local = instant(file.input.last_time_us or file.modified_us()).astimezone(dated.zone)
     readings.offsets[local.utcoffset() or timedelta(0)] += 1 + file.input.events
 
@@ -311,6 +315,17 @@ def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: R
         else:  # a log of supportconfig, which may list the boots before its lines
             all_facts = read_document(file.head.encode(), None, entry.path, zone, collected_us).facts
     readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in all_facts]
+
+
+def _add_session(file: BundleFile, time: NodeTime, statuses: Sequence[Snapshot], readings: Readings) -> None:
+    """Add what only a paste shows to `readings`, and to the `statuses` in it."""
+    entry = file.input
+    mark_filtered_status(file.head, statuses)
+    if not file.is_document and (configuration := configuration_in(file.head, entry.path)):
+        readings.facts.append(FileFacts(entry.path, entry.node, None, configuration))
+    for facts in session_facts(file.head, entry.path, time):
+        entry.events += len(facts.resets)
+        readings.facts.append(FileFacts(entry.path, entry.node, None, facts))
 
 
 def _changing_zone(files: Sequence[DatedFile]) -> tzinfo | None:

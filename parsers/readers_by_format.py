@@ -60,7 +60,7 @@ METRIC_READERS = {
 # The readers of these also take the node's time.
 FORMATS_WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")
 # These outputs are also read when pasted into a log or below another output.
-_PASTED_FORMATS = ("drbd", "open-files", "processes", "quorum", "sbd-settings", "units")
+_PASTED_FORMATS = ("cfgtool", "drbd", "open-files", "processes", "quorum", "sbd-settings", "units")
 
 _TIME = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
 # The title, or how the log of a package manager begins.
@@ -94,7 +94,9 @@ def pasted_outputs(
     lines: Sequence[str], head: str, file: str, known_format: str | None = None
 ) -> list[MachineFacts | StackFacts | Configuration]:
     """Return the facts in command outputs that were pasted into a text of another format, `known_format`."""
-    all_facts = [reader_of(name)(lines, file) for name in formats_in(head, _PASTED_FORMATS) if name != known_format]
+    by_reader = {READERS[name]: name for name in formats_in(head, _PASTED_FORMATS)}  # a reader takes all its formats
+    by_reader.pop(READERS.get(known_format or "", ""), None)
+    all_facts = [reader_of(name)(lines, file) for name in by_reader.values()]
     return [*(facts for facts in all_facts if isinstance(facts, StackFacts) or any(facts)), *_typed(lines, head, file)]
 
 

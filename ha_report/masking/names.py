@@ -107,6 +107,10 @@ def _hosts(data: ClusterData) -> Iterator[str | None]:
         elif isinstance(file.facts, MachineFacts):
             yield from (node.name for node in file.facts.nodes)
             yield from (slot.node for slot in file.facts.sbd_slots)
+            yield from (status.host for status in file.facts.unanswered_statuses)
+            yield from (reset.host for reset in file.facts.resets)
+        elif isinstance(file.facts, NetworkFacts):
+            yield from (ping.host for ping in file.facts.pings)
 
 
 def with_pseudonyms(pseudonyms: Pseudonyms, texts: Texts) -> Texts:

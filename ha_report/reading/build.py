@@ -28,6 +28,7 @@ from ha_report.history.operations.scheduler_records import corrected_records
 from ha_report.history.pending_operations import with_ends_of_timeouts
 from ha_report.history.trace_writers import writer_of
 from ha_report.reading.clock_correction import on_one_clock
+from ha_report.reading.fenced_node_ids import name_fenced_nodes
 from ha_report.reading.line_order import refine_times
 from ha_report.reading.ping_nodes import mark_ping_nodes
 from ha_report.reading.remote_node_actions import correct_remote_node_names
@@ -99,6 +100,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         asked=window,
         stray_nodes=stray_nodes,
     )
+    name_fenced_nodes(data)
     _add_last_state(data, agents)
     return data if window == ALL_TIMES else _cut_to(window, data)
 

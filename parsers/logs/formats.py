@@ -90,7 +90,7 @@ _TAG_LOOKAHEAD = r"(?=/?[A-Za-z][\w./-]{0,60}(?:\([^()\s]{1,80}\))?(?:\[\d+\]:|:
 # Before a message of no known format: "pgsql(r_db): text", "Error: node02: text".  Prose can look the same, so it makes no event.
 # A path of a device or a file, or a script with the number of its line, is a part of the message.
 REST_OF_HEADER = lazy_compile(
-    rf"(?:[A-Z]{{3,5}} \[\d+\] )?(?:{_LEVEL}:\s+)?(?:(?!/\S+: (?:line )?\d+: |/dev/|\S*/(?:var|run|tmp)/|{_without_group_names(_LEVEL)}:)"
+    rf"(?:[A-Z]{{3,5}} \[\d+\] )?(?:{_LEVEL}:\s+)?(?:(?!/\S+: (?:line )?\d+: |\d+: |/dev/|\S*/(?:var|run|tmp)/|{_without_group_names(_LEVEL)}:)"
     r"(?P<program>[\w./-]+)(?:\((?P<instance>[^()\s]+)\))?(?:\[\d+\])?:\s+)?(?P<message>\S.*)"
 )
 

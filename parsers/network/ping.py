@@ -17,6 +17,7 @@ from statistics import median
 from ha_report.cluster.model.configuration import Ping, Reply
 from ha_report.cluster.model.core import Source
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.logs.lines.shell_prompt import parse_any_prompt
 
 LATE_FACTOR = 10  # a reply is late if it takes this many times as long as the median
 LATE_MS = 1.0  # and at least this long, as a busy processor explains shorter delays
@@ -55,6 +56,7 @@ class _Run:
     sent: int | None = None
     received: int | None = None
     duration_s: float | None = None
+    host: str | None = None
 
     def unwrapped(self, number: int) -> int:
         """Return a sequence number that keeps growing where ping's own starts again at 0."""
@@ -95,6 +97,7 @@ class _Run:
             received=self.received,
             interval_s=self._interval_s(),
             source=self.source,
+            host=self.host,
         )
 
     def _interval_s(self) -> float | None:
@@ -120,6 +123,7 @@ class PingReader:
 
     def __init__(self) -> None:
         self.runs: list[_Run] = []
+        self._host: str | None = None  # of the last prompt
 
     def take(self, text: str, source: Source) -> bool:
         """Read a line; return whether ping prints such lines."""
@@ -131,10 +135,12 @@ class PingReader:
                 run.add_lost(int(match["refused"] or match["none"] or match["timeout"]))
         elif text.startswith("PING") and (match := _HEAD.fullmatch(text)):
             first = 0 if _ZERO_BASED_HEADING.search(text) else 1
-            self.runs.append(_Run(match["address"] or match["name"], source, first, first - 1))
+            self.runs.append(_Run(match["address"] or match["name"], source, first, first - 1, host=self._host))
         elif run and (match := _SUMMARY.fullmatch(text)):
             run.add_summary(match)
         elif not _IGNORED_LINE.fullmatch(text):
+            if prompt := parse_any_prompt(text):
+                self._host = prompt.host
             if run:  # lines of ping may be missing here
                 run.last = run.first = None
             return False
@@ -145,7 +151,7 @@ class PingReader:
         sender = match["sender"]
         address = sender[sender.rfind("(") + 1 : -1] if sender.endswith(")") else sender
         if not self.runs or self.runs[-1].sent is not None:
-            self.runs.append(_Run(address, source))
+            self.runs.append(_Run(address, source, host=self._host))
         if "DUP!" in match["rest"]:
             return
         run = self.runs[-1]

@@ -13,6 +13,7 @@ from ha_report.cluster.canonical_names import short_host_name
 from ha_report.cluster.model.core import Snapshot
 from ha_report.cluster.time_order import is_after
 from parsers.status.header import StatusHeader
+from parsers.status.nodes import unlisted_count
 from parsers.status.resources import without_duplicates
 
 _States = dict[tuple[str, str], set[object]]  # by kind and name
@@ -46,6 +47,7 @@ class Excerpt:
         own.unread_resources += other.unread_resources
         own.unread_failures += other.unread_failures
         own.attributes |= other.attributes
+        own.node_ids |= other.node_ids
         self.header.complete_from(later.header)
         self.listing = later.listing or self.listing
         self.line = self.line or later.line
@@ -64,6 +66,7 @@ class Excerpt:
         ]
         if header.instances == len(snapshot.resources):  # so the other lines are remarks
             snapshot.unread_resources.clear()
+        snapshot.unlisted_nodes = unlisted_count(snapshot.nodes, header.node_count)
         snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
         snapshot.resources = without_duplicates(snapshot.resources)
         host = self.host and short_host_name(self.host)

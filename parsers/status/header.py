@@ -26,6 +26,7 @@ _IGNORED_LINE = lazy_compile(
 )
 _DISABLED_COUNT = lazy_compile(r"\b(\d{1,5}) (?:resources? )?DISABLED")
 _RESOURCE_COUNT = lazy_compile(r"(?<!of )\b(\d{1,5}) resources?(?: instances?)? configured", re.IGNORECASE)
+_NODE_COUNT = lazy_compile(r"(\d{1,5}) nodes?\b", re.IGNORECASE)
 _FIRST_LINE = lazy_compile(
     r"=====+|Last updated:|Stack:|Cluster Summary:|Current cluster status:|Cluster name:|Status of pacemakerd:"
 )
@@ -44,6 +45,7 @@ class StatusHeader:
     edit: tuple[int, str] | None = None  # if somebody else made it: when, and the words after "by"
     instances: int | None = None  # the number of configured resource instances
     disabled_instances: int | None = None
+    node_count: int | None = None
 
     def facts(self) -> ClusterFacts:
         """Return the facts about the cluster as a whole."""
@@ -92,6 +94,8 @@ class StatusHeader:
     def _read_counts(self, bare: str) -> None:
         if "onfigured" in bare and (counted := _RESOURCE_COUNT.search(bare)):
             self.instances = int(counted[1])
+        if "onfigured" in bare and (counted := _NODE_COUNT.match(bare)):
+            self.node_count = int(counted[1])
         if "DISABLED" in bare and (counted := _DISABLED_COUNT.search(bare)):
             self.disabled_instances = int(counted[1])
 

@@ -43,6 +43,7 @@ _HEADING = lazy_compile(r"Node:? (?P<name>\S+?)(?: \([^()]*\))?:?(?: +\w+=\S+)?"
 
 
 _IDS = lazy_compile(r" \(\d+\)")  # after the names in `pcs status --full`
+_NAME_AND_ID = lazy_compile(r"(?<![^\s\[])([^\s\[]+) \((\d+)\)")
 
 
 class NodeFlags(NamedTuple):
@@ -89,6 +90,18 @@ def read_pcs_list(bare: str) -> list[NodeState] | None:
 
 def _nodes(names: str, state: str, roles: tuple[str, ...]) -> list[NodeState]:
     return [NodeState(_without_host(name, roles), state, roles) for name in _IDS.sub("", names).split()]
+
+
+def ids_in_list(bare: str) -> dict[str, str]:
+    """Return the id of each node in `Online: [ a (1) b (2) ]`."""
+    return dict(_NAME_AND_ID.findall(bare))
+
+
+def unlisted_count(listed: list[NodeState], configured: int | None) -> int:
+    """Return how many of the configured nodes a list leaves out.  crm_mon counts guests that it does not list."""
+    if configured is None or not listed or any("guest" in node.roles for node in listed):
+        return 0
+    return max(configured - len(listed), 0)
 
 
 def read_node(bare: str) -> NodeState | None:

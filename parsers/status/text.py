@@ -268,6 +268,7 @@ class SnapshotReader:
             states = nodes.read_pcs_list(line.bare)
         if states is not None:
             self._add_nodes(states, None)
+            self.snapshot.node_ids |= nodes.ids_in_list(line.bare)
             return True
         node = nodes.read_node(line.bare)
         if node is not None:

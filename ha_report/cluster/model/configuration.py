@@ -77,6 +77,7 @@ class Ping(NamedTuple):
     received: int | None  # as in ping's summary
     interval_s: float | None  # between two pings; None: not known
     source: Source
+    host: str | None = None  # that sent them, if a prompt names it
 
 
 class NetworkFacts(NamedTuple):
@@ -376,6 +377,31 @@ class EndedUnit(NamedTuple):
     source: Source
 
 
+class UnansweredStatus(NamedTuple):
+    """A status command that found no cluster on its node."""
+
+    host: str | None
+    source: Source
+
+
+class ClusterUnit(NamedTuple):
+    """What `systemctl status` shows of corosync or Pacemaker."""
+
+    host: str | None
+    name: str  # "pacemaker"
+    at_boot: str  # "enabled", "disabled", ...
+    state: str  # "active", "inactive", "failed", ...
+    source: Source
+
+
+class Reset(NamedTuple):
+    """A boot before which `last` shows no shutdown."""
+
+    host: str | None
+    booted_us: int
+    source: Source
+
+
 class MachineFacts(NamedTuple):
     """One file's data on ports, processes, firewalls, file systems, sbd disks, DRBD, services and collected nodes."""
 
@@ -398,4 +424,7 @@ class MachineFacts(NamedTuple):
     undecoded: tuple[Source, ...] = ()
     packet_filters: tuple[PacketFilter, ...] = ()
     without_systemd: tuple[Source, ...] = ()  # where systemctl says that another init runs the machine
+    unanswered_statuses: tuple[UnansweredStatus, ...] = ()
+    cluster_units: tuple[ClusterUnit, ...] = ()
+    resets: tuple[Reset, ...] = ()
     log_cuts: tuple[tuple[int | None, int | None], ...] = ()  # from and to when `share` kept the logs beside this file

@@ -312,7 +312,7 @@ class Snapshot:
     agents: dict[str, str] = field(default_factory=dict)  # resource id -> agent
     parameters: dict[str, dict[str, str]] = field(default_factory=dict)  # resource id -> instance attributes (CIB)
     properties: dict[str, str] = field(default_factory=dict)  # cluster properties (CIB)
-    node_ids: dict[str, str] = field(default_factory=dict)  # node -> id (CIB)
+    node_ids: dict[str, str] = field(default_factory=dict)  # node -> id
     # By resource and node, for each entry in a CIB's history; None: the resource was only probed.
     last_actions: dict[tuple[str, str], LastAction | None] = field(default_factory=dict)
     last_operation_us: int | None = None  # the time of the latest entry in its history (CIB)
@@ -322,6 +322,8 @@ class Snapshot:
     unread_resources: list[Source] = field(default_factory=list)  # those of them that may list a resource
     unread_failures: list[Source] = field(default_factory=list)  # those of them that may list a failed action
     is_cut_off: bool = False  # it ends early, so there may be more nodes and resources
+    unlisted_nodes: int = 0  # how many more nodes its summary counts than it lists
+    limited_to: str | None = None  # "node" or "resource", if crm_mon was told to show only one
     lacks_resources: bool = False  # an excerpt that lists no resource, and does not say that there is none
     own_change_us: int | None = None  # "Last change", if the cluster itself made it, as it does at its first start
     last_edit: LastEdit | None = None  # "Last change", if somebody else made it
@@ -338,6 +340,11 @@ class Snapshot:
         """The name under which the scheduler saved it, such as "pe-input-12"; None for any other file."""
         name = SCHEDULER_INPUT.search(self.file.rpartition("/")[2])
         return name[0] if name and self.format == "cib" else None
+
+    @property
+    def lacks_nodes(self) -> bool:
+        """Whether it leaves out nodes, and so what runs on them."""
+        return self.limited_to == "node" or self.unlisted_nodes > 0
 
     @property
     def shows_state(self) -> bool:

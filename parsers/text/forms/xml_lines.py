@@ -7,6 +7,7 @@ from itertools import dropwhile
 
 from parsers.text.forms.known_text import XML_BEGIN, is_known_non_xml, xml_begin
 from parsers.text.forms.model import Form, Lines, NumberedLine, lines_in
+from parsers.text.xml_beside_text import separate_xml
 
 _LONG_LINE_LENGTH = 4096  # characters of a line; tags of Pacemaker's tools are shorter
 _MIN_WIDTH, _MAX_WIDTH = 60, 400  # of terminals
@@ -58,7 +59,7 @@ def _unwrap(lines: Lines) -> Iterator[NumberedLine]:
 def _is_embedded_xml(head: str) -> bool:
     """Return whether an XML document is surrounded by other text, such as the command that printed it."""
     begin = xml_begin(head)
-    if begin is None or is_known_non_xml(head[: begin.start()]):
+    if begin is None or is_known_non_xml(head[: begin.start()]) or separate_xml(head):
         return False
     document, end, after = head[begin.start() :].partition(_closing_tag(begin[1], head))
     is_main_content = len(document) * 2 > len(head)  # a script may contain one, too
