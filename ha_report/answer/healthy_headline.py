@@ -57,7 +57,7 @@ def no_failure_headline(
         return Headline(_session_sentence(data), "notice", None, None, None)
     if not files_read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
-    elif has_cluster_data:
+    elif has_cluster_data or (data.cluster.stack and any(entry.is_log for entry in files_read)):
         sentence = Phrase.counted(*NO_FAILURE, len(files_read))
     else:
         sentence = _no_cluster_sentence(data, findings, len(files_read))

@@ -318,6 +318,8 @@ def _doubt_line(data: ClusterData, services: Sequence[InDoubt]) -> StateLine:
 
 def _unread_resources_text(data: ClusterData) -> str | None:
     status = last_status(data)
+    if status and status.snapshot.limited_to:
+        return Phrase("crm_mon was told to show only a part of the cluster")
     if status is None or not status.snapshot.unread_resources:
         return None
     return Phrase("part of the resource list could not be read")

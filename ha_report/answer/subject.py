@@ -125,7 +125,10 @@ def _most_urgent(
     subject = first or next(subjects, Subject())
     if subject.incident and not subject.findings:
         subject = next(candidates.possible_causes_of(subject.incident), subject)
-    others = {id(each): each for each in (*urgent, *candidates.errors_outside_incidents(), *candidates.stopped_nodes())}
+    ongoing = chain(
+        urgent, candidates.errors_outside_incidents(), candidates.stopped_nodes(), candidates.broken_links()
+    )
+    others = {id(each): each for each in ongoing}
     besides = [each for each in others.values() if each != subject]
     return Choice(
         subject,
@@ -231,6 +234,14 @@ class _Candidates:
     def stopped_nodes(self) -> Iterator[Subject]:
         """The nodes that are out of the cluster, and that a step would bring back."""
         return self._of(each for each in self._present() if each.restores_only_nodes)
+
+    def broken_links(self) -> Iterator[Subject]:
+        """The faults of the cluster's network that last."""
+        for finding in self._present():
+            if finding.claim.topic is Topic.NETWORK and finding.severity != "notice":
+                facts = (fact_with_id(self._data, each) for each in (*finding.claim.facts, *finding.claim.stated))
+                if any(fact.lasts and fact.kind in (FactKind.LINK_DOWN, FactKind.PING_LOST) for fact in facts):
+                    yield from self._of([finding])
 
     def possible_causes_of(self, unexplained: Incident) -> Iterator[Subject]:
         """The errors outside all incidents.  For a mere state, such as a stopped resource, a lesser finding will do."""

@@ -27,7 +27,7 @@ from ha_report.history.mode_switches import (
 from ha_report.history.model import Membership
 from ha_report.history.nodes.absences import Onset, absence_at, absences_of
 from ha_report.history.nodes.links_after_leave import follows_clean_leave
-from ha_report.history.nodes.node_views import nodes_with_contact
+from ha_report.history.nodes.node_views import nodes_with_contact, settled_views
 from ha_report.history.nodes.partitions import Partition, partitions, quorum_regained_us
 from ha_report.history.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.history.periods import history_of
@@ -262,6 +262,9 @@ def quorum_loss_facts(data: ClusterData) -> list[Fact]:
     is_covered = status and any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in facts)
     if status and status.snapshot.cluster.quorum is False and not is_covered:
         nodes = tuple(node for node, state in status.node_states.items() if state.startswith(ACTIVE_NODE_STATES))
+        if members_of(data).is_split:
+            inquorate = (view for view in settled_views(data) if view.snapshot.cluster.quorum is False)
+            nodes = tuple(sorted({*nodes, *(node for view in inquorate for node in view.members)}))
         regained_us = quorum_regained_us(data, status)
         facts.append(
             Fact(

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, is_user_service, multi_node_resources
+from ha_report.cluster.config.promotion_support import cannot_be_promoted
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source, base_name
 from ha_report.history.disabled_periods import REMOVED
@@ -157,8 +158,12 @@ class FinalResources:
 
     @cached_property
     def promoted_nowhere(self) -> set[str]:
-        """The resources that have an unpromoted instance and no promoted one."""
+        """The resources that have an unpromoted instance and no promoted one, although they could have one."""
+        shown = [snapshot for snapshot in self._data.snapshots if snapshot.shows_state]
+        if shown and all(snapshot.lacks_nodes for snapshot in shown):
+            return set()
         unpromoted = {base_name(state.id) for state in self._data.resources if state.role in UNPROMOTED}
+        unpromoted = {name for name in unpromoted if not cannot_be_promoted(self._data, name)}
         return unpromoted - {base_name(state.id) for state in self._data.resources if state.role in PROMOTED}
 
     @cached_property

@@ -179,9 +179,9 @@ def members_of(data: ClusterData) -> Members:
     """Return the nodes by the last status, else by the membership that corosync logged and by the configuration."""
     status = last_status(data)
     has_list = status is not None and bool(status.snapshot.nodes)
-    if has_list:
+    if status and has_list:
         names = [node.name for node in data.nodes]
-        logged = configured_count = 0
+        logged, configured_count = 0, len(names) + status.snapshot.unlisted_nodes
     else:
         names = cluster_nodes(data)
         logged, configured_count = (

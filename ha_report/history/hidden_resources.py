@@ -150,6 +150,8 @@ def _count_hidden(data: ClusterData) -> HiddenResources | None:
 
 
 def _hidden_by(data: ClusterData, status: Snapshot) -> HiddenResources | None:
+    if status.limited_to or status.lacks_nodes:
+        return None  # what it leaves out may well run
     lines = lines_of_status(data, status)
     counts = [(match, line) for line in lines if (match := _CONFIGURED_COUNT.search(line.text))]
     if (

@@ -85,6 +85,12 @@ def _positions_of_failures(data: ClusterData) -> dict[str, int]:
 
 
 def has_only_notices(data: ClusterData, findings: Iterable[Finding]) -> bool:
-    """Say whether the findings are only notices. Without a status output, configuration risks count as notices too."""
+    """Say whether no finding explains anything: they are notices, or say only that a status command got no answer.
+
+    Without a status output, configuration risks count as notices too.
+    """
     ignored = None if data.snapshots else Topic.RISK
-    return all(finding.severity == "notice" or finding.claim.topic == ignored for finding in findings)
+    return all(
+        finding.severity == "notice" or finding.claim.topic == ignored or finding.claim.at_end.is_cluster_stopped
+        for finding in findings
+    )

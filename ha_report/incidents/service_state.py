@@ -70,7 +70,7 @@ def undated_service_state(data: ClusterData) -> ServiceState:
 
 
 def _is_status_incomplete(data: ClusterData) -> bool:
-    """Return whether the last status is truncated or partly unreadable, or no status shows the resources.
+    """Return whether the last status is truncated, filtered or partly unreadable, or no status shows the resources.
 
     An excerpt may lack them, a CIB may have only the configuration, and a node that has not joined does not know their state.
     """
@@ -78,7 +78,7 @@ def _is_status_incomplete(data: ClusterData) -> bool:
     if status is None:
         if has_unjoined_view(data):
             return True
-    elif status.snapshot.is_cut_off or status.snapshot.unread_resources:
+    elif status.snapshot.is_cut_off or status.snapshot.unread_resources or status.snapshot.limited_to:
         return True
     outputs = [snapshot for snapshot in data.snapshots if snapshot.format != "cib" or snapshot.shows_state]
     return bool(outputs) and all(snapshot.lacks_resources for snapshot in outputs)

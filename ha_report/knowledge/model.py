@@ -124,7 +124,7 @@ class Symptom:
     system_log: str | None = None  # regex for lines of the kernel or other programs that prove it
     waits: bool = False  # can be the reason for a timeout
     longer_timeout_may_help: bool = True
-    in_use: str = ""  # a path; the processes that use it are filled in for {users}
+    in_use: str = ""  # a path, or several joined by " or "; the processes that use it are filled in for {users}
     error_class: str = ""  # such as "no-such-file"; selects the facts that are checked on the node
     similar: str = ""  # regex in lower case for vaguer messages of the same class
     defect: str = ""  # the same classes, for a row that selects no facts; it chooses the postmortem's safeguard

@@ -11,6 +11,7 @@ from shlex import quote
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, fencing_option, known_nodes, parameters_of, properties_of
 from ha_report.cluster.nodes.fence_devices import fence_devices, fencing_is_off, host_map
+from ha_report.cluster.nodes.membership_changes import name_if_known
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_template import blanks_of
 from ha_report.diagnosis.advice.exact_settings import cibadmin_text, where_it_is_set
@@ -277,6 +278,8 @@ def set_fencing_timeout(data: ClusterData, device: str, value: str) -> tuple[Com
 
 
 def _may_need_fencing(data: ClusterData, node: str) -> bool:
+    if name_if_known(node) is None:
+        return False
     is_fenced = any(period.state is Membership.FENCED for period in current_away_periods(data, node)[-1:])
     return not (is_fenced or is_online(data, node) or is_idle_outsider(data, node))
 

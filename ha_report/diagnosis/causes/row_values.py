@@ -103,7 +103,10 @@ def processes_using_path(
     """Return the processes that use the path which a symptom reports as busy."""
     if not symptom.in_use:
         return []
-    return path_users(data, trouble.resource, trouble.node, str(fill_sentence(symptom.in_use, names)))
+    for path in symptom.in_use.split(" or "):
+        if users := path_users(data, trouble.resource, trouble.node, str(fill_sentence(path, names))):
+            return users
+    return []
 
 
 def with_faulty_line(inquiry: Inquiry) -> Mapping[str, str]:

@@ -144,6 +144,11 @@ def without_bystanders(data: ClusterData, lines: list[PastedLine]) -> list[Paste
     return [line for line in lines if line.writer not in bystanders]
 
 
+def concerns_cluster(line: PastedLine) -> bool:
+    """Say whether a line is from the cluster or a program that serves it, or is no line of a system log at all."""
+    return line.is_made_by_daemon or line.node is None or _SERVES_CLUSTER.match(line.writer or "") is not None
+
+
 def without_sequels(lines: list[PastedLine]) -> list[PastedLine]:
     """Drop what systemd says about a unit whose own program has logged a reason above it: that is only the result."""
     first_reasons: dict[tuple[str, str | None, str | None], int] = {}

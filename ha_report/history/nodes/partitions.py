@@ -249,9 +249,20 @@ def is_quorum_known(data: ClusterData) -> bool:
 def _has_quorum(data: ClusterData) -> bool | None:
     """Say whether the last status output shows quorum; without one, corosync's own status counts."""
     quorate_values = {file.facts.quorate for file in data.facts if isinstance(file.facts, StackFacts)} - {None}
-    if data.cluster.quorum is None and quorate_values:
+    if quorate_values and (data.cluster.quorum is None or _is_pasted_below_logs(data)):
         return True in quorate_values
     return data.cluster.quorum
+
+
+def _is_pasted_below_logs(data: ClusterData) -> bool:
+    """Say whether corosync's status is the last word of a paste on quorum: only log lines above it have another."""
+    reports = events_of(data, "quorum")
+    if not reports or any(snapshot.cluster.quorum is not None for snapshot in data.snapshots):
+        return False
+    last = reports[-1]
+    outputs = (file.facts for file in data.facts if isinstance(file.facts, StackFacts) and file.file == last.file)
+    lines = [output.sources["quorate"].line for output in outputs if "quorate" in output.sources]
+    return last.file not in data.collected and any(line > last.line for line in lines)
 
 
 @per_cluster

@@ -169,11 +169,18 @@ def recovery_times(events: Iterable[Event]) -> RecoveryTimes:
     """Collect the successful starts and the planned recoveries from `events`, which are in order of time."""
     starts: dict[_NodeAndResource, list[int]] = defaultdict(list)
     recoveries: dict[_NodeAndResource, list[int]] = defaultdict(list)
+    requested: dict[_NodeAndResource, int] = {}  # the starts whose result no log has shown
     for event in events:
         if event.resource is None or event.time_us is None:
             continue
+        key = event.node, base_name(event.resource)
         if event.kind == "operation-result" and event.operation == "start" and event.rc == OcfRc.OK:
-            starts[event.node, base_name(event.resource)].append(event.time_us)
+            starts[key].append(event.time_us)
+            requested.pop(key, None)
+        elif event.kind == "action-requested" and event.operation == "start":
+            requested[key] = event.time_us
+        elif event.kind == "action-requested" and event.interval_ms and key in requested:
+            starts[key].append(requested.pop(key))  # the DC asks for a recurring monitor only after a good start
         elif event.kind == "action-planned" and event.operation == "Recover":
             nodes = event.value_text.replace("Started", "").split()
             node = nodes[0] if nodes else None

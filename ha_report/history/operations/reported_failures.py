@@ -55,7 +55,9 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
     has_trouble = cache(lambda name: name in shown_as_failed or not all(map(is_plain_output, by_resource[name])))
     for run in _group_into_runs(unrecorded):
         name, node = _resource_and_node(run)
-        timed_out = node not in nodes_with_results and any(event.kind == "agent-timeout" for event in run)
+        is_excerpt = run[0].file not in data.collected and not results_of(data, name)
+        may_lack_result = is_excerpt or node not in nodes_with_results
+        timed_out = may_lack_result and any(event.kind == "agent-timeout" for event in run)
         if (
             timed_out
             or (node not in nodes_with_reports and not _was_cut_short(data, run))

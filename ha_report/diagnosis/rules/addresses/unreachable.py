@@ -33,10 +33,15 @@ def ping_outage(data: ClusterData) -> Iterator[Finding]:
     """
     for file in data.facts:
         if isinstance(file.facts, NetworkFacts):
-            yield from (_ping_outage_finding(data, file.node, ping) for ping in file.facts.pings if ping.lost_sequence)
+            # In a paste, the file's node is the one that wrote its log lines.
+            owner = file.node if file.file in data.collected else None
+            gateways = {route.gateway for route in file.facts.routes}
+            for ping in file.facts.pings:
+                if ping.lost_sequence:
+                    yield _ping_outage_finding(data, ping.host or owner, ping, is_gateway=ping.target in gateways)
 
 
-def _ping_outage_finding(data: ClusterData, node: str | None, ping: Ping) -> Finding:
+def _ping_outage_finding(data: ClusterData, node: str | None, ping: Ping, *, is_gateway: bool) -> Finding:
     interval = ping.interval_s or _USUAL_INTERVAL_S
     owner = next(
         (resource.id for resource, address in address_resources(data) if ip_of(address) == ip_of(ping.target)), None
@@ -48,11 +53,15 @@ def _ping_outage_finding(data: ClusterData, node: str | None, ping: Ping) -> Fin
         for reply in ping.late
         if reply.time_ms is not None
     ]
-    cause = Phrase(
-        "During this time no node had the address, or other hosts did not yet know its new MAC address (ARP)."
-    )
+    sentences = []
     if late:
-        cause = Phrase("Late replies: {late}. ", late=listed(late)) + cause
+        sentences.append(Phrase("Late replies: {late}.", late=listed(late)))
+    if owner:
+        sentences.append(
+            Phrase(
+                "During this time no node had the address, or other hosts did not yet know its new MAC address (ARP)."
+            )
+        )
     trouble = trouble_of_state(resource=owner, node=node)
     offer = state_cause(
         Phrase(
@@ -65,8 +74,16 @@ def _ping_outage_finding(data: ClusterData, node: str | None, ping: Ping) -> Fin
             numbers=lost,
         ),
         CAUSE_UNKNOWN,
-        cause,
+        Phrase.joined(sentences),
     )
+    if is_gateway or not ping.replies:  # this shows no move of an address
+        step = Step.search(
+            Phrase("Check the network between {node|the sender} and {target}:", node=node, target=ping.target),
+            networking.INTERFACES.on(node or Place.UNKNOWN),
+        )
+        return decided_finding(
+            data, trouble, Finding(severity="notice", evidence=_ping_evidence(data, ping), steps=(step,)), offer
+        )
     draft = Finding(
         severity="notice",
         evidence=_ping_evidence(data, ping),

@@ -18,13 +18,13 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.event_lookups import events_of, quotes, written_by
 from ha_report.cluster.model.configuration import StackFacts
-from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, Source
+from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES
 from ha_report.cluster.time_order import untimed_first
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import QUORUM, node_command, set_property, start_cluster, watch
+from ha_report.diagnosis.advice import QUORUM, node_command, set_property, start_cluster
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.advice.missing_votes import steps_to_regain_quorum, steps_to_start_other_nodes
 from ha_report.diagnosis.findings.from_cause import decided_finding
@@ -44,7 +44,6 @@ from ha_report.history.operations.folded_failures import failures, failures_of_r
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.reasons.reason import Reason, links_of
@@ -95,31 +94,6 @@ def _has_stopped(data: ClusterData, absence: list[NodePeriod]) -> bool:
     states = [period.state for period in absence if period.state != Membership.BOOTED]
     is_clean = states[-1:] == [Membership.SHUT_DOWN]
     return is_clean or (has_stopped_cluster(data, absence[-1].node) and absence[-1].state != Membership.BOOTED)
-
-
-def not_running_findings(data: ClusterData) -> Iterator[Finding]:
-    """Report that no cluster runs on the node of a status output, if nothing else is known."""
-    status_outputs = [file for file in data.inputs if file.format == CLUSTER_STOPPED]
-    if not status_outputs or data.event_rows or data.snapshots:
-        return
-    nodes = [file.node for file in status_outputs if file.node]
-    where = listed(nodes) if nodes else Phrase("the node that was queried")
-    trouble = trouble_of_state(TroubleKind.REFUSED_START, node=nodes[0] if len(nodes) == 1 else None)
-    offer = state_cause(
-        Phrase("The cluster is not running on {nodes}", nodes=where),
-        CAUSE_UNKNOWN,
-        Phrase("A status command got no answer there. The state of the cluster on other nodes is unknown."),
-    )
-    draft = Finding(
-        evidence=quotes(data, [Source(file.path, 1) for file in status_outputs]),
-        steps=(
-            Step.search(
-                Phrase("Check on another node whether the cluster is running there:"),
-                watch(data).on(Place.ANOTHER_NODE),
-            ),
-        ),
-    )
-    yield decided_finding(data, trouble, draft, offer)
 
 
 def failed_resources_without_quorum(data: ClusterData) -> list[str]:

@@ -42,7 +42,6 @@ from ha_report.diagnosis.rules.held_back.inactive_cluster import (
     cluster_stopped_findings,
     failed_resources_without_quorum,
     no_quorum_findings,
-    not_running_findings,
     stop_all_findings,
 )
 from ha_report.diagnosis.rules.held_back.missing_resources import (
@@ -53,6 +52,8 @@ from ha_report.diagnosis.rules.held_back.missing_resources import (
     rollback_findings,
 )
 from ha_report.diagnosis.rules.held_back.no_members import no_member_findings
+from ha_report.diagnosis.rules.held_back.not_running import not_running_findings
+from ha_report.diagnosis.rules.held_back.offline_dc import offline_dc_findings
 from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance_findings, standby_findings
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
@@ -95,10 +96,11 @@ def start_refused(data: ClusterData) -> Iterator[Finding]:
 
     The finding is an error while resources are down for that reason, otherwise a notice.
     """
-    cluster_findings = [*cluster_stopped_findings(data), *not_running_findings(data), *no_member_findings(data)]
+    cluster_findings = [*cluster_stopped_findings(data), *no_member_findings(data)]
     if cluster_findings:
         yield from cluster_findings
         return
+    yield from not_running_findings(data)
     yield from unwatched_stop_findings(data)
     yield from counted_as_disabled_findings(data)
     told = {*counted_as_disabled(data), *(stop.resource for stop in lasting_unwatched_stops(data))}
@@ -263,7 +265,12 @@ def _notification_findings(data: ClusterData, stopped: list[str]) -> list[Findin
 def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Report the stopped resources without a known reason: what the scheduler logs, or that nothing runs at all."""
     refused = [finding for name in stopped for finding in _no_eligible_node_findings(data, name)]
-    if refused or failures(data) or pcs_no_device_warning(data) or any(nodes_without_ping(data)):
+    if without_dc := list(offline_dc_findings(data, stopped)):
+        yield from without_dc
+        return
+    # Any failure may be the reason, unless the status gives another.
+    may_follow_failure = failures(data) and not (stopped and status_line_of(data, stopped[0], "LOCKED"))
+    if refused or may_follow_failure or pcs_no_device_warning(data) or any(nodes_without_ping(data)):
         if not failures(data):
             yield from refused
         return
@@ -277,7 +284,7 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
     summary = stopped_clause(data, stopped)
     if are_all_stopped and len(stopped) > 1:
         summary = Phrase("Nothing is running: {state}", state=summary)
-    clause = Phrase("{what}, though no operation is listed as failed", what=summary)
+    clause = summary if failures(data) else Phrase("{what}, though no operation is listed as failed", what=summary)
     shown = status_line_of(data, stopped[0], "topped")
     offers = (
         state_cause(clause, LIKELY, hint, basis=Basis.NONE)._replace(evidence=(*shown, *lines))

@@ -17,6 +17,7 @@ from ha_report.cluster.config.constraint_graph import (
     name_and_parent_names,
 )
 from ha_report.cluster.config.lookups import configurations, is_promotable, parents_of, primitives_in
+from ha_report.cluster.config.promotion_support import cannot_be_promoted
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, ResourceState, base_name
@@ -41,6 +42,7 @@ from ha_report.diagnosis.findings.state_clauses import (
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
+from ha_report.history.final_status import last_status
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.operations.folded_failures import failures, failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
@@ -265,6 +267,9 @@ def _clone_label(clone: str, resource: str) -> str:
 
 def _unpromoted_clones(data: ClusterData) -> dict[str, list[ResourceState]]:
     """Return the running instances of promotable clones without a promoted instance."""
+    status = last_status(data)
+    if status and status.snapshot.lacks_nodes:
+        return {}
     instances_by_name: dict[str, list[ResourceState]] = {}
     for instance in data.resources:
         if instance.node and (
@@ -276,6 +281,7 @@ def _unpromoted_clones(data: ClusterData) -> dict[str, list[ResourceState]]:
         for name, instances in instances_by_name.items()
         if not any(instance.role in PROMOTED for instance in instances)
         and name not in present_state(data).stopped_as_configured
+        and not cannot_be_promoted(data, name)
         and not (replicated_resources(data).get(name) is HANA and refused_copies(data, name))
         and not _waits_for_failed_start(data, name)
     }

@@ -21,6 +21,7 @@ from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, open_fencing, outage_of_drbd
+from ha_report.diagnosis.messages.paste_parts import ToldParts
 from ha_report.diagnosis.messages.pasted_lines import is_at_the_end
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.symptom_match import FoundSymptom
@@ -61,25 +62,61 @@ _LEFTOVER = lazy_compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `c
 
 @rule("lone-report", after_others=True)
 def lone_report(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
-    """Say what the most serious message in a log means, if no other rule finds a cause and no recovery follows it."""
+    """Say what the most serious message in a log means, if no other rule finds a cause and no recovery follows it.
+
+    In a paste, each part that no finding is about gets its own.
+    """
+    told = ToldParts(data, findings)
+    if leading := _most_serious_message(data, findings):
+        is_cluster_stopped = any(finding.claim.at_end.is_cluster_stopped for finding in findings)
+        if is_cluster_stopped and leading.resource and leading.severity == "error":
+            leading = leading._replace(severity="warning")  # it is from before the cluster stopped
+        told.add(leading)
+        yield leading
+    if not pasted_text(data):
+        return
+    for symptom in event_symptoms():
+        events = told.events_apart(_relevant_events(data, symptom, findings))
+        events = [event for event in events if not is_about_other_unit(data, event.program, event.text)]
+        events = [event for event in events if not _is_outdated_by_status(data, event)]
+        if events:
+            yield told.beside(_finding_with_reason(data, symptom, events))
+
+
+def _most_serious_message(data: ClusterData, findings: Sequence[Finding]) -> Finding | None:
     is_alone = has_only_notices(data, findings)
     if not (is_alone or any(finding.claim.outages and finding.claim.is_cause_unknown for finding in findings)):
-        return
+        return None
     quoted = {(line.file, line.line) for finding in findings for line in finding.evidence}
-    reported_nodes = {finding.node for finding in findings if finding.node and finding.time}
     for symptom in event_symptoms():
-        if symptom.event is None or ((data.snapshots or not is_alone) and not symptom.beside_status):
+        if (data.snapshots or not is_alone) and not symptom.beside_status:
             continue
-        events = [
-            event
-            for event in events_of(data, symptom.event)
-            if _matches_symptom(symptom, event) and _is_still_relevant(data, event)
-        ]
-        if symptom.severity != "error":  # an existing notice about the node is more specific
-            events = [event for event in events if event.node not in reported_nodes]
+        events = _relevant_events(data, symptom, findings)
         if events and (is_alone or quoted.isdisjoint((event.file, event.line) for event in events)):
-            yield _finding_with_reason(data, symptom, events)
-            return
+            return _finding_with_reason(data, symptom, events)
+    return None
+
+
+def _relevant_events(data: ClusterData, symptom: Symptom, findings: Sequence[Finding]) -> list[Event]:
+    if symptom.event is None:
+        return []
+    events = events_of(data, symptom.event)
+    events = [event for event in events if _matches_symptom(symptom, event) and _is_still_relevant(data, event)]
+    if events and symptom.severity != "error":  # an existing notice about the node is more specific
+        notices = (finding for finding in findings if finding.severity == "notice" or not pasted_text(data))
+        reported_nodes = {finding.node for finding in notices if finding.node and finding.time}
+        events = [event for event in events if event.node not in reported_nodes]
+    return events
+
+
+def _is_outdated_by_status(data: ClusterData, event: Event) -> bool:
+    """Say whether a status shows the state of the cluster, and may be later than a message."""
+    for snapshot in data.snapshots:
+        is_older = snapshot.time_us is not None and event.time_us is not None and snapshot.time_us < event.time_us
+        may_show_subject = snapshot.shows_state and (snapshot.nodes or event.resource)
+        if may_show_subject and not is_older:
+            return True
+    return False
 
 
 def _finding_with_reason(data: ClusterData, symptom: Symptom, events: list[Event]) -> Finding:

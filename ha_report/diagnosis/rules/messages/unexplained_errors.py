@@ -21,7 +21,14 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.findings.trouble_context import facts_made_from
 from ha_report.diagnosis.messages.daemon_problems import explains, symptom_of
-from ha_report.diagnosis.messages.pasted_lines import PastedLine, unresolved_lines, without_bystanders, without_sequels
+from ha_report.diagnosis.messages.paste_parts import ToldParts
+from ha_report.diagnosis.messages.pasted_lines import (
+    PastedLine,
+    concerns_cluster,
+    unresolved_lines,
+    without_bystanders,
+    without_sequels,
+)
 from ha_report.diagnosis.messages.symptom_search import symptoms_by_origin
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
@@ -85,8 +92,45 @@ def unexplained_errors(data: ClusterData, findings: Sequence[Finding]) -> Iterat
     """Quote the errors of cluster daemons and agents that no other finding explains, the clearest first.
 
     Messages that healthy clusters log at a start or stop are left out.  If nothing else is found, the pasted errors of
-    other programs count, too.
+    other programs count, too; and so they do in a part of a paste that no finding is about.
     """
+    told = ToldParts(data, findings)
+    for finding in _error_findings(data, findings):
+        told.add(finding)
+        yield finding
+    yield from _findings_on_other_parts(data, told)
+
+
+def _findings_on_other_parts(data: ClusterData, told: ToldParts) -> Iterator[Finding]:
+    """Yield the known symptoms in the parts of a paste that are not told, or else their errors or warnings.
+
+    The known messages of daemons are left to their own rule.
+    """
+    lines = without_sequels([line for line in _unresolved_lines(data, ()) if concerns_cluster(line)])
+    lines = [line for line in lines if told.is_apart(line.source, _time_of(line))]
+    lines = [line for line in lines if not (line.event and follows_clean_leave(data, line.event))]
+    lines = [line for line in lines if not (line.event and symptom_of(line.event.program, line.event.text))]
+    if matches := symptoms_by_origin(lines):
+        for match in matches:
+            yield told.beside(_symptom_finding(data, *match))
+        return
+    errors = [line for line in lines if line.is_sure] or _warnings_among(data, lines)
+    if errors:
+        yield _finding(data, [_ErrorGroup(line._replace(message=bare_message(line.message)), 1) for line in errors])
+
+
+def _warnings_among(data: ClusterData, lines: Sequence[PastedLine]) -> list[PastedLine]:
+    """Return the warnings, the clearest first; none if the files show the state of the cluster, or that it works."""
+    if data.snapshots or cluster_has_worked(data):
+        return []
+    return sorted(filter(_is_warning, lines), key=lambda line: -clarity(line.message))
+
+
+def _time_of(line: PastedLine) -> int | None:
+    return line.event.time_us if line.event else line.latest_us
+
+
+def _error_findings(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     error_groups = _cluster_errors(data, _explained_messages(data, findings)) if _errors(data) else []
     if has_only_notices(data, findings):
         if matches := symptoms_by_origin(_unresolved_lines(data, error_groups)):
@@ -161,8 +205,7 @@ def _with_pasted_errors(
     others = [line for line in lines if not (line.event and _is_error(line.event))]
     if error_groups and not (others and others[0].clarity > max(group.first.clarity for group in error_groups)):
         return error_groups
-    if not (lines or data.snapshots or cluster_has_worked(data)):
-        lines = sorted(filter(_is_warning, unexpected), key=lambda line: -clarity(line.message))
+    lines = lines or _warnings_among(data, unexpected)
     return [_ErrorGroup(line._replace(message=bare_message(line.message)), 1) for line in lines]
 
 

@@ -70,15 +70,20 @@ def _stale_finding(data: ClusterData, copy: DrbdCopy) -> Finding:
         evidence=quotes(data, [copy.source]),
         checks=(Step.run(Phrase("All disks must be UpToDate:"), storage.DRBD_DISKS),),
     )
-    return decided_finding(data, trouble_of_state(TroubleKind.REPLICATION, node=copy.node), draft, *_stale_causes(copy))
+    return decided_finding(
+        data, trouble_of_state(TroubleKind.REPLICATION, node=copy.node), draft, *_stale_causes(data, copy)
+    )
 
 
-def _stale_causes(copy: DrbdCopy) -> Iterator[Cause]:
+def _stale_causes(data: ClusterData, copy: DrbdCopy) -> Iterator[Cause]:
     """Offer the bare state of a copy, and what its connection shows about the reason."""
     words, row = {"device": copy.device, "node": copy.node or Phrase("one node"), "disk": copy.disk}, copy.connection
     state = Phrase("DRBD's copy of {device} on {node} is {disk}", **words)
     parts = (Part(Aspect.MEANING, Phrase("That node cannot take over if the up-to-date copy is lost.")),)
     step = Phrase("Keep the up-to-date node running, and do not force a promotion. Check the connections:")
+    if _has_unknown_peer(data, copy):
+        parts = (Part(Aspect.MEANING, Phrase("No copy is known to be up to date.")),)
+        step = Phrase("Do not force a promotion while another node may have newer data. Check the connections:")
     check = (Step.run(step, storage.DRBD_CONNECTIONS),)
     yield inferred_cause(state, CAUSE_UNKNOWN)._replace(parts=parts, fix=check)
     if row is None:
@@ -104,6 +109,12 @@ def _stale_causes(copy: DrbdCopy) -> Iterator[Cause]:
         details = Phrase("DRBD is still synchronizing it: {percent}% is done.", percent=row.synced_percent)
         step = Phrase("Keep the up-to-date node running until the synchronization has finished.")
         yield state_cause(state, CERTAIN, details)._replace(parts=parts, fix=(Step.caution(step),))
+
+
+def _has_unknown_peer(data: ClusterData, copy: DrbdCopy) -> bool:
+    """Say whether statuses show the device, and none of them has a disk that is up to date."""
+    rows = [row for _, row in drbd_connections(data) if row.device == copy.device]
+    return bool(rows) and not any("UpToDate" in (row.disk, row.peer_disk) for row in rows)
 
 
 def _differing_cause(clause: str, row: DrbdConnection) -> Cause:
