@@ -16,7 +16,7 @@ CHECKS = (
     *INVARIANTS,
     *DISTRIBUTIONS,
     *("label", "text", "proofreading", "views", "segments", "laws", "present", "no-symptoms", "noise", "blemishes"),
-    *("fewer-files", "hindsight", "together", "share", "no-cibs", "scheduler", "fault"),
+    *("fewer-files", "hindsight", "together", "share", "no-cibs", "scheduler", "fault", "silencing"),
 )
 ANYTHING = "..."
 

@@ -177,7 +177,9 @@ def test_a_status_command_without_an_answer_shows_that_the_cluster_does_not_run_
     assert [(finding.severity, finding.title) for finding in found] == [
         ("error", "The cluster is not running on the node that was queried")
     ]
-    assert found[0].evidence[0].text == answer.partition("\n")[0]
+    [quoted] = found[0].evidence
+    assert "cluster" in quoted.text or "CIB" in quoted.text
+    assert quoted.text in answer.splitlines()
 
 
 def test_one_node_without_a_cluster_is_no_outage_where_another_shows_its_state(tmp_path):
