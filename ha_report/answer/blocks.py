@@ -182,7 +182,8 @@ class _Division:
         told = {finding.number for group in alike for finding in group.others}
         for finding in self._causes.other_troubles:
             drafts = self._drafts_of(finding.claim.outages)
-            if drafts and finding.number not in self._by_cause and finding.number not in told:
+            is_told = finding.number in self._by_cause or finding.number in told
+            if drafts and not is_told:
                 drafts[0].related_troubles.append(RelatedTrouble(Phrase("Also"), finding))
 
     def share_out_steps(self) -> None:
@@ -239,9 +240,11 @@ def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceStat
 def _is_past_beside_absence(data: ClusterData, state: ServiceState, draft: _Draft) -> bool:
     """Say whether a headline on a failure that is over would read as the reason why a node is down."""
     finding = draft.headline.finding
-    if finding is None or draft.services or not state.members.down:
+    if draft.services or not state.members.down:
         return False
-    if finding.resource is None or not finding.claim.failures or not have_run_since(data, [finding.resource], finding):
+    if finding is None or finding.resource is None:
+        return False
+    if not finding.claim.failures or not have_run_since(data, [finding.resource], finding):
         return False
     absences = present_state(data).facts(FactKind.ABSENT)
     return bool(absences) and all(absence.onset is Onset.REQUEST for absence in absences)

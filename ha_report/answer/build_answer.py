@@ -65,7 +65,8 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     news = other_news_of(data, choice, findings, state, Told(causes, state_lines, blocks, events.rows))
     notes = _notes(account, causes, warnings, events.rows) if account else ()
     is_anything_bad = bool(data_warnings) or any(line.kind == "bad" for line in (*state_lines, *risk_lines))
-    is_only_trouble = not (is_anything_bad or causes.related_troubles or len(blocks) > 1)
+    has_other_causes = bool(causes.related_troubles) or len(blocks) > 1
+    is_only_trouble = not (is_anything_bad or has_other_causes)
     return Answer(
         incident=incident.number if incident else None,
         state_lines=state_lines,

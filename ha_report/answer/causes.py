@@ -66,10 +66,12 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
     services = obstacles_of_services(data, _services_of(data, choice), findings)
     related = list(related_troubles_of(data, choice.subject, fault.finding))
     others = _other_troubles(data, choice, fault, related)
+    behind_obstacles = {each.finding.number for own in services for each in own.obstacles if each.finding}
+    down = choice.subject.down_resources
     for finding in _earlier_obstacles(data, choice, services, others):
-        if choice.subject.down_resources.isdisjoint(finding.claim.outages):
+        if down.isdisjoint(finding.claim.outages):
             others.append(finding)
-        elif was_survived(data, finding) and not _is_obstacle(finding, services):
+        elif was_survived(data, finding) and finding.number not in behind_obstacles:
             related.append(RelatedTrouble(Phrase("Earlier"), finding))
         else:
             related.append(RelatedTrouble(ALSO_BLOCKING, finding))
@@ -98,12 +100,6 @@ def _findings_in(
 ) -> tuple[Finding, ...]:
     leading = [headline.finding] if headline.finding else []
     return *leading, *(each.finding for each in related), *others
-
-
-def _is_obstacle(finding: Finding, services: Sequence[ServiceObstacles]) -> bool:
-    """Say whether a finding is on what keeps one of the services off a node."""
-    behind = (obstacle.finding for own in services for obstacle in own.obstacles)
-    return any(each is not None and each.number == finding.number for each in behind)
 
 
 def _is_among(finding: Finding, findings: Sequence[Finding | None]) -> bool:
@@ -150,7 +146,7 @@ def _later_disabling(
     data: ClusterData, choice: Choice, incident: Incident, others: Sequence[Finding]
 ) -> Finding | None:
     """Return the finding that a service is disabled, if it had got over an incident before somebody stopped it."""
-    if incident.lasts or choice.is_chosen or not incident.outages:
+    if incident.lasts or choice.is_chosen:
         return None
     disabled = set()
     for outage in incident.outages:
@@ -171,17 +167,17 @@ def _earlier_obstacles(
     own = {finding.number for finding in choice.subject.findings}
     found = [each for each in others if was_survived(data, each)]
     for service in services:
-        for obstacle in service.obstacles:
-            is_ban = service.is_down and obstacle.kind is ObstacleKind.FAILURES
-            if is_ban and obstacle.finding and obstacle.finding.claim.outages:
-                found.append(obstacle.finding)
+        bans = [each for each in service.obstacles if service.is_down and each.kind is ObstacleKind.FAILURES]
+        found += [ban.finding for ban in bans if ban.finding and ban.finding.claim.outages]
     restored: set[str] = set()
     for finding in (*choice.subject.findings, *others):
         if finding.restores_service and not was_survived(data, finding):
             restored.update(finding.claim.outages)
     for finding in choice.considered:
         is_off_topic = choice.is_chosen and choice.subject.down_resources.isdisjoint(finding.claim.outages)
-        if finding.restores_service and not is_off_topic and not restored.issuperset(finding.claim.outages):
+        if is_off_topic or not finding.restores_service:
+            continue
+        if not restored.issuperset(finding.claim.outages):
             restored.update(finding.claim.outages)
             found.append(finding)
     return list({each.number: each for each in found if each.number not in own}.values())

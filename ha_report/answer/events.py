@@ -78,7 +78,8 @@ def events_of_answer(
         return _events_of_transcript(data, own)
     undated_links = [link for link in own if link.kind is FactKind.FAILED and link.time.time_us is None]
     table = _Table(data, [link for link in own if link not in undated_links])
-    is_about_past = choice.is_chosen and incident is not None and not incident.lasts
+    is_over = incident is not None and not incident.lasts
+    is_about_past = choice.is_chosen and is_over
     failures: dict[Fact, _Need] = {}
     if not (is_about_past or causes.headline.is_healthy):
         failures = _failures_to_tell(data, choice, causes, blocks)
@@ -92,7 +93,8 @@ def events_of_answer(
 def _is_told_by_transcript(data: ClusterData, choice: Choice, own: Sequence[AccountLink]) -> bool:
     """Say whether the steps of a transcript are the events: the answer is about all of it, and no log has another fault."""
     steps = session_links(data)
-    if not steps or choice.is_chosen or data.asked != ALL_TIMES:
+    is_about_part = choice.is_chosen or data.asked != ALL_TIMES
+    if is_about_part or not steps:
         return False
     if not (own and has_dated_messages(data)):
         return True
@@ -106,7 +108,8 @@ def _events_of_transcript(data: ClusterData, own: Sequence[AccountLink]) -> Even
     """Return its main steps, and then the obstacles that stand at its end."""
     steps = session_links(data)
     shown = main_session_links(steps, MAX_STEPS)
-    obstacles = [link for link in own if link.role is LinkRole.OBSTACLE and link.holds and link.time.time_us is None]
+    states = [link for link in own if link.holds and link.time.time_us is None]
+    obstacles = [link for link in states if link.role is LinkRole.OBSTACLE]
     if len(shown) == len(steps):
         return Events((*shown, *obstacles), ())
     omitted = Phrase.counted("{count} step of the paste", "{count} steps of the paste", len(steps) - len(shown))
@@ -158,9 +161,10 @@ def _add_surroundings(
     table.add(links_around(data, troubles[-MAX_ROWS:], _resources_of(services), incident), _Need.CONTEXT)
     if incident is None or not table.rows:
         return
+    main_service = incident.main_outage.service if incident.main_outage else None
     stops: list[Fact] = []
     for own in services[:MAX_ROWS]:
-        is_main = own.is_down or (incident.main_outage and incident.main_outage.service == own.service.name)
+        is_main = own.is_down or own.service.name == main_service
         table.add(last_turn_links(data, own, incident), _Need.ESSENTIAL if is_main else _Need.CONTEXT)
         back_us = table.final_return_us(own)
         if back_us is not None:
@@ -172,8 +176,17 @@ def _resources_of(services: Sequence[ServiceObstacles]) -> set[str]:
     return {resource for own in services for resource in own.service.resources}
 
 
-def _followed_fencing(data: ClusterData, absence: AccountLink, fencing: AccountLink) -> bool:
-    """Say whether a node left only because it was fenced."""
+def _is_made_by(standby: AccountLink, change: AccountLink) -> bool:
+    """Say whether a link is about the standby that the change in another has made."""
+    if (standby.kind, change.kind) != (FactKind.STANDBY, FactKind.CHANGED):
+        return False
+    return standby.role is change.role is LinkRole.TRIGGER and change.time.is_near(standby.time, SLOW_COMMAND)
+
+
+def _follows_fencing(data: ClusterData, absence: AccountLink, fencing: AccountLink) -> bool:
+    """Say whether a link is about a node that left only because of the fencing in another."""
+    if (absence.kind, fencing.kind) != (FactKind.ABSENT, FactKind.FENCED) or absence.node != fencing.node:
+        return False
     onset = fact_with_id(data, absence.statement.facts[0]).onset
     delay_us = position_of(absence)[0] - position_of(fencing)[0]
     return onset is Onset.FENCED or 0 <= delay_us <= SETTLED
@@ -205,6 +218,7 @@ class _Table:
         self.rows = []
         first_fault = next((link for link in own if link.role is LinkRole.FAULT), None)
         for link in own:
+            # How it began, how it ended, what ended it, and what is still wrong.
             is_essential = link is first_fault or link.brief or link.holds or link.is_decisive
             self.rows.append(_Row(link, _Need.ESSENTIAL if is_essential else _Need.OF_INCIDENT))
 
@@ -242,9 +256,8 @@ class _Table:
                 continue
             if link.kind in RETURNS and is_about(self._data, link, own.service.resources):
                 return link.time.time_us
-            is_loss_of_node = link.role is LinkRole.FAULT and link.kind is not FactKind.FAILED
-            is_failure = link.kind is FactKind.FAILED and link.role is LinkRole.FAULT
-            if is_loss_of_node or (is_failure and is_about(self._data, link, own.service.resources)):
+            bears_on_service = link.kind is not FactKind.FAILED or is_about(self._data, link, own.service.resources)
+            if link.role is LinkRole.FAULT and bears_on_service:
                 return None
         return None
 
@@ -257,8 +270,8 @@ class _Table:
         bans = {}
         for own in services:
             for obstacle in own.obstacles:
-                is_blocked = self._tells_block(obstacle.fact)
-                if obstacle.kind is ObstacleKind.FAILURES and obstacle.fact.id not in on_nodes and not is_blocked:
+                is_told = obstacle.fact.id in on_nodes or self._tells_block(obstacle.fact)
+                if obstacle.kind is ObstacleKind.FAILURES and not is_told:
                     bans[obstacle.fact.id] = obstacle.fact
         kept = []
         for row in self.rows:
@@ -305,7 +318,8 @@ class _Table:
         if ban.ban_cause is BanCause.CONSTRAINT:
             return False
         for link, _ in self.rows:
-            if link.kind is FactKind.HELD and link.node == ban.node and is_about(self._data, link, [str(ban.resource)]):
+            is_block_there = link.kind is FactKind.HELD and link.node == ban.node
+            if is_block_there and is_about(self._data, link, [str(ban.resource)]):
                 return True
         return False
 
@@ -316,11 +330,7 @@ class _Table:
                 continue
             if link.statement.facts[0] in other.statement.facts or other.statement.facts[0] in link.statement.facts:
                 return position
-            are_requests = link.role is other.role is LinkRole.TRIGGER and other.kind is FactKind.CHANGED
-            if are_requests and link.kind is FactKind.STANDBY and other.time.is_near(link.time, SLOW_COMMAND):
-                return position
-            is_its_fencing = other.kind is FactKind.FENCED and other.node == link.node
-            if link.kind is FactKind.ABSENT and is_its_fencing and _followed_fencing(self._data, link, other):
+            if _is_made_by(link, other) or _follows_fencing(self._data, link, other):
                 return position
         return None
 

@@ -35,7 +35,8 @@ def recent_failures_on_record(data: ClusterData) -> list[Fact]:
     since_us = (data.window_us[1] or 0) - RECENT_PAST
     facts = []
     for failure, fact in failed_facts(data).items():
-        if failure.is_probe or not failure.has_result or fact.span[1] < since_us:
+        is_harmless = failure.is_probe or not failure.has_result
+        if is_harmless or fact.span[1] < since_us:
             continue
         is_asked_for = fact.time_us is None or data.asked.meets(*fact.span)
         if is_asked_for and not is_cleaned_up(data, failure):

@@ -72,7 +72,9 @@ def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | N
     stops = [fact_with_id(data, fact_id) for fact_id in account.fault.link.statement.facts]
     is_planned = any(stop.stop_cause is StopCause.PLACEMENT for stop in stops)
     nodes = {stop.node for stop in stops}
-    if not is_planned or len(nodes) != 1 or None in nodes or any(stop.kind is not FactKind.DOWN for stop in stops):
+    if not is_planned or any(stop.kind is not FactKind.DOWN for stop in stops):
+        return None
+    if len(nodes) != 1 or None in nodes:
         return None
     words = {"resources": abbreviated_list([str(stop.resource) for stop in stops]), "node": nodes.pop()}
     if all(facts_following(data, stop, FactKind.MOVED) for stop in stops):

@@ -53,11 +53,16 @@ def no_failure_headline(
         return _healthy_headline(data, findings, files_read, state)
     has_cluster_data = bool(data.event_rows) or any(each.nodes or each.resources for each in data.snapshots)
     has_only_advice = all(each.severity == "notice" or each.claim.is_about_future for each in findings)
-    if session_links(data) and has_only_advice and not (problems or data.event_rows or state.has_trouble):
+    # A transcript with nothing but its steps to tell.
+    is_plain_session = (
+        session_links(data) and has_only_advice and not (problems or data.event_rows or state.has_trouble)
+    )
+    if is_plain_session:
         return Headline(_session_sentence(data), "notice", None, None, None)
+    has_cluster_log = bool(data.cluster.stack) and any(entry.is_log for entry in files_read)
     if not files_read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
-    elif has_cluster_data or (data.cluster.stack and any(entry.is_log for entry in files_read)):
+    elif has_cluster_data or has_cluster_log:
         sentence = Phrase.counted(*NO_FAILURE, len(files_read))
     else:
         sentence = _no_cluster_sentence(data, findings, len(files_read))

@@ -11,7 +11,6 @@ from ha_report.answer.node_obstacles import NodeObstacle, ObstacleKind, ServiceO
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_promotable, multi_node_resources
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.core import has_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, ids_of
@@ -54,7 +53,9 @@ def node_lines_of(
     present = present_state(data)
     unpromoted = [name for name in own.service.resources if name in present.unpromoted]
     down = [name for name in own.service.resources if name in present.down and present.is_down(name)]
-    if not (down or unpromoted) or _has_cause_everywhere(data, own, state):
+    if not (down or unpromoted):
+        return None
+    if _has_cause_everywhere(data, own, state):
         return None
     if any(name in multi_node_resources(data) and not is_promotable(data, name) for name in down):
         return None
@@ -72,7 +73,7 @@ def node_lines_of(
     lines += [_reason_line(data, same, findings, headline) for same in by_scheduler]
     lines.sort(key=lambda line: not _is_of_headline(line, headline))
     if reasons.unexplained:
-        text = Phrase("These files do not show what keeps it off {nodes}", nodes=listed(reasons.unexplained))
+        text = Phrase("ha-report could not tell what keeps it off {nodes}", nodes=listed(reasons.unexplained))
         lines.append(NodeLine(tuple(reasons.unexplained), text))
     if len(lines) > MAX_LINES:
         return None
@@ -84,7 +85,8 @@ def _is_of_headline(line: NodeLine, headline: Finding | None) -> bool:
     if headline is None:
         return False
     if line.finding is None:
-        return headline.claim.topic is Topic.HELD_BACK and any(has_name(headline.title, node) for node in line.nodes)
+        is_stated = set(line.facts).issubset(headline.claim.stated)
+        return is_stated and headline.claim.topic is Topic.HELD_BACK
     return line.finding is headline
 
 
@@ -96,7 +98,8 @@ def _has_cause_everywhere(data: ClusterData, own: ServiceObstacles, state: Servi
     if any(ban.node is None for ban in present.facts_of_services(resources, FactKind.BANNED)):
         return True
     is_node_unclean = any(not node.is_confirmed_down for node in state.members.down)
-    if operations_under_way(data) or (is_node_unclean and not was_fencing_off(data, None)):
+    awaits_fencing = is_node_unclean and not was_fencing_off(data, None)
+    if awaits_fencing or operations_under_way(data):
         return True
     for name in present.unintended_outages.intersection(resources):
         for reason in _scheduler_reasons(data, name):
@@ -135,17 +138,17 @@ def _is_beyond_the_files(
 ) -> bool:
     """Say whether a status shows the service stopped beside a banned node, and nothing else could explain another node."""
     bans = [each for each in own.obstacles if each.kind in (ObstacleKind.FAILURES, ObstacleKind.MANUAL_BAN)]
-    if not (bans and state.has_status and data.fail_counts):
+    lists_fail_counts = state.has_status and bool(data.fail_counts)
+    if not (bans and lists_fail_counts):
         return False
     resources = set(own.service.resources)
     if any(_scheduler_reasons(data, name) for name in resources):
         return False
     explained = {obstacle.finding.number for obstacle in own.obstacles if obstacle.finding}
     for finding in findings:
-        keeps_it_down = not resources.isdisjoint(finding.claim.outages)
-        if finding.rule == "service-down":  # without a CIB, it knows what stopped the service, but not the obstacle
+        if resources.isdisjoint(finding.claim.outages) or finding.claim.scope.lacks_obstacle:
             continue
-        if keeps_it_down and (finding.number not in explained or finding.claim.topic is Topic.HELD_BACK):
+        if finding.number not in explained or finding.claim.topic is Topic.HELD_BACK:
             return False
     return True
 
@@ -175,7 +178,8 @@ def _obstacle_line(data: ClusterData, alike: Sequence[NodeObstacle], headline: F
         return NodeLine(tuple(nodes), text, ids_of(*facts))
     if headline is not None and finding.number == headline.number:
         return NodeLine(tuple(nodes), text, ids_of(*facts), headline)
-    if first.kind is ObstacleKind.AWAY and len(nodes) == 1 and finding.headline.startswith(f"{nodes[0]} "):
+    is_loss_of_one_node = finding.claim.topic is Topic.LOST_NODE and nodes == [finding.node]
+    if first.kind is ObstacleKind.AWAY and is_loss_of_one_node:
         text = finding.headline  # the state says that the node is down
     elif finding.claim.chosen_clauses:
         text = Phrase("{label}: {text}", label=text, text=finding.claim.chosen_clauses[0])
@@ -190,7 +194,8 @@ def _reason_line(
     if first.kind == "probe-failed" and len(nodes) == 1:
         for finding in findings:
             probes = {(each.resource, each.node) for each in explained_failures(data, finding) if each.is_probe}
-            if (first.resource, first.node) in probes and finding is not headline and finding.claim.chosen_clauses:
+            has_untold_cause = finding is not headline and bool(finding.claim.chosen_clauses)
+            if (first.resource, first.node) in probes and has_untold_cause:
                 ban = Phrase(
                     "{resource} is banned from {nodes} after failing there", resource=first.resource, nodes=nodes[0]
                 )

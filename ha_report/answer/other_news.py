@@ -101,7 +101,8 @@ def _only_other_incident(data: ClusterData, choice: Choice, findings: Sequence[F
     shown = {each.number for finding in on_screen for each in (finding, *finding.claim.links.repeats)}
     if headline.finding and headline.finding.number in shown:
         return None
-    if told.has_row_for(other) and not (headline.finding and headline.finding.basis.names_cause):
+    names_cause = headline.finding is not None and headline.finding.basis.names_cause
+    if told.has_row_for(other) and not names_cause:
         return None
     return Phrase(
         "Another incident, at {time}: {title} (--incident {number}).",

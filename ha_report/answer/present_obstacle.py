@@ -54,9 +54,9 @@ def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, f
     # An obstacle can be left over from an earlier incident, as a ban is.
     earlier = [each for each in choice.considered if not down.isdisjoint(each.claim.outages)]
     best_first = [*explanatory_findings(own), *explanatory_findings(earlier)]
-    candidates = [each for each in best_first if each.claim.outages and not was_survived(data, each)]
+    candidates = [each for each in best_first if _may_keep_down(data, each)]
     standing = [each for each in candidates if stands_in_the_way(data, each)]
-    if fault and fault.claim.outages and not was_survived(data, fault):
+    if fault and _may_keep_down(data, fault):
         if stands_in_the_way(data, fault):
             return None
         candidates = [each for each in standing if _is_other_trouble(data, each, fault)]
@@ -65,9 +65,13 @@ def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, f
     if not candidates or _follows_from_setup(candidates[0], fault):
         return None
     root = root_of(candidates[0], own)
-    still_matters = (root.claim.outages or _is_standing_cause(root)) and not was_survived(data, root)
+    still_matters = _may_keep_down(data, root) or _is_standing_cause(root)
     obstacle = root if still_matters else candidates[0]
     return None if obstacle is fault else obstacle
+
+
+def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
+    return bool(finding.claim.outages) and not was_survived(data, finding)
 
 
 def _trouble_after_repair(data: ClusterData, fault: Finding | None, findings: Sequence[Finding]) -> Finding | None:
@@ -155,7 +159,8 @@ def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
     """Say whether another resource only failed a monitor, and ran again before the obstacle arose."""
     failures, blocking = explained_failures(data, finding), explained_failures(data, obstacle)
     is_linked = finding.resource == obstacle.resource or obstacle.claim.links.caused_by == finding.number
-    if is_linked or finding.claim.outages or not obstacle.basis.names_cause:
+    may_explain_outage = is_linked or not obstacle.basis.names_cause
+    if may_explain_outage or finding.claim.outages:
         return False
     if not blocking or {each.operation for each in failures} != {"monitor"}:
         return False

@@ -51,9 +51,10 @@ def spare_node_lines(
 ) -> Iterator[StateLine]:
     """Yield what runs on its last node: all others have failed to start it, are offline, in standby or banned."""
     label = Phrase("No node left to fail over to")
-    if finding and finding.resource and any(part.lacks_spare for part in finding.parts):
-        clause = Phrase("{resource} has no node left to fail over to", resource=finding.resource)
-        yield StateLine("doubtful", label, finding.resource, clause=clause)
+    resource = finding.resource if finding and any(part.lacks_spare for part in finding.parts) else None
+    if resource:
+        clause = Phrase("{resource} has no node left to fail over to", resource=resource)
+        yield StateLine("doubtful", label, resource, clause=clause)
         return
     if not state.has_status or state.members.is_split:
         return

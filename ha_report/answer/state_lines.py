@@ -87,7 +87,8 @@ def state_lines_of(
         lines += recovered_lines(data, headline_incident, is_healthy=is_healthy)
     has_gaps = misses_files(data) or unread_failures(data)
     could_miss_failure = has_gaps or _may_have_failed(data, state)
-    if not (has_failures or could_miss_failure or session_links(data)):
+    has_events = has_failures or bool(session_links(data))
+    if not (has_events or could_miss_failure):
         lines += nothing_failed_lines(state, has_logs=has_logs)
     lines += as_of_lines(data, state)
     if ends_with_command(data):
@@ -276,7 +277,7 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
     elif state.failing_daemons:
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
-    elif state.disabled and not (state.in_maintenance or _runs_any_service(data)):
+    elif state.disabled and not _runs_any_service(data, state):
         yield StateLine("good", Phrase("No service runs, as all are stopped on purpose"), None, _running_fact_ids(data))
     else:
         yield StateLine(
@@ -291,8 +292,10 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
         yield from unasked_lines(data)
 
 
-def _runs_any_service(data: ClusterData) -> bool:
+def _runs_any_service(data: ClusterData, state: ServiceState) -> bool:
     """Say whether any resource that clients use runs, or may run."""
+    if state.in_maintenance:
+        return True
     present = present_state(data)
     return any(not present.is_stopped(name) for service in services_of(data) for name in service.resources)
 

@@ -38,7 +38,9 @@ def origin_link(data: ClusterData, own: ServiceObstacles, obstacle: NodeObstacle
         return None
     if obstacle.kind is ObstacleKind.AWAY:
         is_recent = fact.time_us >= (data.window_us[1] or 0) - RECENT_PAST
-        if fact.onset is Onset.UNKNOWN or not (own.is_down or (is_recent and fact.onset is not Onset.REQUEST)):
+        is_recent_loss = is_recent and fact.onset is not Onset.REQUEST
+        is_worth_a_row = own.is_down or is_recent_loss
+        if fact.onset is Onset.UNKNOWN or not is_worth_a_row:
             return None
         return link_of(LinkRole.FAULT, fact.begin, describe_start([fact], None), [fact])
     if not own.is_down or fact.begin.earliest_us is None:
@@ -76,8 +78,9 @@ def last_turn_links(data: ClusterData, own: ServiceObstacles, subject: Incident)
         if any(each is outage for each in later.outages):
             requests = [link for link in trigger_links(data, later, None) if link.time.time_us]
             arrivals = list(_responses(data, later, own.service.resources, RETURNS)) if outage.end else []
-            is_unexplained_pause = not requests and not later.troubles and bool(arrivals)
-            if is_unexplained_pause and likely_length_us(outage.length) >= QUICK_RECOVERY:
+            is_unexplained = not (requests or later.troubles)
+            is_unexplained_pause = is_unexplained and likely_length_us(outage.length) >= QUICK_RECOVERY
+            if arrivals and is_unexplained_pause:
                 return [_with_pause(arrivals[-1], outage)]
             return [*requests[-1:], *arrivals[-1:]]
     return []
@@ -109,7 +112,8 @@ def joined_arrival(data: ClusterData, first: AccountLink, second: AccountLink) -
     """Return one link for two on resources that went the same way at the same time; None if they are any others."""
     arrivals = []
     for link in (first, second):
-        if link.kind not in TRANSFERS or link.role is not LinkRole.RESPONSE or link.title:
+        is_arrival = link.kind in TRANSFERS and link.role is LinkRole.RESPONSE
+        if link.title or not is_arrival:
             return None
         facts = [fact_with_id(data, fact_id) for fact_id in link.statement.facts]
         own = [fact for fact in facts if fact.kind is link.kind]
@@ -138,7 +142,8 @@ def _responses(
     kinds: Collection[FactKind] = (*RETURNS, *_RESPONSES_ON_NODES),
 ) -> Iterator[AccountLink]:
     for link in consequences_of(data, incident).links:
-        if link.role is not LinkRole.RESPONSE or link.kind not in kinds or link.time.time_us is None:
+        is_dated_response = link.role is LinkRole.RESPONSE and link.time.time_us is not None
+        if link.kind not in kinds or not is_dated_response:
             continue
         if link.kind in _RESPONSES_ON_NODES or is_about(data, link, resources):
             yield link

@@ -30,6 +30,11 @@ def change_of(data: ClusterData, fact: Fact) -> Change:
     return _changes_by_id(data)[fact.id]
 
 
+def is_unspecified_edit(data: ClusterData, fact: Fact) -> bool:
+    """Say whether a fact is an edit of the configuration whose content is not known."""
+    return fact.kind is FactKind.CHANGED and change_of(data, fact).is_unspecified
+
+
 @per_cluster
 def _changes_by_id(data: ClusterData) -> dict[str, Change]:
     return {fact.id: change for change, fact in change_facts(data).items()}

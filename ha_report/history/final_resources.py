@@ -229,6 +229,9 @@ def _has_halted_with_node(data: ClusterData, last: ResourcePeriod) -> bool:
     """Say whether the own log of a lost node shows that it crashed or froze, and nothing has been heard of it since."""
     if last.cause is not PeriodCause.LOST_NODE or not last.is_exact:
         return False
+    for status in data.snapshots[-1:]:
+        if any(base_name(row.id) == last.resource and row.node == last.node for row in status.resources):
+            return False  # the cluster waits for a fencing, and so do we
     absence = absence_at(data, last.node, last.begin_us)
     if absence is None or absence.end is not None or is_node_up(data, last.node):
         return False

@@ -90,7 +90,8 @@ def has_only_notices(data: ClusterData, findings: Iterable[Finding]) -> bool:
     Without a status output, configuration risks count as notices too.
     """
     ignored = None if data.snapshots else Topic.RISK
-    return all(
-        finding.severity == "notice" or finding.claim.topic == ignored or finding.claim.at_end.is_cluster_stopped
-        for finding in findings
-    )
+    for finding in findings:
+        is_remark = finding.severity == "notice" or finding.claim.topic == ignored
+        if not (is_remark or finding.claim.at_end.is_cluster_stopped):
+            return False
+    return True

@@ -8,6 +8,7 @@ from ha_report.cluster.time_tolerances import (
 )
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_changes_and_jobs import is_unspecified_edit
 from ha_report.facts.specifics import Operation, StopCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import within
@@ -23,7 +24,10 @@ def request_of(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
     stop = _first_stop(group)
     if stop is None or began_unseen(group):
         return None
-    return request_before(data, stop) or return_before(data, stop)
+    request = request_before(data, stop)
+    if request is None or is_unspecified_edit(data, request):
+        return return_before(data, stop) or request
+    return request
 
 
 def began_unseen(group: Sequence[TroublePiece]) -> bool:

@@ -104,9 +104,9 @@ def links_by_common_failure(data: ClusterData, pieces: Sequence[TroublePiece]) -
         failure = piece.trouble
         if failure is None or failure.kind is not FactKind.FAILED:
             continue
-        if failure.begin.earliest_us is None or failure.node is None or failure.operation in (None, Operation.PROBE):
+        if failure.begin.earliest_us is None or failure.node is None:
             continue
-        if not is_user_service(data, str(failure.resource)):
+        if failure.operation in (None, Operation.PROBE) or not is_user_service(data, str(failure.resource)):
             continue
         key = failure.node, failure.operation, failure.failure_mode
         before = latest.get(key)

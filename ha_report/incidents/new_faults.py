@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import ONE_MOMENT, QUICK_RECOVERY, ROUNDING
+from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import fact_with_id, facts_following
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
@@ -70,10 +71,13 @@ def _is_new_fault(
     outages = [piece.outage for piece in spell if piece.outage and piece.outage.service in recovered]
     if not outages:
         return False
+    if any(fact.resource in replicated_resources(data) for outage in outages for fact in outage.facts):
+        return False  # what the first fault did to the copies of the data still matters
     troubles = [piece.trouble for piece in spell if piece.trouble]
     if troubles:
         first = min(troubles, key=cause_first)
-        ran_twice = (first.resource,) in earlier_faults  # the stop of one copy can break the other
+        # A second copy comes of the trouble before it, and its stop can break the first.
+        ran_twice = first.kind is FactKind.RAN_TWICE or (first.resource,) in earlier_faults
         return not ran_twice and _kind_of_fault(first) not in earlier_faults
     return any(_was_left_stopped(data, outage) for outage in outages)
 

@@ -3,7 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.event_lookups import failed_by_resource
-from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.core import Snapshot, base_name
 from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
 from ha_report.copies.drbd_health import blocked_devices, degraded_devices
 from ha_report.copies.gaps import lasting_gaps
@@ -78,7 +78,7 @@ def _is_status_incomplete(data: ClusterData) -> bool:
     if status is None:
         if has_unjoined_view(data):
             return True
-    elif status.snapshot.is_cut_off or status.snapshot.unread_resources or status.snapshot.limited_to:
+    elif _may_omit_resources(status.snapshot):
         return True
     outputs = [snapshot for snapshot in data.snapshots if snapshot.format != "cib" or snapshot.shows_state]
     return bool(outputs) and all(snapshot.lacks_resources for snapshot in outputs)
@@ -109,3 +109,8 @@ def _is_fencing_down(data: ClusterData) -> bool:
     """Say whether every fence device has failed and is stopped, and sbd's watchdog cannot fence instead."""
     failed = {name for name in present_state(data).fence_devices_down if name in failed_by_resource(data)}
     return bool(failed) and failed.issuperset(fence_devices(data)) and not fences_by_watchdog(data)
+
+
+def _may_omit_resources(status: Snapshot) -> bool:
+    """Say whether a status is cut off, partly unreadable, or limited to one node or resource."""
+    return bool(status.is_cut_off or status.unread_resources or status.limited_to)

@@ -61,7 +61,7 @@ def _with_check(data: ClusterData, steps: list[Step], node: str) -> list[Step]:
         names = [name for name in step.restores if _may_still_run_on(data, name, node)]
         if names and any(action.releases for action in step.actions):
             sentence = Phrase(
-                "Make sure that {node} is powered off, or no longer runs {resources}. These files show no fencing.",
+                "Make sure that {node} is powered off, or no longer runs {resources}. ha-report found no fencing of it.",
                 node=node,
                 resources=listed(collapse_groups(data, names)),
             )

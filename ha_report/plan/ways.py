@@ -214,9 +214,16 @@ class WayFinder:
 
     def _is_banned_from(self, node: str) -> bool:
         """Say whether failures on a node explain why none of the resources runs there."""
-        banned = [name for name in self._resources if node in nodes_banned_by_failures(self._data, name)]
-        families = {family_of(self._data, name) for name in banned}
-        return bool(banned) and all(family_of(self._data, name) in families for name in self._resources)
+        return node in self._banned_nodes
+
+    @cached_property
+    def _banned_nodes(self) -> set[str]:
+        families_by_node: dict[str, set[str]] = {}
+        for name in self._resources:
+            for node in nodes_banned_by_failures(self._data, name):
+                families_by_node.setdefault(node, set()).add(family_of(self._data, name))
+        families = {family_of(self._data, name) for name in self._resources}
+        return {node for node, banned in families_by_node.items() if banned == families}
 
     @cached_property
     def _intact_node(self) -> str | None:

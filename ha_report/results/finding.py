@@ -80,6 +80,7 @@ class ClaimScope(NamedTuple):
     gap_times_us: tuple[int, ...] = ()  # when lines are missing; empty if a gap is not limited to some times
     unlogged_us: tuple[int, ...] = ()  # of a gap that concerns only some failures: their times
     is_mere_preference: bool = False  # its constraints exclude no node, so they keep nothing down
+    lacks_obstacle: bool = False  # it knows what stopped a service, but not what keeps it off that node
     has_own_row: bool = False  # the list has a row for it among the outages that the cluster did not notice
 
 

@@ -48,7 +48,7 @@ def test_that_the_cluster_did_not_stop_a_service_needs_its_last_good_result(tmp_
     failure = f"Nov 23 02:10:00 {header} monitor operation for mail on red: not running\n"
     (tmp_path / "messages").write_text(start + failure if is_start_logged else failure)
     [finding] = (each for each in diagnosed(tmp_path) if each.rule == "service-died")
-    assert ("found no stop by the cluster" in finding.cause) is is_start_logged
+    assert ("The cluster had not stopped it" in finding.cause) is is_start_logged
 
 
 BAN = '++ /cib/configuration/constraints:  <rsc_location id="cli-ban-mail-on-blue" rsc="mail" node="blue" score="-INFINITY"/>'
@@ -78,8 +78,9 @@ def test_a_second_service_that_is_down_is_shown_with_its_last_change(tmp_path):
             log += [result(second + 2, "start", f"error ({name} has a bad setting)", name, node)]
             log += [result(second + 3, "stop", name=name, node=node)]
     with cluster(tmp_path, *log) as data:
-        block = screen(Diagnosed(tmp_path, data)).partition("#1 Down now: mail")[2].partition("To restore")[0]
-    assert "port=26" in block
+        text = screen(Diagnosed(tmp_path, data))
+    assert "Down now: mail" in text
+    assert text.partition("What happened")[2].count("port=26") == 1
 
 
 def test_the_totals_of_the_list_are_the_sums_of_its_rows(tmp_path):

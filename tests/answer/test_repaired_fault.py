@@ -1,4 +1,4 @@
-"""A wrong netmask was corrected, and seconds later the address was deleted: one incident with two faults."""
+"""A wrong netmask was corrected, and seconds later the address was deleted: two incidents."""
 
 import pytest
 
@@ -26,13 +26,13 @@ def answer_on(data, asked_us):
 def test_status_leads_with_the_failure_that_is_still_on_record(data):
     answer = answer_on(data, data.window_us[1])
     assert DELETION in answer.headline.sentence
-    [(label, earlier)] = answer.related_troubles
-    assert label == "Earlier"
-    assert NETMASK in earlier.title
+    assert answer.related_troubles == ()
 
 
-def test_a_report_on_the_incident_begins_with_its_first_fault(data):
-    assert NETMASK in answer_on(data, None).headline.sentence
+def test_a_report_is_about_the_later_incident_and_points_to_the_earlier(data):
+    answer = answer_on(data, None)
+    assert DELETION in answer.headline.sentence
+    assert NETMASK in answer.other_incidents
 
 
 def test_a_corrected_parameter_needs_no_repair_on_the_other_node(data):

@@ -115,7 +115,7 @@ def test_nodes_get_no_lines_beside_a_failed_stop_a_standby_or_a_running_service(
 def test_a_ban_that_only_the_last_change_dates_is_suspected_and_looked_for():
     story = card("09")
     assert "stopped it on node01 when root changed the configuration with crm_resource (likely)" in story.text
-    assert "These files do not show what keeps it off node01" in story.text
+    assert "ha-report could not tell what keeps it off node01" in story.text
     assert commands(story, "restore") == [
         "crm_resource --resource vip --constraints",
         "crm_resource --resource vip --clear --node node01",

@@ -75,7 +75,8 @@ def test_a_start_that_fails_after_a_repair_has_its_own_cause(tmp_path, between, 
 def test_a_fault_after_which_the_service_ran_again_is_not_how_its_outage_began(tmp_path):
     relapse = [line for node in ("blue", "red") for line in failed_start(708, "shop", "the licence has expired", node)]
     with cluster(tmp_path, *REPAIRED_DISK, result(701, "start"), result(706, "stop"), *relapse) as data:
-        assert "Earlier: disk could not start" in screen(Diagnosed(tmp_path, data))
+        assert [incident.troubles[0].resource for incident in incidents_of(data)] == ["disk", "shop"]
+        assert "disk could not start" not in screen(Diagnosed(tmp_path, data))
 
 
 def test_once_the_service_is_back_the_first_fault_leads(tmp_path):
@@ -84,10 +85,10 @@ def test_once_the_service_is_back_the_first_fault_leads(tmp_path):
     assert (answer.headline.finding.resource, answer.keeps_down) == ("disk", None)
 
 
-@pytest.mark.parametrize(("name", "count"), [("shop", 2), ("disk", 1)])
-def test_after_a_repaired_start_the_failure_of_another_resource_is_a_new_incident(tmp_path, name, count):
+@pytest.mark.parametrize("name", ["shop", "disk"])
+def test_after_a_repaired_start_a_failed_monitor_is_a_new_incident(tmp_path, name):
     with cluster(tmp_path, *REPAIRED_DISK, result(701, "start"), *recovery(730, name)) as data:
-        assert len(incidents_of(data)) == count
+        assert len(incidents_of(data)) == 2
 
 
 @pytest.mark.parametrize(("time", "number"), [("00:10:05", 1), ("00:10:19", 2), ("00:05", 1)])

@@ -53,7 +53,7 @@ def test_a_ban_of_resources_in_an_unknown_group_is_lifted_by_a_name_to_fill_in(r
     [finding] = suspicions(stopped(read))
     assert (finding.claim.resources, finding.confidence) == (("db", "web"), "likely")
     assert "stopped them on red" in finding.title
-    assert commands_in(finding.steps)[-1].blanks == ("NAME",)
+    assert list(commands_in(finding.steps))[-1].blanks == ("NAME",)
 
 
 @pytest.mark.parametrize(

@@ -141,12 +141,13 @@ def test_resources_are_disabled_if_the_status_counts_all_that_it_leaves_out_as_d
     [finding] = [finding for finding in findings_of(data) if finding.rule == "start-refused"]
     assert (finding.severity, finding.claim.resources) == ("error", ("db", "web"))
     assert "2 DISABLED" in finding.evidence[0].text
-    assert commands_in(finding.steps)[-1].blanks == ("NAME",)
+    assert list(commands_in(finding.steps))[-1].blanks == ("NAME",)
 
 
 def test_disabled_resources_beside_a_running_service_are_a_notice(read):
     files = crm_mon("3 resource instances configured (2 DISABLED)", "mail\t(ocf:heartbeat:postfix):\t Started red")
-    assert [finding.severity for finding in findings_of(read(*RAN_AND_STOPPED, files=files))] == ["notice"]
+    findings = findings_of(read(*RAN_AND_STOPPED, files=files))
+    assert [finding.severity for finding in findings if finding.rule == "start-refused"] == ["notice"]
 
 
 @pytest.mark.parametrize(

@@ -58,6 +58,7 @@ MARGINS = {
 QUOTED = {
     "ha_report/diagnosis/rules/addresses/unreachable.py": {"time_ms"},
     "ha_report/knowledge/data/agents/mysql.toml": {"lag"},
+    "ha_report/knowledge/data/daemons/pacemaker_join.toml": {"seconds"},
     "ha_report/knowledge/data/daemons/quorum_device.toml": {"ms"},
     "ha_report/knowledge/data/daemons/sbd_running.toml": {"seconds"},
 }

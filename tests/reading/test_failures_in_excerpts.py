@@ -103,7 +103,7 @@ def test_an_agents_error_alone_is_no_failed_operation(tmp_path):
 def test_a_row_of_the_list_names_the_failures_of_other_resources(tmp_path):
     keys = ("vip_start_0", "web_monitor_10000", "db_stop_0", "nfs_start_0", "mail_demote_0", "dns_promote_0")
     lines = (
-        f"2026-03-03T10:00:0{second} red pengine: [74]: WARN: Processing failed op {key} on red: unknown error (1)\n"
+        f"2026-03-03T10:00:0{second} red crmd: [74]: notice: Operation {key}: unknown error (node=red, call=3, rc=1)\n"
         for second, key in enumerate(keys)
     )
     [row] = [line for line in wide_list(log_in(tmp_path, *lines)).splitlines() if line.startswith("1 ")]

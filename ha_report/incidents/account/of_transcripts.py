@@ -146,7 +146,9 @@ def _earliest_news_us(previous: Snapshot | None, status: Snapshot) -> int:
     """Return the time before which a failure that a status lists is older than the steps above that status."""
     if previous is None and status.time_us:
         return status.time_us - CAUSE_TO_EFFECT
-    return (previous and previous.time_us) or START_OF_TIME
+    if previous and previous.time_us:
+        return previous.time_us
+    return START_OF_TIME
 
 
 def _failure_links(

@@ -71,9 +71,10 @@ def test_a_signal_stops_everything(shell, number, env):
 @pytest.mark.parametrize("shell", ALL_SHELLS)
 def test_requested_logs_are_trimmed_to_the_window(shell, tmp_path, run):
     log = tmp_path / "my cluster.log"
-    stamps = [NOW - 7200 + 10 * number for number in range(720)]
+    now = int(time.time())  # a log whose end is long ago would seem to have a slow clock
+    stamps = [now - 7200 + 10 * number for number in range(720)]
     log.write_text("".join(f"{time.strftime('%b %d %H:%M:%S', time.localtime(at))} node01 crmd: x\n" for at in stamps))
-    window = window_of(NOW - 3600, NOW - 1800, ha_logs=(str(log),), extra_logs=(str(tmp_path / "not-there"),))
+    window = window_of(now - 3600, now - 1800, ha_logs=(str(log),), extra_logs=(str(tmp_path / "not-there"),))
     came, _ = run(shell, program(window, only={"logs"}))
     assert len(came["out", "my_cluster.log"].splitlines()) == sum(window.begin_s <= at <= window.end_s for at in stamps)
     assert statuses(came)["not-there"] == "127"

@@ -334,4 +334,4 @@ def test_only_a_node_that_a_collection_could_not_reach_has_to_be_up_first(asked,
     with cluster_of(collection | files) as data:
         steps = list(absent_nodes.previous_boot_steps(data, "blue", at(100)))
     assert ("Once blue is up" in sentences(steps)) is must_wait
-    assert bool(texts(steps)) is not must_wait
+    assert (texts(steps) == ["ha-report status --from '2026-05-04 09:51'"]) is must_wait

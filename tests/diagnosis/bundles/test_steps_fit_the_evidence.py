@@ -13,7 +13,7 @@ WORDS = {
     "field/live/fence-wrong-password": ("credentials of the fence device", "Change the constraint"),
     "field/live/execd-killed": ("pacemaker-execd on node02 died with signal 9", "core file"),
     "field/live/starts-then-dies": ("its logfile parameter", "wrote to its own log"),
-    "field/live/control-node-dies": ("status --from TIME", "/var/log/syslog"),
+    "field/live/control-node-dies": ("status --from '2026-", "/var/log/syslog"),
     "field/live/slow-recovery": ("raise its timeout", "wrote to its own log"),
     "field/live/certificate-expired": ("certificate of gateway.shop.example has expired", "SSL_get_servername"),
     "field/live/nginx-bad-config": ("Correct line 3 of /etc/nginx/sites-enabled/shop.conf", "--constraints"),

@@ -61,6 +61,6 @@ def test_an_earlier_wait_for_a_node_is_kept_although_another_fault_keeps_the_ser
 
 @staged("link-lost-then-service-killed")
 def test_failures_on_a_cut_off_node_and_after_the_recovery_hold_nothing_up(case):
-    entry = case.report.main_incident
-    assert [link.role for link in entry.account if link.kind is FactKind.FAILED] == [LinkRole.AFTERMATH, LinkRole.FAULT]
-    assert entry.response == "fenced node01, restarted dosing on node03"
+    loss, kill = case.report.incidents
+    assert [link.role for link in loss.account if link.kind is FactKind.FAILED] == [LinkRole.AFTERMATH]
+    assert (loss.response, kill.response) == ("fenced node01, moved g_plant to node03", "restarted dosing on node03")

@@ -109,7 +109,7 @@ def test_a_second_crash_of_a_node_is_counted():
 
 
 def test_a_shutdown_begins_before_the_stops_that_it_causes():
-    trigger, fault, *_ = recorded_account("resources-24", 2)
+    trigger, fault, *_ = recorded_account("resources-24", 3)
     assert trigger.kind is FactKind.ABSENT
     assert trigger.time.latest_us <= fault.time.latest_us
 
@@ -127,7 +127,7 @@ def test_a_split_after_the_return_of_a_node_has_its_own_end():
 
 
 def test_the_failed_stop_of_a_healthy_resource_is_a_further_fault():
-    assert [link.role for link in recorded_account("fencing-fails-2101") if link.kind is FactKind.FAILED] == [
+    assert [link.role for link in recorded_account("fencing-fails-2101", 2) if link.kind is FactKind.FAILED] == [
         LinkRole.FAULT
     ]
 

@@ -70,7 +70,7 @@ def test_a_ticket_trims_routine_neighbours_but_no_complaint(read, text, is_kept)
 def test_starting_a_node_restores_no_service_while_all_are_running(read):
     files = {"crm_mon.txt": status(*RUNNING, nodes="Online: [ red ]\nOFFLINE: [ blue ]")}
     ticket = render(report_of(read(start(0), *CRASH, files=files)))
-    assert "rejoin the cluster**" in ticket
+    assert "get the spare back**" in ticket
     assert "restore the service" not in ticket
 
 

@@ -80,7 +80,8 @@ def test_each_event_of_the_answer_has_a_sentence_and_a_pin(case):
 
 @each_case([OBSTRUCTED])
 def test_a_trouble_that_explains_an_event_is_told_in_its_place(case):
-    verdict, [related] = verdict_of(with_answer(case.report)), case.report.answer.related_troubles
+    blocks = tuple(block._replace(node_lines=None) for block in case.report.answer.blocks)  # they would tell it
+    verdict, [related] = verdict_of(with_answer(case.report, blocks=blocks)), case.report.answer.related_troubles
     assert related.finding.title in texts_in(verdict, "what")
     assert of_class(verdict, "related-troubles") == []
 
@@ -93,7 +94,7 @@ def test_a_fencing_gets_no_tick(case):
 
 @each_case([OBSTRUCTED])
 def test_an_event_that_only_its_time_connects_is_not_drawn_as_a_repair(case):
-    repair = case.report.answer.events[0]._replace(role=LinkRole.REPAIR)
+    repair = case.report.answer.events[-1]._replace(role=LinkRole.REPAIR)
     events = repair._replace(tie=Tie.TIME), repair._replace(tie=Tie.OBJECT)
     assert [line.role for line in first_panel(with_answer(case.report, events=events)).events] == ["bare", "repair"]
 

@@ -13,7 +13,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.held_back.bans import finding_on_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.facts.of_changes_and_jobs import change_of, is_unspecified_edit
 from ha_report.facts.specifics import StopCause
 from ha_report.history.waiting_resources import blocking_roots
 from ha_report.incidents.planned_work import request_before
@@ -22,7 +22,7 @@ from ha_report.incidents.survived_troubles import was_survived
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.results.command import Blank
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.results.finding import ClaimScope, Depth, Finding, Topic
 from ha_report.results.step import Step
 
 
@@ -80,9 +80,7 @@ def _edit_behind(data: ClusterData, stop: Fact) -> Fact | None:
     if stop.follows or stop.stop_cause not in (StopCause.PLACEMENT, StopCause.REQUEST, StopCause.DEPENDENCY):
         return None
     request = request_before(data, stop)
-    if request is None or request.kind is not FactKind.CHANGED:
-        return None
-    return request if change_of(data, request).is_unspecified else None
+    return request if request and is_unspecified_edit(data, request) else None
 
 
 def _has_known_obstacle(data: ClusterData, resource: str, node: str) -> bool:
@@ -99,7 +97,9 @@ def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: 
     why = Phrase("the cluster stopped it on {node} when {change}", node=node, change=edit.what)
     if len(names) > 1:
         why = Phrase("the cluster stopped them on {node} when {change}", node=node, change=edit.what)
-    details = Phrase("These files do not show what was changed. A ban from {node} would have this effect.", node=node)
+    details = Phrase(
+        "The status does not say which change that was. A ban from {node} would have this effect.", node=node
+    )
     holders = {outermost_resource(data, name) for name in names}
     holder = holders.pop() if len(holders) == 1 else Blank("NAME")  # they may be in a group that no file names
     steps = (
@@ -114,4 +114,5 @@ def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: 
         ),
     )
     proof = quotes(data, [*edit.sources, *stops[0].sources[:1]])
-    return not_started_finding(data, names, why, details, proof, steps, node=node, confidence=LIKELY)
+    finding = not_started_finding(data, names, why, details, proof, steps, node=node, confidence=LIKELY)
+    return finding._replace(claim=finding.claim._replace(scope=ClaimScope(lacks_obstacle=True)))
