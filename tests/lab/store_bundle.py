@@ -10,9 +10,16 @@ OF_THE_HOST = {"sysinfo.txt", "cores.txt"}
 
 
 def usage_of_own_volumes(disks: bytes) -> bytes:
-    """Keep the output of df, without the host's block devices."""
-    usage = disks.partition(b"$ cat /proc/mounts")[0]
-    return b"".join(line for line in usage.splitlines(keepends=True) if not line.startswith(b"/dev/"))
+    """Keep the output of df without the host's block devices, and the mounts without what they say of the host."""
+    usage, heading, mounts = disks.partition(b"$ cat /proc/mounts\n")
+    lines = [line for line in usage.splitlines(keepends=True) if not line.startswith(b"/dev/")]
+    lines.append(heading)
+    for line in mounts.partition(b"\n\n")[0].splitlines():
+        device, directory, kind, options, *_ = line.split()
+        if device.startswith(b"/dev/") or kind == b"overlay":
+            device, options = b"host", options.partition(b",")[0]
+        lines.append(b" ".join([device, directory, kind, options, b"0 0\n"]))
+    return b"".join(lines)
 
 
 def store(folder: Path, archive: Path) -> None:
