@@ -6,6 +6,7 @@ The model of copies says which data is behind.  The statuses add who is connecte
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.drbd_status import (
     UP_TO_DATE,
@@ -26,6 +27,17 @@ def state_of_copy(data: ClusterData, status: DrbdStatus) -> CopyState:
     resource = cluster_resource_of(data, status.own.device)
     states = copy_history(data, resource.id).get(status.node) if resource and status.node else None
     return states[-1].state if states else own_disk_state(status.own)
+
+
+def cannot_have_diverged(data: ClusterData, device: str) -> bool:
+    """Say whether one copy is UpToDate and all others are Inconsistent, so that none has changes of its own."""
+    if events_of(data, "drbd-split-brain"):
+        return False
+    statuses = drbd_statuses(data)[device]
+    complete = [status for status in statuses if status.own.disk != "Inconsistent"]
+    if len(complete) != 1 or complete[0].own.disk != UP_TO_DATE:
+        return False
+    return are_all_copies_known(statuses) or all(row.peer_disk == "Inconsistent" for row in complete[0].connections)
 
 
 def copy_to_discard(data: ClusterData, device: str) -> DrbdStatus | None:

@@ -1,4 +1,4 @@
-"""Reads corosync-cfgtool -s (and -n), and corosync-quorumtool -s.
+"""Reads corosync-cfgtool -s (and -n), corosync-quorumtool -s, and the state in corosync-qdevice-tool -s.
 
     LINK ID 0 udp                       RING ID 0                                          until 2.4
         addr    = 192.168.100.101           id      = 10.0.0.1
@@ -35,7 +35,11 @@ _SETTING = lazy_compile(r"(?P<name>[A-Z][A-Za-z ]*?):\s*(?P<value>.*)")
 _MEMBER = lazy_compile(
     r"(?P<id>\d{1,10}|0x[0-9a-fA-F]{1,8})\s+(?P<votes>\d{1,6})\s+(?:(?:[A-Z,]+)\s+)?(?P<name>\S+)(?P<local> \(local\))?"
 )
-QUORUMTOOL_SIGNATURE = lazy_compile(r"(?:Quorum provider|Quorum type|Highest expected):.*|(?:Q|Voteq)uorum information")
+QUORUMTOOL_SIGNATURE = lazy_compile(
+    r"(?:Quorum provider|Quorum type|Highest expected|Total votes):.*|(?:Quorum|Votequorum|Qdevice-net) information"
+)
+_DEVICE_HEADING = lazy_compile(r"(?:Qdevice|Qdevice-net|QNetd) information")
+_DEVICE_STATE = lazy_compile(r"State:\s+(?P<state>Connect\w*(?: \w+)?)")
 _IGNORED_FIELDS = frozenset(
     {
         "Date",
@@ -93,10 +97,17 @@ def _state_of_peer_link(text: str) -> str:
 
 
 def read_quorumtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
-    """Add the votes and the members."""
+    """Add the votes and the members, and whether the quorum device is connected."""
     members: list[Member] = []
+    is_about_device = False
     for source, text in lines:
-        if match := DEVICE_ROW.fullmatch(text):  # first, as the row of a device that votes looks like a member's
+        if _DEVICE_HEADING.fullmatch(text) or QUORUMTOOL_SIGNATURE.fullmatch(text):
+            is_about_device = _DEVICE_HEADING.fullmatch(text) is not None
+        if match := _DEVICE_STATE.fullmatch(text):
+            facts.set("device_connected", match["state"] == "Connected", source)
+        elif is_about_device:
+            continue
+        elif match := DEVICE_ROW.fullmatch(text):  # first, as the row of a device that votes looks like a member's
             facts.set("device_votes", int(match["votes"]), source)
         elif match := _MEMBER.fullmatch(text):
             member = Member(match["name"], _node_id(match["id"]), (), int(match["votes"]), source)

@@ -12,7 +12,8 @@ from parsers.network.ifconfig import prefix_of
 
 _MAC = r"[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5,}"
 _IP = r"(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*:?[0-9A-Fa-f.]*)"
-_HEAD = lazy_compile(r"\d+: (?P<name>[^\s:@]+)(?:@[^\s:]+)?: <(?P<flags>[^>]*)>(?P<rest>.*)")
+_HEAD = lazy_compile(r"\d+: (?P<name>[^\s:@]+)(?:@(?P<parent>[^\s:]+))?: <(?P<flags>[^>]*)>(?P<rest>.*)")
+_UNNAMED_PARENT = lazy_compile(r"if\d+|NONE")  # it is in another namespace, or there is none
 _MTU = lazy_compile(r"\bmtu (?P<mtu>\d{1,9})")
 _LINK = lazy_compile(rf"\blink/(?P<type>\S+)(?: (?P<mac>{_MAC}))?")
 _INET = lazy_compile(
@@ -105,6 +106,7 @@ class IpReader:
                 source=source,
                 carrier=carrier,
                 master=master[1] if (master := _MASTER.search(match["rest"])) else None,
+                parent=None if _UNNAMED_PARENT.fullmatch(match["parent"] or "") else match["parent"],
             )
         ]
 

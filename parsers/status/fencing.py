@@ -1,7 +1,8 @@
-"""Reads the fencing that crm_mon lists: "Failed Fencing Actions" and "Fencing History" (lib/fencing/st_output.c, tools/crm_mon.c).
+"""Reads the fencing that crm_mon lists as failed, as pending or in its history (lib/fencing/st_output.c, tools/crm_mon.c).
 
 reboot of node02 by node01 for pacemaker-controld.95@node01 last failed (No such device) at 2026-11-23 02:50:50Z
 reboot of node02 failed: delegate=node01, client=crmd.95, origin=node01, last-failed='Mon Nov 23 02:50:50 2026'
+reboot of node02 for pacemaker-controld.95@node01 last pending
 """
 
 from collections.abc import Iterator, Sequence
@@ -17,6 +18,7 @@ _ENTRY = lazy_compile(
     r"(?P<action>turning off|\S+) of (?P<node>\S+) (?:by (?P<by>\S+) )?(?:for \S+ )?(?:last )?(?P<ended>failed|successful)"
     r"(?: \((?P<reason>[^()]*(?:\([^()]*\)[^()]*)*)\))?(?::| at (?P<time>\d\S* \S+)|$)(?P<more>.*)"
 )
+_PENDING = lazy_compile(r"(?:reboot|turning off|off|fencing) of (?P<node>\S+) (?:for \S+ )?(?:last )?pending(?::.*)?")
 # The beginning of an entry's second line, if it has one.
 _SECOND_LINE = lazy_compile(r"(?:delegate|client|origin|completed|last-failed|last-successful)=")
 _DELEGATE = lazy_compile(r"\bdelegate=([^\s,]+)")
@@ -52,6 +54,22 @@ def read_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzin
     if later:
         return [result, result._replace(status="OK", value=later[1], reason=None)], line_count
     return [result], line_count
+
+
+def pending_target(text: str) -> str | None:
+    """Return the node that is being fenced according to a line."""
+    match = _PENDING.fullmatch(text)
+    return match["node"] if match else None
+
+
+def pending_targets(history: XmlElement | None, file: str) -> dict[str, Source]:
+    """Return the nodes that are being fenced according to `<fence_history>`."""
+    targets = {}
+    for element in history.findall("fence_event") if history else ():
+        outcome, node = element.get("status") or element.get("state"), element.get("target")
+        if node and outcome == "pending" and element.get("action") != "on":
+            targets[node] = Source(file, element.line)
+    return targets
 
 
 def fencing_events(history: XmlElement | None, file: str, zone: tzinfo) -> Iterator[Event]:

@@ -101,15 +101,21 @@ class SnapshotReader:
                 self._begin_snapshot()  # only the lists of nodes were copied
             self._enter_section(section)
             return 1
-        if self._section is StatusSection.FENCING:
-            results, line_count = fencing.read_entry(lines, position, self.snapshot.file, self.zone)
-            if line_count:
-                self.snapshot.fencings += results
-                return line_count
+        if self._section is StatusSection.FENCING and (line_count := self._read_fencing(lines, position)):
+            return line_count
         if ENTRY_START.match(line.bare) or (self._section is StatusSection.FAILED and line.starts_entry):
             return self._read_entry(lines, position)
         self._note_if_undecoded(line, is_recognised=self._read_line(line))
         return 1
+
+    def _read_fencing(self, lines: Sequence[StatusLine], position: int) -> int:
+        line = lines[position]
+        if target := fencing.pending_target(line.bare):
+            self.snapshot.pending_fencings[target] = Source(self.snapshot.file, line.number)
+            return 1
+        results, line_count = fencing.read_entry(lines, position, self.snapshot.file, self.zone)
+        self.snapshot.fencings += results
+        return line_count
 
     def _note_listing(self, bare: str) -> None:
         if listing := _LISTING.search(bare):

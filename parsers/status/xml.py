@@ -18,7 +18,7 @@ from ha_report.cluster.model.core import (
 from ha_report.cluster.model.return_codes import normalised_status
 from ha_report.common.numerals import integer
 from parsers.status.failed_actions import reason_of
-from parsers.status.fencing import fencing_events
+from parsers.status.fencing import fencing_events, pending_targets
 from parsers.status.history import fail_count, failure_in_history, merge_with_history
 from parsers.status.nodes import NodeFlags
 from parsers.status.operation_results import split_key
@@ -48,6 +48,7 @@ def read(root: XmlElement, file: str, zone: tzinfo) -> Snapshot:
     }
     snapshot.fail_counts = [count for name, history in _histories(root) if (count := _fail_count(name, history))]
     snapshot.fencings = list(fencing_events(root.find("fence_history"), file, zone))
+    snapshot.pending_fencings = pending_targets(root.find("fence_history"), file)
     records = [
         record
         for failure in _section_children(root, "failures", "failure")

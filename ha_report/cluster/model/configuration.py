@@ -21,6 +21,7 @@ class Interface(NamedTuple):
     source: Source
     carrier: bool | None = None  # the cable carries a signal
     master: str | None = None  # the bond or bridge of which it is a port
+    parent: str | None = None  # the interface on which a VLAN or the like is built
 
 
 class Address(NamedTuple):
@@ -214,6 +215,7 @@ class StackFacts:
     expected_votes: int | None = None
     total_votes: int | None = None
     device_votes: int | None = None  # of the quorum device at present; None: there is none, or it is not known
+    device_connected: bool | None = None  # corosync-qdevice has a connection to its server
     two_node: bool | None = None
     wait_for_all: bool | None = None
     logfile: str | None = None

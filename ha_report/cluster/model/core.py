@@ -309,6 +309,7 @@ class Snapshot:
     degraded_results: tuple[OperationRecord, ...] = ()  # listed among the failed actions, but successes
     fail_counts: list[FailCount] = field(default_factory=list)
     fencings: list[Event] = field(default_factory=list)  # how fencing ended, as far as crm_mon lists it
+    pending_fencings: dict[str, Source] = field(default_factory=dict)  # the nodes that are being fenced
     agents: dict[str, str] = field(default_factory=dict)  # resource id -> agent
     parameters: dict[str, dict[str, str]] = field(default_factory=dict)  # resource id -> instance attributes (CIB)
     properties: dict[str, str] = field(default_factory=dict)  # cluster properties (CIB)

@@ -10,7 +10,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.constraints import add_colocation
 from ha_report.diagnosis.advice.fixed_commands import networking
-from ha_report.diagnosis.advice.interfaces import step_to_bring_up
+from ha_report.diagnosis.advice.interfaces import step_to_bring_up, step_to_restore_link
 from ha_report.diagnosis.advice.open_port import steps_to_open_port
 from ha_report.diagnosis.advice.resources import restart, set_parameter
 from ha_report.history.client_path.model import Check, Path
@@ -24,16 +24,9 @@ _BINDING_PARAMETER = lazy_compile(r"(?i)bind|listen")
 def link_step(data: ClusterData, path: Path) -> Step:
     """Return the step that gives the interface of an address its link back."""
     nic = base_interface_name(path.interface.name) if path.interface else Blank("INTERFACE")
-    words = {"nic": nic, "node": path.node}
     if path.interface and path.interface.up is False:
-        step = step_to_bring_up(data, path.node, nic)
-    else:
-        step = Step.run(
-            Phrase("Restore the link of {nic} on {node}. Check its cable and switch port:", **words),
-            networking.INTERFACE_COUNTERS.fill(nic=nic),
-            networking.CARRIER.fill(nic=nic),
-        )
-    return step.by_default_on(path.node)
+        return step_to_bring_up(data, path.node, nic)
+    return step_to_restore_link(path.node, nic)
 
 
 def route_step(data: ClusterData, path: Path, check: Check) -> Step:

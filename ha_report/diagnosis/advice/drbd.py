@@ -1,4 +1,4 @@
-"""Steps that end a split brain of DRBD. Data is discarded only if the last state of every copy is known.
+"""Steps that reconnect DRBD, as after a split brain. Data is discarded only if the last state of every copy is known.
 
 Sources: the DRBD User's Guide, "Manual split brain recovery"; ctx_by_name() in user/v9 of drbd-utils.
 """
@@ -6,10 +6,10 @@ Sources: the DRBD User's Guide, "Manual split brain recovery"; ctx_by_name() in 
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.nodes.drbd_status import DrbdStatus, are_all_copies_known, drbd_statuses
+from ha_report.cluster.nodes.drbd_status import STANDALONE, DrbdStatus, are_all_copies_known, drbd_statuses
 from ha_report.common.translation import Phrase
 from ha_report.copies.drbd_health import cluster_resource_of, is_numbered
-from ha_report.copies.drbd_recovery import copy_to_discard
+from ha_report.copies.drbd_recovery import cannot_have_diverged, copy_to_discard
 from ha_report.diagnosis.advice.fixed_commands import storage
 from ha_report.diagnosis.advice.recipes import filled_recipe
 from ha_report.incidents.present_state import present_state
@@ -34,6 +34,10 @@ def node_of(status: DrbdStatus) -> str:
 def steps_to_reconnect(data: ClusterData, device: str) -> Iterator[Step]:
     """Yield the steps to reconnect the node that has split off, or to find out which one that is."""
     statuses, resource = drbd_statuses(data)[device], cluster_resource_of(data, device)
+    if cannot_have_diverged(data, device):
+        name = resource.parameters.get("drbd_resource") if resource else None
+        yield from _steps_to_resume(statuses, name or (Blank("DRBD_RESOURCE") if is_numbered(device) else device))
+        return
     victim = copy_to_discard(data, device)
     yield Step.run(
         Phrase("Do not force a node to become primary. Compare all nodes:"),
@@ -57,6 +61,15 @@ def steps_to_reconnect(data: ClusterData, device: str) -> Iterator[Step]:
     else:
         drbd_resource = None if is_numbered(device) else device
         yield from _steps_to_discard(data, drbd_resource, victim)
+
+
+def _steps_to_resume(statuses: list[DrbdStatus], name: str) -> Iterator[Step]:
+    for status in statuses:
+        if any(row.state == STANDALONE for row in status.connections):
+            sentence = Phrase(
+                "Reconnect {node}. DRBD then resumes the synchronization, and discards nothing:", node=node_of(status)
+            )
+            yield Step.run(sentence, storage.CONNECT_DRBD.fill(drbd_resource=name).on(status.node or Place.UNKNOWN))
 
 
 def _steps_to_discard(data: ClusterData, name: str | None, victim: DrbdStatus) -> Steps:

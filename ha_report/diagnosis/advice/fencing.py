@@ -24,11 +24,12 @@ from ha_report.history.last_state import (
 )
 from ha_report.history.model import Membership
 from ha_report.history.nodes.idle_nodes import is_idle_outsider
+from ha_report.history.nodes.pending_fencing import fencing_under_way
 from ha_report.knowledge.actions import Action, Place, Verb
 from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.command import Blank, Command
-from ha_report.results.step import Step
+from ha_report.results.step import Purpose, Step
 
 # Fence agent parameters that are also command-line options, with "-" for "_". Some also have a legacy name.
 _OPTIONS = frozenset(
@@ -177,8 +178,8 @@ def _arguments(program: str, parameters: Mapping[str, str], target: str | None) 
 
 
 def fence_again(data: ClusterData, node: str) -> Iterator[Step]:
-    """Yield the steps to fence a lost node now; nothing if it is back, fenced, or up and idle."""
-    if _may_need_fencing(data, node) and accepts(data, Form.STONITH_ADMIN):
+    """Yield the steps to fence a lost node now; nothing if it is back, fenced, being fenced, or up and idle."""
+    if _may_need_fencing(data, node) and not fencing_under_way(data, node) and accepts(data, Form.STONITH_ADMIN):
         yield Step.run(
             Phrase(
                 "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now. This powers {node} off:",
@@ -222,8 +223,20 @@ def reset_hung_node(data: ClusterData, node: str) -> Iterator[Step]:
 
 
 def confirm_off(data: ClusterData, node: str) -> Iterator[Step]:
-    """Yield the steps to confirm to the cluster that a lost node is off; nothing if it is back, fenced, or up and idle."""
+    """Yield the steps to confirm to the cluster that a lost node is off; nothing if it is back, fenced, or up and idle.
+
+    While the cluster is fencing it, the step is to wait.
+    """
     if not _may_need_fencing(data, node):
+        return
+    if fencing_under_way(data, node):
+        sentence = Phrase(
+            "Wait for the fencing of {node} to end, which can take minutes with SBD or in a cloud. The cluster then"
+            " recovers its resources by itself. Until then, the status lists the fencing as pending:",
+            node=node,
+        )
+        # stonith_admin --history shows no pending fencing by default.
+        yield Step(sentence, (watch(data),), purpose=Purpose.RESTORE).named("await-fencing", node)
         return
     action = Action(Verb.CONFIRM_OFF, node=node)
     if accepts(data, Form.CONFIRM_OFF):

@@ -32,6 +32,15 @@ def step_to_bring_up(data: ClusterData, node: str, *nics: str) -> Step:
     return Step.run(sentence, *(command for nic in nics for command in _bring_up(data, node, nic))).by_default_on(node)
 
 
+def step_to_restore_link(node: str, *nics: str) -> Step:
+    """Return the step for interfaces that have no carrier."""
+    sentence = Phrase(
+        "Restore the link of {nic} on {node}. Check its cable and switch port:", nic=listed(nics), node=node
+    )
+    checks = (networking.INTERFACE_COUNTERS, networking.CARRIER)
+    return Step.run(sentence, *(check.fill(nic=nic) for nic in nics for check in checks)).by_default_on(node)
+
+
 def _may_have_lost_default_route(data: ClusterData, node: str) -> bool:
     """Say whether a node has no default route, and no other node shows whether it should."""
     routed = [network for network in last_networks(data) if network.routes]

@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.nodes.drbd_status import drbd_connections
+from ha_report.cluster.nodes.own_addresses import owner_of_address
 from ha_report.copies.drbd_health import cluster_resource_of
 from ha_report.diagnosis.advice.log_files import may_lose_journal
 from ha_report.diagnosis.advice.tools_and_versions import accepts
@@ -20,6 +21,10 @@ _Names = Mapping[str, str]
 def _is_not_running_there(data: ClusterData, names: _Names) -> bool:
     """Say whether the resource has not come to run on the node: the command would then hit the service itself."""
     return "resource" not in names or names.get("node") not in present_state(data).location(names["resource"]).running
+
+
+def _is_stray_address(data: ClusterData, names: _Names) -> bool:
+    return _is_not_running_there(data, names) and owner_of_address(data, names.get("ip", "")) is None
 
 
 def _has_no_attached_disk(data: ClusterData, names: _Names) -> bool:
@@ -54,7 +59,7 @@ PRECONDITIONS: dict[str, Callable[[ClusterData, _Names], bool]] = {
     "containers.remove_container": _is_not_running_there,
     "databases.remove_postgresql_lock": _is_not_running_there,
     "fence_devices.create_sbd_header": _is_only_disk_and_unused,
-    "networking.remove_address": _is_not_running_there,
+    "networking.remove_address": _is_stray_address,
     "storage.add_lvm_devices": _has_lvm_devices_file,
     "storage.create_drbd_metadata": _has_no_attached_disk,
     "storage.deactivate_volume_group": _is_not_running_there,

@@ -12,6 +12,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.shared_volumes import shared_volume_of
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
@@ -74,7 +75,7 @@ def probed_causes(data: ClusterData, trouble: Trouble, said: tuple[ProgramMessag
     faults = [fault for fault in faults if fault.confidence != POSSIBLE or _can_prevent_start(inquiry, fault)]
     first = min(faults, key=lambda fault: not fault.title, default=None)
     others = [dict(_same_fault_on_other_nodes(inquiry, fault)) if fault is first else {} for fault in faults]
-    return tuple(_cause_of(inquiry.node, said, *pair) for pair in zip(faults, others, strict=True))
+    return tuple(_cause_of(data, inquiry.node, said, *pair) for pair in zip(faults, others, strict=True))
 
 
 def _can_prevent_start(inquiry: Inquiry, fault: Fault) -> bool:
@@ -86,10 +87,14 @@ def _can_prevent_start(inquiry: Inquiry, fault: Fault) -> bool:
     return bool(fault.title and (fault.rc or fault.is_new))
 
 
-def _cause_of(node: str, said: Sequence[ProgramMessage], fault: Fault, others: Mapping[str, Fault]) -> Cause:
+def _cause_of(
+    data: ClusterData, node: str, said: Sequence[ProgramMessage], fault: Fault, others: Mapping[str, Fault]
+) -> Cause:
     is_confirmed = fault.confidence != POSSIBLE and fault.title and not (fault.only_locates or fault.is_ending)
     names = fault.culprit, posixpath.basename(fault.culprit)
     faults = {node: fault, **others}
+    if shared_volume_of(data, fault.culprit) and all(other.fix == fault.fix for other in others.values()):
+        faults = {node: fault}  # they all see one file
     return Cause(
         kind=CauseKind.ENDING if fault.is_ending else CauseKind.PROBE,
         basis=Basis.CONFIRMED if is_confirmed else Basis.NONE,
@@ -119,7 +124,8 @@ def _find_faults(inquiry: Inquiry) -> list[Fault]:
     if not (inquiry.has_valid_facts and inquiry.data.facts):
         return best_faults(chain(logged_faults(inquiry), carriage_return_faults(inquiry)))
     from ha_report.diagnosis.probes.failed_tasks import traced_space_faults
-    from ha_report.diagnosis.probes.path_faults import path_faults
+    from ha_report.diagnosis.probes.httpd_modules import httpd_module_faults
+    from ha_report.diagnosis.probes.path_faults import path_faults, shared_volume_faults
     from ha_report.diagnosis.probes.ports import connection_faults, port_faults
     from ha_report.diagnosis.probes.processes import lock_faults
     from ha_report.diagnosis.probes.routes import route_faults
@@ -129,9 +135,11 @@ def _find_faults(inquiry: Inquiry) -> list[Fault]:
         misspelt_parameter_faults,
         wrong_value_faults,
         route_faults,
+        httpd_module_faults,
         software_faults,
         traced_space_faults,
         path_faults,
+        shared_volume_faults,
         stale_value_faults,
         port_faults,
         address_faults,
@@ -210,6 +218,10 @@ def logged_faults(inquiry: Inquiry) -> Iterator[Fault]:
     from ha_report.diagnosis.probes.processes import signal_command_faults
 
     yield from signal_command_faults(inquiry)
+    if events_of(inquiry.data, "process-signalled"):
+        from ha_report.diagnosis.probes.unmounting_agents import unmount_kill_faults
+
+        yield from unmount_kill_faults(inquiry)
     if inquiry.node == inquiry.trouble.node and (storage_events := events_of(inquiry.data, *_STORAGE_EVENT_KINDS)):
         from ha_report.diagnosis.probes.storage import storage_faults
 

@@ -21,6 +21,7 @@ from ha_report.diagnosis.causes.row_values import (
     placeholder_values,
     processes_using_path,
     with_faulty_line,
+    without_edits_of_sound_file,
 )
 from ha_report.diagnosis.causes.stated_causes import states_cause
 from ha_report.diagnosis.messages.program_messages import lines_of, messages_of
@@ -338,7 +339,10 @@ def _remedy(inquiry: Inquiry, steps: Sequence[RowStep]) -> Steps:
         return (is_stopped and _queries_service(entry)) or (has_system_log and _reads_system_log(entry))
 
     steps = without_searches_of_read_logs(inquiry, steps)
+    steps, instead = without_edits_of_sound_file(inquiry, steps)
     useful = tuple(expand_steps(data, steps, with_faulty_line(inquiry), is_useless))
+    if instead:
+        return useful if any(step.actions for step in useful) else (*instead, *useful)
     if is_stopped and not any(commands_in(useful)):
         return *expand_steps(data, _READ_LOG, inquiry.named), *useful
     return useful

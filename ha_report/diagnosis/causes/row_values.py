@@ -1,7 +1,7 @@
 """Finds the values for the placeholders in the texts of a symptom."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, known_nodes
@@ -10,12 +10,13 @@ from ha_report.cluster.nodes.service_config_differences import key_of
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
 from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase, words_in
 from ha_report.copies.agent_tables import TABLES
 from ha_report.diagnosis.advice.database_clients import with_client_values
 from ha_report.diagnosis.advice.real_paths import real_paths
 from ha_report.diagnosis.probes.httpd_config import local_status_url
-from ha_report.diagnosis.probes.identical_files import nodes_with_same_file
+from ha_report.diagnosis.probes.identical_files import leave_file_sentence, node_that_accepts, nodes_with_same_file
 from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.diagnosis.probes.service_config import service_lines
 from ha_report.diagnosis.symptom_match import (
@@ -29,10 +30,13 @@ from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.nodes.path_users import describe_processes, path_users, signalled_processes
 from ha_report.knowledge.model import Symptom
+from ha_report.knowledge.row_steps import RowStep
 from ha_report.knowledge.templates import concrete_values, fill_template
 from ha_report.logs.lines.message_form import clause_of
 from ha_report.results.command import Blank
+from ha_report.results.step import Step, Steps
 
+_ABOUT_LINE = lazy_compile(r"\{(?:faulty_)?line[|}]")  # in the template of a step
 _DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if the parameters are known
 
 
@@ -126,6 +130,16 @@ def nodes_with_faulty_file(inquiry: Inquiry) -> list[str]:
     """Return the other nodes that have the very file which a message rejects."""
     path, _ = _faulty_position(inquiry)
     return nodes_with_same_file(inquiry, [path]) if path else []
+
+
+def without_edits_of_sound_file(inquiry: Inquiry, steps: Sequence[RowStep]) -> tuple[Sequence[RowStep], Steps]:
+    """Drop the steps about a rejected line, and return one in their place, if another node accepts the same file."""
+    path, _ = _faulty_position(inquiry)
+    peer = node_that_accepts(inquiry, path) if path else None
+    kept = [step for step in steps if not _ABOUT_LINE.search(step.sentence)]
+    if path is None or peer is None or len(kept) == len(steps):
+        return steps, ()
+    return kept, (Step(leave_file_sentence(inquiry, path, peer)),)
 
 
 def _faulty_position(inquiry: Inquiry) -> tuple[str | None, str | int | None]:

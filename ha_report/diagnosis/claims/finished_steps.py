@@ -8,6 +8,7 @@ from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.model.core import base_name
 from ha_report.diagnosis.advice import for_this_cluster, status_check
 from ha_report.diagnosis.advice.command_template import CommandTemplate
+from ha_report.diagnosis.advice.shared_volumes import where_mounted
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.knowledge.actions import Verb
@@ -41,7 +42,8 @@ def _uses_any(step: Step, values: Collection[str | None]) -> bool:
 def located_steps(data: ClusterData, finding: Finding, steps: Steps) -> Steps:
     """Return steps with the subject and the nodes of a finding, where they have none."""
     nodes, subject = _default_nodes(data, finding) or None, finding.resource or finding.node
-    return tuple(replace(step.by_default_on(nodes), subject=step.subject or subject) for step in steps)
+    located = (replace(step.by_default_on(nodes), subject=step.subject or subject) for step in steps)
+    return tuple(where_mounted(data, step, finding.resource) for step in located)
 
 
 def _default_nodes(data: ClusterData, finding: Finding) -> list[str]:

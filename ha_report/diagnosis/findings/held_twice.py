@@ -10,10 +10,12 @@ from ha_report.cluster.nodes.node_network import (
     NodeNetwork,
     base_interface_name,
 )
+from ha_report.cluster.nodes.own_addresses import owner_of_address
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import locate, networking
 from ha_report.diagnosis.advice.nodes import remove_stray_address
+from ha_report.diagnosis.advice.own_addresses import own_address_clause, steps_to_leave_own_address
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.evidence.troubles.from_states import trouble_of_state
@@ -21,7 +23,7 @@ from ha_report.history.client_path.model import Check
 from ha_report.history.client_path.network import check_alone, holders_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.results.finding import Claim, Finding, StateAtEnd
 from ha_report.results.step import Step, Steps
 
@@ -31,7 +33,11 @@ def held_twice_findings(data: ClusterData) -> Iterator[Finding]:
     shared = {resource.id for resources in duplicate_addresses(data).values() for resource in resources}
     for resource, address in address_resources(data):
         if resource.id not in shared and (check := check_alone(data, resource.id, address)).is_fault:
-            yield _up_twice_finding(data, resource, address, check)
+            owner = owner_of_address(data, address)
+            if owner:
+                yield _own_address_finding(data, resource, address, check, owner[0])
+            else:
+                yield _up_twice_finding(data, resource, address, check)
 
 
 def one_holder_check(address: str) -> Steps:
@@ -42,6 +48,22 @@ def one_holder_check(address: str) -> Steps:
             networking.ADDRESS_HELD.fill(ip=address).on(Place.EACH_NODE),
         ),
     )
+
+
+def _own_address_finding(
+    data: ClusterData, resource: ConfiguredResource, address: str, check: Check, owner: str
+) -> Finding:
+    network = next(network for network, _ in holders_of(data, address) if network.node == owner)
+    trouble = trouble_of_state(resource=resource.id, node=owner, time_us=network.time_us)
+    details = Phrase("It is up on {nodes} at once, so connections may reach either one.", nodes=listed(check.nodes))
+    draft = Finding(
+        evidence=quotes(data, check.sources),
+        claim=Claim(at_end=StateAtEnd(is_live_warning=True)),
+        steps=steps_to_leave_own_address(data, resource.id, address, owner),
+        checks=one_holder_check(address),
+    )
+    offer = state_cause(own_address_clause(resource.id, address, owner), LIKELY, details)
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _up_twice_finding(data: ClusterData, resource: ConfiguredResource, address: str, check: Check) -> Finding:

@@ -9,14 +9,18 @@ from collections.abc import Iterator
 from ha_report.cluster.nodes.node_lookups import packages_of
 from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, network_at
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.own_addresses import owner_of_address
 from ha_report.common.numerals import whole_number
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import correct_address, delete_parameter, install_package, set_parameter
 from ha_report.diagnosis.advice.interfaces import remove_address
+from ha_report.diagnosis.advice.own_addresses import own_address_clause, steps_to_leave_own_address
 from ha_report.diagnosis.advice.packages_and_files import usual_package
+from ha_report.diagnosis.probes.dead_links import dead_link_fault
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.diagnosis.probes.interfaces import LEAST_IPV6_MTU, step_to_raise_mtu
+from ha_report.history.operations.address_failures import is_link_down, may_be_silent_link_check
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Part
 from ha_report.results.step import Step
@@ -24,6 +28,7 @@ from ha_report.results.step import Step
 _NO_PROGRAM = lazy_compile(r"couldn't find command: (\S+)|: ([\w-]+): (?:command )?not found")
 _FINDIF_FAILED = lazy_compile(r"findif|Unable to find nic")
 _ALREADY_THERE = lazy_compile(r"already assigned|File exists")
+_IS_HELD = lazy_compile(rf"{_ALREADY_THERE.pattern}|available, but label missing")
 # What people write in place of an address that they do not want to show: 10.x.x.5, a.b.c.d, <VIP>.
 _HIDDEN_ADDRESS = lazy_compile(
     r"(?i)[*<$?#]|(?:^|[.:])(?:x+|y+|z+|n+)(?:[.:]|$)|(?:^|\.)[a-z]{1,3}\.[a-z]{1,3}\.\w{1,3}$"
@@ -37,6 +42,9 @@ def address_setup_faults(inquiry: Inquiry) -> Iterator[Fault]:
     if failure is None or inquiry.trouble.agent_type != "IPaddr2":
         return
     said = "\n".join([failure.reason, *(message.words for message in (*inquiry.messages, *inquiry.context))])
+    found_no_link = is_link_down(failure) or may_be_silent_link_check(inquiry.data, failure)
+    if found_no_link and "network_namespace" not in inquiry.parameters and (fault := dead_link_fault(inquiry)):
+        yield fault
     is_refused = "Failed to add" in said
     if is_refused or (_FINDIF_FAILED.search(said) and "not valid" not in said):
         yield from _malformed_values(inquiry)
@@ -49,6 +57,8 @@ def address_setup_faults(inquiry: Inquiry) -> Iterator[Fault]:
     network = network_at(inquiry.data, inquiry.node, inquiry.failed_us)
     if match := _NO_PROGRAM.search(said):
         yield from _broken_program(inquiry, match[1] or match[2], network)
+    elif _IS_HELD.search(said) and (own := _own_address_fault(inquiry)):
+        yield own
     elif is_refused and network:
         yield from _leftover_address(inquiry, network) if _ALREADY_THERE.search(said) else _small_mtu(inquiry, network)
 
@@ -154,12 +164,30 @@ def _broken_program(inquiry: Inquiry, program: str, network: NodeNetwork | None)
     )
 
 
+def _own_address_fault(inquiry: Inquiry) -> Fault | None:
+    address = inquiry.parameters.get("ip", "")
+    owner = owner_of_address(inquiry.data, address)
+    if owner is None:
+        return None
+    node, held = owner
+    fact = Phrase("{node} has it on {nic}.", node=node, nic=base_interface_name(held.interface))
+    return Fault(
+        LIKELY,
+        address,
+        own_address_clause(inquiry.resource, address, node),
+        (inquiry.fact(fact, held.source),),
+        steps_to_leave_own_address(inquiry.data, inquiry.resource, address, node),
+    )
+
+
 def _leftover_address(inquiry: Inquiry, network: NodeNetwork) -> Iterator[Fault]:
     if (held := network.find_address(inquiry.parameters.get("ip", ""))) and held.prefix:
         nic = base_interface_name(held.interface)
         words = {"nic": nic, "node": inquiry.node, "address": f"{held.address}/{held.prefix}"}
         sentence = Phrase(
-            "Unless {node} needs it, remove {address} there, and from its network configuration:", **words
+            "If {node} does not need it, remove {address} there, and from its network configuration. This interrupts"
+            " connections to it:",
+            **words,
         )
         fact = Phrase("The agent recognises its address only with the prefix length that it would set.")
         yield Fault(

@@ -137,7 +137,7 @@ def probe_address(inquiry: Inquiry, ip: Ip) -> ProbeResult:
             step = _step_to_correct_address(inquiry, line, ip)
         return broken(Fault(POSSIBLE, str(ip), title, parts=tuple(parts), fix=(step,)))
     fact = Phrase("{address} is the address of {owner}, which was not running on {node}.", owner=owner.id, **words)
-    fix = (_step_to_start_after(data, inquiry.resource, owner.id),)
+    fix = (step_to_start_after(data, inquiry.resource, owner.id),)
     return broken(Fault(POSSIBLE, str(ip), title, parts=(inquiry.fact(fact, owner.source),), fix=fix))
 
 
@@ -154,8 +154,8 @@ def _step_to_correct_address(inquiry: Inquiry, line: ConfigLine, old: Ip) -> Ste
     return Step(Phrase("Correct {address} in line {line} of {path} on {node}.", **words))
 
 
-def _step_to_start_after(data: ClusterData, resource: str, owner: str) -> Step:
-    """Return the step that gives a service its address first.  No command adds a loop, or ties a clone to one node."""
+def step_to_start_after(data: ClusterData, resource: str, owner: str) -> Step:
+    """Return the step that starts what a service needs first, on its node.  No command adds a loop, or ties a clone to one node."""
     words = {"resource": resource, "owner": owner}
     group = next(iter(parents_of(data, resource)), None)
     if group and group.kind == "group" and owner in group.children:

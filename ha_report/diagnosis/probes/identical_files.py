@@ -1,31 +1,73 @@
-"""Finds the nodes that have the same faulty file as the node of a failure, so that one step covers them all."""
+"""Finds the nodes that have the same faulty file as the node of a failure, so that one step covers them all.
+
+A file with which the service works on one of them is not at fault.
+"""
 
 from collections.abc import Iterable
 
+from ha_report.cluster.model.node_system import PathStatus
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, status_of
+from ha_report.common.times import SECOND
+from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.evidence.validity.node_facts import may_be_rewritten
 from ha_report.history.last_state import cluster_nodes
+from ha_report.history.operations.failed_and_healthy_periods import last_good_start
+from ha_report.history.operations.folded_failures import failures_at
 from ha_report.incidents.present_state import present_state
 
 
 def nodes_with_same_file(inquiry: Inquiry, paths: Iterable[str]) -> list[str]:
     """Return the other nodes on which the first file with a checksum has the same one.
 
-    There are none if the resource runs on one of them: the fault may then lie outside the file.
+    There are none if the resource runs or has started with it on one of them: the fault may then lie outside the file.
     """
+    same = _same_files(inquiry, paths)
+    running = present_state(inquiry.data).location(inquiry.resource).running
+    if any(node in running or _accepts(inquiry, node, status) for node, status in same.items()):
+        return []
+    return list(same)
+
+
+def node_that_accepts(inquiry: Inquiry, path: str) -> str | None:
+    """Return another node on which the resource has started with the very same file, and has not failed since."""
+    same = _same_files(inquiry, [path])
+    return next((node for node, status in same.items() if _accepts(inquiry, node, status)), None)
+
+
+def _accepts(inquiry: Inquiry, node: str, status: PathStatus) -> bool:
+    """A service that merely runs may have been started before the file was changed."""
+    started_us = last_good_start(inquiry.data, inquiry.resource, node, None)
+    if started_us is None or status.changed_us is None or status.changed_us + SECOND > started_us:
+        return False
+    failures = failures_at(inquiry.data, inquiry.resource, node)
+    return all(failure.time_us is not None and failure.time_us < started_us for failure in failures)
+
+
+def _same_files(inquiry: Inquiry, paths: Iterable[str]) -> dict[str, PathStatus]:
     data = inquiry.data
     local = (path for path in paths if not is_below(path, *cluster_mounts(data)))
     statuses = (status_of(data, inquiry.node, path) for path in local)
     own = next((status for status in statuses if status and status.checksum), None)
     if own is None or may_be_rewritten(inquiry.trouble, own):
-        return []
+        return {}
     others = {node: status_of(data, node, own.path) for node in cluster_nodes(data) if node != inquiry.node}
-    same = [node for node, status in others.items() if status and status.checksum == own.checksum]
-    return same if set(same).isdisjoint(present_state(data).location(inquiry.resource).running) else []
+    return {node: status for node, status in others.items() if status and status.checksum == own.checksum}
 
 
 def has_file_that_failed(inquiry: Inquiry, path: str) -> bool:
     """Say whether the node of an inquiry is that of the trouble, or has the same file."""
     failed = inquiry._replace(node=inquiry.trouble.node or "")
     return inquiry.node == inquiry.trouble.node or inquiry.node in nodes_with_same_file(failed, [path])
+
+
+def leave_file_sentence(inquiry: Inquiry, path: str, peer: str) -> Phrase:
+    """Return what to do in place of correcting a file that a peer accepts."""
+    return Phrase(
+        "Leave {path} as it is: {resource} has started with the same file on {peer}. Compare the versions, modules and"
+        " packages of {node} with those of {peer}.",
+        path=path,
+        resource=inquiry.resource,
+        node=inquiry.node,
+        peer=peer,
+    )

@@ -4,17 +4,21 @@ import posixpath
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.constraint_graph import is_linked
 from ha_report.cluster.model.probe_state import ProbeState
 from ha_report.cluster.nodes.node_paths import (
     cluster_links,
+    cluster_mounts,
     is_below,
     is_log_path,
     is_program_path,
     is_system_directory,
+    provider_of,
     status_of,
     statuses_of,
 )
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.nodes.shared_volumes import mounted_by_node, shared_volume_of
 from ha_report.cluster.nodes.unit_setup import paths_in
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.safe_regex import lazy_compile
@@ -30,6 +34,7 @@ from ha_report.diagnosis.probes.parameters import PROGRAM_PARAMETER
 from ha_report.diagnosis.probes.paths import missing_input_fault, probe_content
 from ha_report.diagnosis.probes.service_config import SHARED_FOLDERS, service_lines
 from ha_report.diagnosis.symptom_match import CONTENT_ERRORS
+from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.logs.lines.named_things import Error, Message
 
@@ -68,6 +73,28 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
                 is_new=fault.is_new and is_needed and fault.kind != "no-path",  # the recorded needs judge a missing one
             )
     yield foreign_owner_fault(inquiry)
+
+
+def shared_volume_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Report the faults that messages point to on a file system which the service had here, and another node has now."""
+    data = inquiry.data
+    for directory in sorted(cluster_mounts(data)):
+        mounted = mounted_by_node(data, directory)
+        holder = next((node for node, is_mounted in mounted.items() if is_mounted), None)
+        if holder is None or mounted.get(inquiry.node) is not False or not _moves_with(inquiry, directory):
+            continue
+        if holder in present_state(data).location(inquiry.resource).running:
+            continue  # the files are good enough there
+        for fault in path_faults(inquiry._replace(node=holder, peers=())):
+            if fault and fault.confidence != POSSIBLE and shared_volume_of(data, fault.culprit) == directory:
+                yield fault
+
+
+def _moves_with(inquiry: Inquiry, directory: str) -> bool:
+    """Say whether the cluster mounts a directory wherever it starts the resource, and before that."""
+    volume = provider_of(inquiry.data, directory, inquiry.resource)
+    kinds = ("order", "colocation")
+    return volume is not None and all(is_linked(inquiry.data, kind, inquiry.resource, volume.id) for kind in kinds)
 
 
 def _is_cluster_link(inquiry: Inquiry, path: str) -> bool:

@@ -30,6 +30,7 @@ from ha_report.diagnosis.advice.repair_by_hand import steps_after_erasure
 from ha_report.diagnosis.probes.file_repairs import step_to_replace_file
 from ha_report.diagnosis.probes.file_systems import probe_mount, step_to_mount_as_on
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
+from ha_report.diagnosis.probes.key_pairs import step_for_key_pair
 from ha_report.diagnosis.probes.missing_paths import is_output, step_to_create_at_boot, steps_for_missing_path
 from ha_report.diagnosis.probes.own_paths import is_services_alone, may_be_nodes_own, may_copy_from, mount_only_on
 from ha_report.files.needed_paths import PATH_KINDS
@@ -113,6 +114,8 @@ def _steps_to_provide(inquiry: Inquiry, path: str, peer: str, status: PathStatus
         yield Step(Phrase("Attach the disk to {node}, under the name {path}.", **words))
     elif mount := mount_only_on(inquiry, peer, status.path):
         yield step_to_mount_as_on(inquiry, peer, mount)
+    elif with_counterpart := step_for_key_pair(inquiry, path, peer):
+        yield with_counterpart
     elif may_copy_from(inquiry, status, peer):
         yield Step.run(
             Phrase("Copy {path} from {peer} to {node}. This needs root's ssh between the nodes:", **words),
@@ -125,16 +128,20 @@ def _steps_to_provide(inquiry: Inquiry, path: str, peer: str, status: PathStatus
             Phrase("Restore {path} on {node}. Copy it from {peer} only if all nodes are to have the same one.", **words)
         )
     elif is_output(path) and status.kind == "directory" and status.mode is not None:
-        yield Step.run(
-            Phrase("Create {path} on {node}, with the owner and mode of the other node:", **words),
-            repairs.CREATE_DIRECTORY.fill(
-                path=status.path, owner=status.owner, group=status.group, mode=f"{status.mode:o}"
-            ),
-        )
-        if is_below(path, "/run", "/var/run"):
-            yield step_to_create_at_boot(inquiry, status.path)
+        yield from _steps_to_create_like(inquiry, status, f"{status.mode:o}")
     else:
         yield Step(Phrase("Restore or create {path} on {node}, with the same owner and mode as on {peer}.", **words))
+
+
+def _steps_to_create_like(inquiry: Inquiry, good: PathStatus, mode: str) -> Iterator[Step]:
+    yield Step.run(
+        Phrase(
+            "Create {path} on {node}, with the owner and mode of the other node:", path=good.path, node=inquiry.node
+        ),
+        repairs.CREATE_DIRECTORY.fill(path=good.path, owner=good.owner, group=good.group, mode=mode),
+    )
+    if is_below(good.path, "/run", "/var/run"):
+        yield step_to_create_at_boot(inquiry, good.path)
 
 
 def _dangling_link_fault(inquiry: Inquiry, path: str) -> Fault | None:

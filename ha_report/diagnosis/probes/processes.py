@@ -59,7 +59,7 @@ def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
     for change in inquiry.evidence.commands:
         if not change.command or not _KILL.match(change.command):
             continue
-        if source := _line_with_own_pid(inquiry, filter(str.isdecimal, change.command.split()), trouble.period.end_us):
+        if source := line_with_own_pid(inquiry, filter(str.isdecimal, change.command.split()), trouble.period.end_us):
             words = {"user": change.user, "command": change.command, "resource": inquiry.resource}
             title = Phrase('{user} ran "{command}" against a process of {resource}', **words)
             sentence = Phrase("{change} at {time}.", change=change.sentence, time=format_time(change.time_us))
@@ -74,7 +74,7 @@ def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
             yield Fault(CERTAIN, change.command, title, (inquiry.fact(sentence, *change.sources[:1], source),), (step,))
 
 
-def _line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], failed_us: int) -> Source | None:
+def line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], failed_us: int) -> Source | None:
     """Return a line that the service wrote under one of some process IDs, or that names one as its own."""
     voice = voice_of(inquiry.data, inquiry.trouble)
     if not (numbers := "|".join(pids)):

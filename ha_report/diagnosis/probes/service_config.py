@@ -14,7 +14,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.probes.file_repairs import is_cured_by_copy, step_to_replace_file
 from ha_report.diagnosis.probes.httpd_config import local_status_url, rules_against_agent
-from ha_report.diagnosis.probes.identical_files import has_file_that_failed
+from ha_report.diagnosis.probes.identical_files import has_file_that_failed, leave_file_sentence, node_that_accepts
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.symptom_match import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
 from ha_report.evidence.validity.node_facts import may_be_rewritten
@@ -271,6 +271,8 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
     is_data = not has_fixed_content(path) and not path.endswith(".conf")
     if is_data or is_below(path, *_PROGRAM_DIRECTORIES) or path.endswith(_SOURCE_CODE_SUFFIXES):
         return None
+    if peer := node_that_accepts(inquiry, path):
+        return Fault(LIKELY, path, "", (), (Step(leave_file_sentence(inquiry, path, peer)),), only_locates=True)
     file = config_files(inquiry.data, inquiry.node).get(path)
     line = next((line for line in file.lines if line.number == number), None) if file else None
     status = status_of(inquiry.data, inquiry.node, path)

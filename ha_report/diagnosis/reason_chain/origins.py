@@ -1,6 +1,7 @@
 """Traces a scheduler's reason back to its origin: an agent, a daemon, a missing node, or a person."""
 
 from collections.abc import Callable, Iterator
+from posixpath import dirname
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes, parameters_of, stack_facts
@@ -10,7 +11,7 @@ from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_order import untimed_first
 from ha_report.common.phrases import shortened
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
+from ha_report.diagnosis.advice import QUORUM, cluster_daemons, watch_attributes
 from ha_report.diagnosis.advice.resources import reprobe_command
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems
@@ -177,6 +178,23 @@ def why_no_device_vote(data: ClusterData) -> Iterator[Reason]:
     """Yield the firewall rules that cut off the quorum server, and then what corosync-qdevice reports."""
     yield from (with_origins(data, reason) for reason in merge_across_nodes(blocked_quorum_server_reasons(data)))
     yield from daemon_problem_reasons(data, "corosync-qdevice", 0)
+    yield from _withheld_vote_reasons(data)
+
+
+def _withheld_vote_reasons(data: ClusterData) -> Iterator[Reason]:
+    """Yield that the device is connected on a node without quorum: its server votes for one partition only."""
+    stacks = stack_facts(data)
+    folders = {dirname(stack.source.file) for stack in stacks if stack.quorate is False and stack.device_votes == 0}
+    states = [stack for stack in stacks if stack.device_connected is not None and dirname(stack.source.file) in folders]
+    if states and all(stack.device_connected for stack in states):
+        file, line = states[-1].sources["device_connected"]
+        text = Phrase("The quorum device is connected, so it has most likely voted for another partition")
+        caution = Step.caution(Phrase("Do not force quorum here: the other nodes may be running the services."))
+        check = Step.run(
+            Phrase("Check whether the other nodes have quorum. If so, repair the network between them and this one:"),
+            QUORUM.on(Place.ANOTHER_NODE),
+        )
+        yield Reason("missing-device-vote", text, line, file=file, steps=(caution, check))
 
 
 def _capacity_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:

@@ -123,12 +123,17 @@ def check_carrier(data: ClusterData, network: NodeNetwork, interface: Interface 
     sources = (interface.source, *([assigned.source] if assigned else []))
     if interface.carrier:
         return Check(Question.CARRIER, Verdict.HOLDS, sources)
-    if interface.up is not False and (interface.carrier is None or _may_be_old_flags(data, network, interface)):
+    if not lacks_link(data, network, interface):
         return Check(Question.CARRIER)
     in_segment = [interface_named(network, name) for name, _ in network.in_segment(address)]
     has_stand_in = any(other and other.carrier for other in in_segment)
     is_routed = assigned is not None and assigned.prefix in (32, 128) and not in_segment and interface.up is True
     return Check(Question.CARRIER, Verdict.DIFFERS if has_stand_in or is_routed else Verdict.BROKEN, sources)
+
+
+def lacks_link(data: ClusterData, network: NodeNetwork, interface: Interface) -> bool:
+    """Say whether an interface is known to be down, or to have no carrier."""
+    return interface.up is False or (interface.carrier is False and not _may_be_old_flags(data, network, interface))
 
 
 def _may_be_old_flags(data: ClusterData, network: NodeNetwork, interface: Interface) -> bool:

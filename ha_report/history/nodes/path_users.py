@@ -19,7 +19,7 @@ from ha_report.history.nodes.pending_waits import mount_users
 _MAX_NAMED_PROCESSES = 3
 # The row of `ps -f` that Filesystem logs: the command follows the processor time, unless the middle has been cut out.
 _SIGNALLED = lazy_compile(
-    r" to:? (?:[^\s\d]\S* +)?(?P<pid>\d{1,9}) +(?:\d.{0,80}?\s[\d:-]{1,12}:\d\d +(?!\?|pts/|tty))?-?(?P<program>[^\s\d]\S*)"
+    r" to:? (?:[^\s\d]\S* +)?\d{1,9} +(?:\d.{0,80}?\s[\d:-]{1,12}:\d\d +(?!\?|pts/|tty))?-?(?P<program>[^\s\d]\S*)"
 )
 # LVM's name for /dev/VOLUME_GROUP/VOLUME; a hyphen in either of them is doubled (build_dm_name() of LVM's libdm).
 _MAPPER_PATH = lazy_compile(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|--)+)")
@@ -58,11 +58,17 @@ def signalled_processes(data: ClusterData, errors: Sequence[Event]) -> list[Open
     if first.time_us and last.time_us:
         signals = between(signals, first.time_us - ROUNDING, last.time_us + ROUNDING)
     by_pid = {
-        int(row["pid"]): (posixpath.basename(row["program"]).rstrip(":"), Source(event.file, event.line))
+        int(event.value_text): (program, Source(event.file, event.line))
         for event in signals
-        if event.writer == first.writer and (row := _SIGNALLED.search(event.text))
+        if event.writer == first.writer and (program := signalled_program(event)) and event.value_text.isdecimal()
     }
     return [OpenFile("", program, pid, first.writer, source) for pid, (program, source) in by_pid.items()]
+
+
+def signalled_program(signal: Event) -> str | None:
+    """Return the program to which an agent sent a signal, if its line names that."""
+    row = _SIGNALLED.search(signal.text)
+    return posixpath.basename(row["program"]).rstrip(":") if row else None
 
 
 def describe_processes(users: list[OpenFile]) -> str:

@@ -13,12 +13,13 @@ from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.model.core import Event, OcfRc, base_name
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.history.operations.folded_failures import agent_answered, lines_of_agent
 from ha_report.history.operations.model import Failure
 
 _OF_ADDRESS_AGENT = lazy_compile(
     r"findif|Unable to find nic|Invalid interface name|address collision|available, but device has status"
 )
-_LINK_DOWN = lazy_compile(r"available, but device has status")
+_LINK_DOWN = lazy_compile(r"available, but device has status|Failed to add \S+ with error down")
 
 
 def is_address(failure: Failure) -> bool:
@@ -34,6 +35,15 @@ def is_address(failure: Failure) -> bool:
 def is_link_down(failure: Failure) -> bool:
     """Say whether the interface had no link: resource-agents 4.17 returns 5 then, though nothing is missing."""
     return is_address(failure) and _LINK_DOWN.search(failure.reason) is not None
+
+
+def may_be_silent_link_check(data: ClusterData, failure: Failure) -> bool:
+    """Say whether a recurring monitor of IPaddr2 ran, returned 5 and reported nothing, as it does for a dead link."""
+    is_ipaddr2 = failure.agent_type == "IPaddr2" or (failure.agent_type is None and "IPaddr2" in failure.resource)
+    if not is_ipaddr2 or failure.operation != "monitor" or failure.is_probe or failure.rc != OcfRc.NOT_INSTALLED:
+        return False
+    has_reported = failure.reason or any(event.level == "error" for event in lines_of_agent(data, failure))
+    return agent_answered(failure) and not has_reported
 
 
 def monitor_found_stopped(failure: Failure) -> bool:

@@ -4,6 +4,7 @@ import re
 from typing import NamedTuple
 
 from ha_report.results.step import commands_in, without_void
+from tests.diagnosis.advice.step_laws import broken_laws
 
 # Each starts, mounts, activates, promotes, repairs or moves something that the cluster may run at the same moment.
 # NODE_ADDRESS is a blank for the static address of a node, which the cluster does not run.
@@ -114,7 +115,14 @@ def is_private_server(lines, number):
 
 def harms_of_report(data, findings):
     """Return what does harm in the findings on a cluster, and the commands that can be pasted though they lack a value."""
-    return harms_on_nodes(data.nodes, findings)
+    misfits = [Harm(*each) for finding in findings for each in broken_laws(data, finding.steps, finding.resource)]
+    return [*harms_on_nodes(data.nodes, findings), *misfits]
+
+
+def harms_of_plan(data, answer):
+    """Return the steps of an answer's plan that break a law.  It has some that are in no finding."""
+    finding = answer.headline.finding
+    return [Harm(*each) for each in broken_laws(data, answer.plan, finding and finding.resource)]
 
 
 def harms_on_nodes(nodes, findings):

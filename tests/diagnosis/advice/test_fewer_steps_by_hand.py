@@ -66,9 +66,18 @@ def test_a_file_in_the_way_is_also_moved_where_no_start_was_tried(case):
 @pytest.mark.parametrize(("checksum", "nodes"), [("1-1", "node02 and node01"), ("1-2", "node02:")])
 def test_a_rejected_line_is_corrected_wherever_the_file_is_the_same(tmp_path, checksum, nodes):
     listings = [paths(f"/etc/tally/tally.conf -rw-r--r-- root {each}") for each in (checksum, "1-1")]
+    changed_s = 1795399380  # 02:03, after the start on node01
+    listings = [listing.replace("\t1\t1\t", f"\t{changed_s}\t{changed_s}\t") for listing in listings]
     said = '/etc/tally/tally.conf:2: unknown directive "max_szie"'
     finding = examiner(tmp_path)(said, paths=listings, service_config=config("mode plain\nmax_szie 9"))
     assert finding.steps[0].sentence.startswith(f"Correct line 2 of /etc/tally/tally.conf on {nodes}")
+
+
+def test_a_rejected_line_is_left_alone_if_another_node_has_started_with_it(tmp_path):
+    listings = [paths("/etc/tally/tally.conf -rw-r--r-- root 1-1")] * 2
+    said = '/etc/tally/tally.conf:2: unknown directive "max_size"'
+    finding = examiner(tmp_path)(said, paths=listings, service_config=config("mode plain\nmax_size 9"))
+    assert finding.steps[0].sentence.startswith("Leave /etc/tally/tally.conf as it is")
 
 
 @pytest.mark.parametrize(

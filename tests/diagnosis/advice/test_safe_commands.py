@@ -9,7 +9,7 @@ from ha_report.results.command import Command
 from ha_report.results.step import Step
 from tests.diagnosis.advice.all_commands import as_steps
 from tests.diagnosis.advice.clusters import CALLS, VERSIONS, data_with
-from tests.diagnosis.advice.safe_commands import DESTROYS, harms_in, harms_of_report
+from tests.diagnosis.advice.safe_commands import DESTROYS, harms_in, harms_of_plan, harms_of_report
 from tests.support.all_cases import FIELD, OWN, each_case
 from tests.support.cluster_data import copied, data_of
 from tests.support.outside import outside_cases
@@ -47,6 +47,12 @@ def harms(case):
 @pytest.mark.long
 def test_no_finding_of_any_case_has_a_command_that_does_harm(case):
     assert case.data is None or harms_of_report(case.data, case.findings) == []
+
+
+@each_case([*OWN, *FIELD])
+@pytest.mark.long
+def test_no_plan_of_any_case_breaks_a_law_for_steps(case):
+    assert case.data is None or harms_of_plan(case.data, case.report.answer) == []
 
 
 @pytest.mark.field

@@ -10,17 +10,19 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, parameters_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.ip_addresses import address_resources, duplicate_addresses
-from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.model.configuration import Address, ConfiguredResource
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.nodes.node_network import (
     base_interface_name,
     ip_of,
     last_networks,
 )
+from ha_report.cluster.nodes.own_addresses import owner_of_address
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking, set_parameter, status_check
+from ha_report.diagnosis.advice.own_addresses import own_address_clause, steps_to_leave_own_address
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.address_attempts import attempt_of
 from ha_report.diagnosis.findings.from_cause import decided_finding
@@ -191,6 +193,8 @@ def _collision_finding(data: ClusterData, failures: list[Failure]) -> Finding:
     configured = (ip for resource, ip in address_resources(data) if resource.id == first.resource)
     reported = (match["address"] for match in _collision_reports(data, first) if ip_of(match["address"] or ""))
     address = next(configured, None) or next(reported, None)
+    if address and (owner := owner_of_address(data, address)):
+        return finding_from(data, failures, _own_address_cause(data, first.resource, address, *owner))
     fix = Step.run(
         Phrase("Find the other host by its MAC address, and remove the IP address there:"),
         *_commands_to_find_holder(data, first, address),
@@ -212,3 +216,15 @@ def _collision_finding(data: ClusterData, failures: list[Failure]) -> Finding:
         references=("IPaddr2: run_arping; duplicate address detection of IPv6",),
     )
     return finding_from(data, failures, conclusion)
+
+
+def _own_address_cause(data: ClusterData, resource: str, address: str, owner: str, held: Address) -> Cause:
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
+        confidence=LIKELY,
+        clause=own_address_clause(resource, address, owner),
+        details=Phrase("The agent probes the network before it adds an address, and got an answer."),
+        evidence=quotes(data, [held.source]),
+        fix=steps_to_leave_own_address(data, resource, address, owner),
+    )

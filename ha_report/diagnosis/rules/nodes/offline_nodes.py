@@ -41,6 +41,7 @@ from ha_report.history.nodes.fencing import fencings
 from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.nodes.node_views import unjoined_nodes
 from ha_report.history.nodes.own_views import awaits_first_election, has_unjoined_view
+from ha_report.history.nodes.pending_fencing import fencing_under_way
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.history.time_bounds import Bounds
 from ha_report.history.transcripts import change_by, departure_command, present_departure
@@ -266,13 +267,16 @@ def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> 
         )
     else:
         cause = Phrase("The cluster lost contact with it.")
+    look_at_node = Step(
+        Phrase("Check the state of {name} itself, and collect its logs.", name=node.name), kind=StepKind.SEARCH
+    )
     remedy = [
         Step.search(
             Phrase("Check whether fencing was attempted, and why it failed:"),
             fencing_history(data),
             fence_devices_now(data),
         ),
-        Step(Phrase("Check the state of {name} itself, and collect its logs.", name=node.name), kind=StepKind.SEARCH),
+        look_at_node,
     ]
     if not is_member:
         remedy += confirm_off(data, node.name)
@@ -282,12 +286,16 @@ def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> 
         headline=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
         details=cause,
     )
+    pending = fencing_under_way(data, node.name)
+    if pending:
+        title = Phrase("{name} is {state}, and is being fenced", name=node.name, state=node.state)
+        offer, remedy = offer._replace(headline=title), [*confirm_off(data, node.name), look_at_node]
     trouble = trouble_of_state(
         TroubleKind.LOST_NODE, node=node.name, time_us=snapshot.time_us, facts=ids_of(lasting_absence(data, node.name))
     )
     draft = Finding(
         parts=(awaiting_fencing_part(data, node.name),),
-        evidence=_offline_status_lines(data, node.name),
+        evidence=(*_offline_status_lines(data, node.name), *quotes(data, [pending])),
         steps=tuple(remedy),
     )
     return decided_finding(data, trouble, draft, offer)

@@ -25,6 +25,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.address_attempts import attempt_of
+from ha_report.diagnosis.causes.link_checks import is_failed_link_check
 from ha_report.diagnosis.causes.preceding_events import failures_caused_by_disconnection
 from ha_report.diagnosis.findings.from_failures import findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
@@ -85,9 +86,11 @@ def agent_missing(data: ClusterData) -> Iterator[Finding]:
     that exists but cannot be executed.
     """
     drbd_failures = failures_caused_by_disconnection(data)
-    for failures in related_failures(
-        data, lambda failure: _is_not_installed(failure) and failure not in drbd_failures, whole=True
-    ):
+
+    def is_relevant(failure: Failure) -> bool:
+        return _is_not_installed(failure) and failure not in drbd_failures and not is_failed_link_check(data, failure)
+
+    for failures in related_failures(data, is_relevant, whole=True):
         not_executable = [failure for failure in failures if _is_not_executable(failure)]
         if not_executable:
             yield from findings_on(data, not_executable, partial(_not_executable_cause, data))

@@ -18,7 +18,7 @@ from ha_report.cluster.nodes.drbd_status import (
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.copies.drbd_recovery import copy_to_discard, state_of_copy
+from ha_report.copies.drbd_recovery import cannot_have_diverged, copy_to_discard, state_of_copy
 from ha_report.copies.model import CopyState
 from ha_report.diagnosis.advice import status_check, turn_on_fencing
 from ha_report.diagnosis.advice.drbd import node_of, show_drbd, steps_to_reconnect
@@ -47,7 +47,7 @@ _CHECK_AGAIN = Phrase(
 
 @rule("drbd-disconnected", about_replicas=True)
 def drbd_disconnected(data: ClusterData) -> Iterator[Finding]:
-    """Say that a node dropped the connection of a DRBD device, most likely after a split brain, and whose data is current."""
+    """Say that a node dropped the connection of a DRBD device, as after a split brain, and whose data is current."""
     for device, statuses in drbd_statuses(data).items():
         if any(row.state == STANDALONE for status in statuses for row in status.connections):
             yield _finding(data, device, statuses)
@@ -70,6 +70,13 @@ def _finding(data: ClusterData, device: str, statuses: list[DrbdStatus]) -> Find
         "{device} is not replicated: DRBD dropped the connection, most likely after a split brain", device=device
     )
     offers = [inferred_cause(clause, LIKELY, details)]
+    if cannot_have_diverged(data, device):
+        clause = Phrase(
+            "{device} is not replicated: the connection was dropped before a synchronization had finished",
+            device=device,
+        )
+        details = Phrase("A node that is StandAlone does not reconnect by itself. Only one copy is complete.")
+        offers = [inferred_cause(clause, LIKELY, details)]
     if detected:
         clause = Phrase("{device} is not replicated: DRBD had a split brain and dropped the connection", device=device)
         offers.append(state_cause(clause, CERTAIN, details))
