@@ -211,7 +211,7 @@ def _ban_sentence(data: ClusterData, obstacle: NodeObstacle, nodes: Sequence[str
         return Phrase("{resource} is banned from {nodes} after a failed start", **words)
     is_by_count = obstacle.origin.operation is Operation.MONITOR and obstacle.fact.ban_cause is BanCause.FAILURES
     if is_by_count and migration_threshold(data, resource) == 1:
-        return Phrase("{resource} is banned from {nodes} after one failure (migration-threshold=1)", **words)
+        return Phrase("{resource} is banned from {nodes} after failing there (migration-threshold=1)", **words)
     return Phrase("{resource} is banned from {nodes} after failing there", **words)
 
 

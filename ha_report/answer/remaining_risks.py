@@ -13,6 +13,7 @@ from ha_report.cluster.config.lookups import (
     states_of,
 )
 from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.service_names import has_hana
 from ha_report.common.translation import Phrase
 from ha_report.copies.copy_sentences import gap_clause
@@ -20,6 +21,7 @@ from ha_report.copies.drbd_health import diskless_nodes
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.takeover import competes_after_loss
 from ha_report.facts.model import FactKind
+from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
@@ -77,6 +79,8 @@ def _last_node(data: ClusterData, own: ServiceObstacles) -> str | None:
     """Return the node that runs a whole service, if every other has an obstacle, and not only by design."""
     present, resources = present_state(data), own.service.resources
     if own.is_down or not multi_node_resources(data).isdisjoint(resources):
+        return None
+    if any(is_node_up(data, node) is not False for node in remote_nodes(data)):  # one of them may take it
         return None
     locations = {frozenset(present.location(name).running) for name in resources}
     if len(locations) != 1 or not present.unreachable.isdisjoint(resources):

@@ -100,11 +100,15 @@ def add_disabled_and_inactive(data: ClusterData) -> None:
 
 
 def _resources_known_before(data: ClusterData, status: Snapshot) -> set[str]:
-    """Return the primitives that are configured, that failed by a status, or on which an operation ran before it."""
+    """Return the primitives that are configured, that failed by a status, or on which an operation ran before it.
+
+    One that has done nothing since the last edit may have been deleted by that.
+    """
     names = {each.id for each in configured_resources(data) if each.kind == "primitive"}
     names.update(base_name(operation.resource) for operation in status.operations)
+    edit_us = status.time_us - status.last_edit.age_us if status.time_us and status.last_edit else START_OF_TIME
     lines = events_of(data, "operation-result", "action-requested")
-    for line in between(lines, START_OF_TIME, status.time_us or END_OF_TIME):
+    for line in between(lines, edit_us, status.time_us or END_OF_TIME):
         if line.resource:
             names.add(line.base_resource)
     return names

@@ -11,7 +11,8 @@ from ha_report.cluster.time_tolerances import ONE_MOMENT, QUICK_RECOVERY, ROUNDI
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import fact_with_id, facts_following
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.facts.specifics import Operation
+from ha_report.facts.specifics import FailureMode, Operation
+from ha_report.incidents.client_services import service_of
 from ha_report.incidents.group_requests import cause_first
 from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.trouble_pieces import TroublePiece
@@ -21,13 +22,13 @@ def split_at_new_faults(data: ClusterData, group: list[TroublePiece]) -> list[li
     """Divide a group wherever all its services were running, and a new fault took one of them down again."""
     first, *later = _spells(data, group)
     parts = [first]
-    recovered, faults, facts = _recovered_services(first), _kinds_of_faults(first), _shared_ids(first)
+    recovered, faults, facts = _recovered_services(data, first), _kinds_of_faults(first), _shared_ids(first)
     for spell in later:
         if _is_new_fault(data, spell, recovered, faults) and facts.isdisjoint(_shared_ids(spell)):
             parts.append([])
             recovered, faults, facts = set(), set(), set()
         parts[-1] += spell
-        recovered |= _recovered_services(spell)
+        recovered |= _recovered_services(data, spell)
         faults |= _kinds_of_faults(spell)
         facts |= _shared_ids(spell)
     if len(parts) == 1:
@@ -93,8 +94,17 @@ def _was_left_stopped(data: ClusterData, outage: ServiceOutage) -> bool:
     return not has_moved and (outage.length.earliest_us or 0) >= QUICK_RECOVERY
 
 
-def _recovered_services(spell: Sequence[TroublePiece]) -> set[str]:
-    return {piece.outage.service for piece in spell if piece.outage and piece.outage.has_logged_end}
+def _recovered_services(data: ClusterData, spell: Sequence[TroublePiece]) -> set[str]:
+    """Return the services that ran again.  Without its node's log, a restart in place shows only as a failed monitor."""
+    if any(piece.outage for piece in spell):
+        return {piece.outage.service for piece in spell if piece.outage and piece.outage.has_logged_end}
+    services = set()
+    for piece in spell:
+        if piece.first_fact.kind is not FactKind.FAILED or piece.first_fact.failure_mode is not FailureMode.NOT_RUNNING:
+            return set()
+        if service := service_of(data, str(piece.first_fact.resource)):
+            services.add(service.name)
+    return services
 
 
 def _kinds_of_faults(spell: Sequence[TroublePiece]) -> set[tuple[object, ...]]:

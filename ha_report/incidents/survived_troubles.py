@@ -7,6 +7,7 @@ from ha_report.cluster.config.lookups import is_promotable, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import Operation
 from ha_report.results.finding import Finding, Topic
 
 
@@ -22,7 +23,7 @@ def have_run_since(data: ClusterData, resources: Collection[str], finding: Findi
     trouble_us = _last_trouble_us(data, finding)
     if trouble_us is None:
         return False
-    return all(_last_start_us(data, name) > trouble_us for name in resources)
+    return all(max(_last_start_us(data, name), _last_check_us(data, name, finding)) > trouble_us for name in resources)
 
 
 def _last_trouble_us(data: ClusterData, finding: Finding) -> int | None:
@@ -49,4 +50,16 @@ def _last_start_us(data: ClusterData, resource: str) -> int:
     for run in reversed(facts_of_resource(data, resource, kind)):
         if run.was_started and run.time_us is not None:
             return run.time_us
+    return 0
+
+
+def _last_check_us(data: ClusterData, resource: str, finding: Finding) -> int:
+    """Return when a recurring monitor failed on another node than the finding's; 0 if none did.  It had been started there."""
+    if resource in multi_node_resources(data) or not finding.claim.failures:
+        return 0
+    own_nodes = {fact_with_id(data, fact_id).node for fact_id in finding.claim.failures}
+    for failure in reversed(facts_of_resource(data, resource, FactKind.FAILED)):
+        is_check_elsewhere = failure.operation is Operation.MONITOR and failure.node not in (None, *own_nodes)
+        if is_check_elsewhere and failure.time_us is not None:
+            return failure.time_us
     return 0

@@ -117,7 +117,7 @@ def needs_no_repair(data: ClusterData, finding: Finding) -> bool:
     return all(resumes(step) or step.kind is StepKind.SEARCH for step in repairs_of(finding))
 
 
-def was_survived(data: ClusterData, finding: Finding) -> bool:
+def was_restarted_in_place(data: ClusterData, finding: Finding) -> bool:
     """Say whether the cluster has restarted a resource in place after each of its failures, which ban it from nowhere."""
     if not needs_no_repair(data, finding):
         return False
@@ -167,7 +167,7 @@ def damaged_data_warnings(data: ClusterData, bypassed: Collection[Finding]) -> l
     return [
         Phrase("Start {resource} on another node only if its data is intact.", resource=failure.resource)
         for finding in bypassed
-        if not was_survived(data, finding)
+        if not was_restarted_in_place(data, finding)
         for failure in explained_failures(data, finding)[:1]
         if present_state(data).location(failure.resource).nowhere
         if failure.agent_type is None or _DATA_AGENTS.search(failure.agent_type)

@@ -9,6 +9,8 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.nodes import POWER_ON
+from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import StopCause
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.incidents.present_state import present_state
 from ha_report.plan.lasting_causes import is_given_up, is_lasting_loss, lost_nodes_of
@@ -71,7 +73,10 @@ def _with_check(data: ClusterData, steps: list[Step], node: str) -> list[Step]:
 
 def _may_still_run_on(data: ClusterData, resource: str, node: str) -> bool:
     """Say whether a node may be running a resource that has not run anywhere else since."""
-    if node not in present_state(data).location(resource).possibly:
+    present = present_state(data)
+    outages = present.facts_of_resource(resource, FactKind.DOWN, FactKind.UNSEEN)
+    went_with_node = any((each.node, each.stop_cause) == (node, StopCause.LOST_NODE) for each in outages)
+    if not went_with_node and node not in present.location(resource).possibly:
         return False
     runs = run_intervals_of(data, resource)
     return not runs or max(runs, key=lambda run: run.begin_us).node == node

@@ -11,6 +11,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.client_services import ClientService, service_of, services_of
 from ha_report.incidents.present_state import present_state
+from ha_report.incidents.survived_troubles import was_survived
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.plan.before_starts import with_faults_repaired, with_settings_corrected
@@ -38,8 +39,19 @@ from ha_report.plan.procedures import (
 )
 from ha_report.plan.redundancy import with_redundancy
 from ha_report.plan.restoration import Restoration
-from ha_report.plan.spares import failure_bans, findings_behind, for_spares, lifts, steps_to_reopen, with_possible_moves
-from ha_report.plan.starting_state import down_services, starting_state
+from ha_report.plan.spares import (
+    failure_bans,
+    findings_behind,
+    for_service,
+    for_spares,
+    lifts,
+    search_for_obstacle,
+    step_for_other_bans,
+    steps_to_reopen,
+    with_possible_moves,
+    with_reopening_marked,
+)
+from ha_report.plan.starting_state import down_services, is_stopped_by_scheduler, starting_state
 from ha_report.plan.steps_from_account import fence_race_steps, steps_after_moves, undoing_steps, with_undoing
 from ha_report.plan.without_dead_nodes import with_way_without_dead_nodes
 from ha_report.results.finding import Basis, Finding, Topic
@@ -66,7 +78,7 @@ def plan_of(
     planner = _Planner(data, own, others, findings, undoing_steps(data, account, own) if account else (), only)
     services = _services_concerned(data, account, own, only)
     steps = [*planner.restoring(), *planner.rejoining(services), *planner.spares(services), *planner.repairs()]
-    steps = with_preferences_removed(data, steps, services)
+    steps = with_preferences_removed(data, with_reopening_marked(data, steps, services), services)
     steps = with_way_without_dead_nodes(data, steps, [*own, *others], findings)
     if account:
         steps += _for(Purpose.REPAIR, steps_after_moves(data, account, findings, steps, services))
@@ -116,7 +128,9 @@ class _Planner:
         self._data, self._own, self._others, self._undoing = data, own, others, undoing
         self._shown = [*own, *others]
         leading = {name for finding in own[:1] for name in finding.claim.outages}
-        services = down_services(data) if self._shown else []
+        services = down_services(data)
+        if not self._shown:
+            services = [each for each in services if is_stopped_by_scheduler(data, each)]
         if only is not None:
             services = [service for service in services if not set(service.resources).isdisjoint(only)]
         self._down = sorted(services, key=lambda service: leading.isdisjoint(service.resources))
@@ -139,7 +153,10 @@ class _Planner:
         """Return a way for each service that is down."""
         self._ways.restore(self._down)
         self._repaired |= self._ways.repaired
-        return [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings), *self._reopening]
+        steps = [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings), *self._reopening]
+        if not steps and self._down and all(was_survived(self._data, each) for each in self._shown):
+            return [search_for_obstacle(self._data, self._down[0])]
+        return steps
 
     @property
     def _is_service_up(self) -> bool:
@@ -195,7 +212,12 @@ class _Planner:
                 reopening = with_undoing(self._undoing, self._own[:1], reopening)
                 self._undoing = ()
             self._reopened |= {each.number: each for each in causes}
-            steps += for_spares(reopening, Purpose.REPAIR, [node])
+            if self._down and not self._ways.steps:  # no other node is known to be open
+                steps += for_service(reopening, self._down[0])
+            else:
+                steps += for_spares(reopening, Purpose.REPAIR, [node])
+        if steps and len(bans) > _MAX_FINDINGS_TO_REPAIR:
+            steps.append(step_for_other_bans(bans[_MAX_FINDINGS_TO_REPAIR:]))
         return tuple(steps)
 
     def repairs(self) -> Steps:

@@ -139,7 +139,7 @@ def shared_procedures(findings: Iterable[Finding]) -> Iterator[Procedure]:
         if any(_work_of(each) != _work_of(model) for each in procedures):
             resources = listed(each.resource for each in others if each.resource and each.resource in names)
             sentence = Phrase("Do for {resources} what you did for {first}.", resources=resources, first=first.resource)
-            yield Procedure((Step(sentence),))
+            yield Procedure((Step(sentence).named(sentence, str(first.node)),))
         yield from (Procedure(resuming=each.resuming) for each in procedures)
 
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.config.lookups import multi_node_resources
-from ha_report.common.phrases import listed
+from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis import advice
 from ha_report.facts.model import FactKind
@@ -21,6 +21,8 @@ from ha_report.plan.procedures import clean_ups_of, procedure_for
 from ha_report.results.command import Command, Interruption
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps
+
+_MAX_MARKED_BANS = 20
 
 
 class FailureBan(NamedTuple):
@@ -87,6 +89,40 @@ def for_spares(steps: Iterable[Step], purpose: Purpose, nodes: Iterable[str]) ->
     """Mark steps as those that get some nodes back."""
     spares = tuple(nodes)
     return tuple(replace(step, purpose=purpose, spares=spares) for step in steps)
+
+
+def for_service(steps: Iterable[Step], service: ClientService) -> Steps:
+    """Mark steps as those that restore a service."""
+    return tuple(
+        replace(step, purpose=Purpose.RESTORE, subject=service.name, restores=service.resources) for step in steps
+    )
+
+
+def search_for_obstacle(data: ClusterData, service: ClientService) -> Step:
+    """Return the step for a service that is down although nothing is known to keep it off its last node."""
+    sentence = Phrase("Look for a standby, a ban or a target-role that keeps {service} stopped:", service=service.name)
+    step = Step.search(sentence, advice.watch(data), advice.constraints_of(data, service.resources[0]))
+    return for_service([step], service)[0]
+
+
+def step_for_other_bans(bans: Sequence[FailureBan]) -> Step:
+    """Return the step that stands for the bans which a plan does not spell out."""
+    names = abbreviated_list(list(dict.fromkeys(ban.resource for ban in bans)))
+    step = Step(Phrase("In the same way, repair and clean up {resources}.", resources=names))
+    return for_spares([step], Purpose.REPAIR, sorted({ban.node for ban in bans}))[0]
+
+
+def with_reopening_marked(data: ClusterData, steps: Sequence[Step], services: Sequence[ClientService]) -> list[Step]:
+    """Mark the clean-ups among the other repairs that give a running service a spare back."""
+    present = present_state(data)
+    running = [service for service in services if present.unintended_outages.isdisjoint(service.resources)]
+    bans = failure_bans(data, running)[:_MAX_MARKED_BANS]
+    marked = []
+    for step in steps:
+        is_plain_clean_up = step.purpose is Purpose.REPAIR and step.is_clean_up and not step.spares
+        nodes = {ban.node for ban in bans if is_plain_clean_up and lifts(data, step.actions, ban)}
+        marked.append(replace(step, spares=tuple(sorted(nodes))) if nodes else step)
+    return marked
 
 
 def with_possible_moves(data: ClusterData, steps: Steps) -> Steps:

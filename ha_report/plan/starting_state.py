@@ -4,6 +4,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.common.phrases import listed
+from ha_report.facts.model import FactKind
+from ha_report.facts.specifics import StopCause
 from ha_report.history.last_state import is_node_up
 from ha_report.incidents.client_services import ClientService, service_of, services_of
 from ha_report.incidents.present_state import present_state
@@ -53,3 +55,9 @@ def down_services(data: ClusterData) -> list[ClientService]:
                 ClientService(listed(collapse_groups(data, down)) if is_main_part_up else service.name, down)
             )
     return services
+
+
+def is_stopped_by_scheduler(data: ClusterData, service: ClientService) -> bool:
+    """Say whether a service is down because the scheduler chose to stop it, although it had not failed."""
+    stops = present_state(data).facts_of_services(service.resources, FactKind.DOWN)
+    return any(stop.stop_cause is StopCause.PLACEMENT for stop in stops)

@@ -28,7 +28,7 @@ from ha_report.plan.lasting_causes import (
     needs_no_repair,
     nodes_banned_by_failures,
     spares_node,
-    was_survived,
+    was_restarted_in_place,
 )
 from ha_report.plan.merging import each_once
 from ha_report.plan.obstacles import Doubt, Removal, Removals, obstacles_on
@@ -106,7 +106,7 @@ class WayFinder:
                 nodes = [node for node in nodes if node == self._intact_node or self._openings[node]]
             ways = (self._unrehearsed_way(node) for node in nodes)
         way = self._best(ways) or self._way_of([repair])
-        if way.findings and not self._start and all(was_survived(self._data, each) for each in way.findings):
+        if way.findings and not self._start and all(was_restarted_in_place(self._data, each) for each in way.findings):
             return None  # something else has stopped the service since
         return way._replace(steps=(*way.steps, *self._what_is_left(way)))
 
@@ -196,7 +196,7 @@ class WayFinder:
         has_openings = bool(self._openings[node])
         causes = []
         for cause in self._causes:
-            if has_openings and (self._is_avoided(cause, node) or was_survived(self._data, cause)):
+            if has_openings and (self._is_avoided(cause, node) or was_restarted_in_place(self._data, cause)):
                 continue
             if (has_openings or self._is_banned_from(node)) and self._needs_no_lost_node(cause):
                 continue
@@ -209,8 +209,11 @@ class WayFinder:
 
     def _needs_no_lost_node(self, cause: Finding) -> bool:
         """Say whether a cause is a loss that the resources can get over.  A lost node may have the only current data."""
-        is_replicated = any(name in replicated_resources(self._data) for name in self._resources)
-        return is_given_up(self._data, cause) and not is_replicated
+        return is_given_up(self._data, cause) and not self._is_replicated
+
+    @cached_property
+    def _is_replicated(self) -> bool:
+        return any(name in replicated_resources(self._data) for name in self._resources)
 
     def _is_banned_from(self, node: str) -> bool:
         """Say whether failures on a node explain why none of the resources runs there."""

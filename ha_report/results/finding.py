@@ -220,6 +220,7 @@ class Part(NamedTuple):
     addition: str | None = None  # what it adds to the headline, if that is less than `sentence`; empty: nothing
     needs_context: bool = False  # it makes sense only beside the finding's headline, steps and quoted lines
     is_details: bool = False  # the text that came with the cause, which may be true of any cluster
+    restates_message: bool = False  # beside the headline and the program's own message, it adds nothing
     lacks_spare: bool = False  # it says that the resource has no node left to fail over to
     change: DatedChange | None = None  # what it states, if that is one
 

@@ -69,6 +69,7 @@ def explanation_of(
     if finding and finding.is_cause_settled:  # the headline and its explanation tell the difference that proves it
         first = without_parts(first, lambda part: part.aspect is Aspect.DIFFERS and bool({*part.proof[:1]} & {*worded}))
         first = without_parts(first, lambda part: _compares_file_in_faulty_folder(part, finding))
+        first = without_parts(first, lambda part: part.restates_message and quote is not None)
         first = _without_further_messages(first, quote)
     if (
         any(line.clause for line in report.answer.risk_lines)

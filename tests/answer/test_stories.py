@@ -72,7 +72,7 @@ def test_the_trouble_that_ended_the_last_run_leads_and_the_other_node_has_its_li
     headline, _, on_nodes = story.text.partition("Why no node runs vip")
     assert "address was gone on node02" in headline
     assert "node01" not in headline
-    assert on_nodes.index("banned from node02 after one failure") < on_nodes.index("node01 after a failed start")
+    assert on_nodes.index("banned from node02 after failing there") < on_nodes.index("node01 after a failed start")
     assert story.verdict["keeps_down"]["node"] == "node02"
 
 
@@ -151,3 +151,25 @@ def test_a_stop_or_move_without_a_failure_is_told_as_the_clusters_own():
     assert "The cluster moved vip off node02; ha-report found no reason" in card("23").text
     assert "The cluster stopped vip on node02; ha-report found no reason" in card("27").text
     assert card("27").rows[-1] == ("05:58:46", "vip started again on node02, after being down for 22 s")
+
+
+def test_from_the_status_alone_a_later_failed_monitor_shows_that_the_failed_start_was_survived():
+    story = Story(STORED["25"], "card")
+    [story.source] = story.source.glob("*/crm_mon.txt")
+    assert story.verdict["keeps_down"]["node"] == "node02"
+
+
+def test_without_a_status_an_unexplained_stop_gets_a_search_and_the_banned_node_restores():
+    story = Story(STORED["09"], "dc-log")
+    assert "crm_resource --cleanup --resource vip --node node02" in commands(story, "restore")
+    assert "Look for a standby, a ban or a target-role" in Story(STORED["17"], "dc-log").text
+
+
+def test_the_clean_up_of_a_banned_node_gets_the_spare_back():
+    assert "To get the spare back 1. Clear the failures of vip on node01" in card("27").text
+
+
+def test_the_postmortem_dates_the_failure_that_bars_the_spare_and_leaves_its_repair_for_later():
+    text = card("25").files["postmortem.md"]
+    assert "vip failed to start on node01" in text.partition("## Timeline")[2]
+    assert "Then get node01 back as a spare" in form_row(text, "Repair")

@@ -6,8 +6,9 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.incidents.present_state import present_state
 from ha_report.results.step import commands_in
-from tests.support.excerpts import line, start, stop
+from tests.support.excerpts import controller, line, result, start, stop
 
+IDLE = "State transition S_PENDING -> S_NOT_DC"
 STATUS = """\
 Cluster Summary:
   * Stack: corosync
@@ -32,7 +33,9 @@ def stopped(read, *, changed="10:05:00", origin="ann via crm_resource on red", c
         for name in ("db", "web")
     ]
     status = STATUS.format(changed=changed, origin=origin, count=count, nodes=nodes)
-    return read(start(0, "db"), start(1), *plans, stop(300.5), stop(301, "db"), files={"crm_mon.txt": status})
+    red = start(0, "db"), start(1), *plans, stop(300.5), stop(301, "db")
+    blue = result(-5, "probe", 7, "db", "blue"), result(-5, "probe", 7, "web", "blue"), controller(599, "blue", IDLE)
+    return read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "red/crm_mon.txt": status})
 
 
 def suspicions(data):
@@ -75,3 +78,7 @@ def test_the_logs_name_what_a_status_leaves_out_only_if_the_counts_agree(read, c
     data = stopped(read, count=count)
     assert [row.id for row in data.snapshots[-1].resources] == listed
     assert present_state(data).down.issuperset(listed)
+
+
+def test_what_has_done_nothing_since_the_last_edit_may_have_been_deleted_by_it(read):
+    assert stopped(read, changed="10:05:05").snapshots[-1].resources == []

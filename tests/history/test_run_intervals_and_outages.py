@@ -64,7 +64,8 @@ def test_outages_cover_stopped_failed_blocked_unpromoted_and_offline(instances, 
 
 def test_stays_are_in_order_of_their_begin_and_a_loss_ends_only_those_before_it(read):
     log = read(start(0, "db"), start(10, node="blue"), lost(20, "blue"), start(500, "ip", "blue"))
-    assert stays(log) == [("db", "red", 0, None), ("web", "blue", 10, 20), ("ip", "blue", 500, None)]
+    # blue's own log goes on, so it was only cut off, and ran web until it started something anew.
+    assert stays(log) == [("db", "red", 0, None), ("web", "blue", 10, 500), ("ip", "blue", 500, None)]
 
 
 def test_a_stay_lasts_from_status_to_status_whatever_a_cib_without_a_status_has(read):

@@ -53,7 +53,11 @@ def begin_of_outage(data):
     ("naming", "earliest"),
     [
         (fail_count(300.1, "monitor_5000"), 294),
-        (controller(1, "red", "Initiating monitor operation web_monitor_20000 locally on red"), 279),
+        (
+            controller(1, "red", "Initiating monitor operation web_monitor_20000 locally on red")
+            + result(2, "monitor"),
+            278,
+        ),
         (controller(-1, "red", "Initiating monitor operation web_monitor_0 locally on red"), 0),
         (controller(1, "red", "Initiating monitor operation db_monitor_5000 locally on red"), 0),
     ],
@@ -75,17 +79,20 @@ def test_a_failed_stop_does_not_revive_what_a_monitor_found_not_running(read, mo
     assert (final.is_down("web"), final.is_stopped("web")) == (is_down, None)
 
 
-@pytest.mark.parametrize(("log_of_blue", "is_down"), [("blue/messages", True), (None, None)])
-def test_what_ran_on_an_unfenced_node_is_down_only_if_its_own_log_falls_silent(read, log_of_blue, is_down):
+@pytest.mark.parametrize(
+    ("log_of_blue", "is_unclean", "is_down"),
+    [("blue/messages", False, True), (None, False, None), ("blue/messages", True, None)],
+)
+def test_what_ran_on_an_unfenced_node_is_down_only_if_its_own_log_falls_silent(read, log_of_blue, is_unclean, is_down):
     requested = controller(0, "red", "Initiating start operation web_start_0 on blue")
     monitored = controller(2, "red", "Initiating monitor operation web_monitor_5000 on blue")
-    nodes = "Node blue: UNCLEAN (offline)\nOnline: [ red ]"
-    files = {
-        "red/messages": requested + monitored + lost(300, "blue"),
-        "red/crm_mon.txt": status(row("web", "Started blue (UNCLEAN)"), second=400, nodes=nodes),
-    }
+    probed = result(-1, "probe", 7)
+    files = {"red/messages": probed + requested + monitored + lost(300, "blue") + controller(400, "red", "Quorum lost")}
     if log_of_blue:
         files[log_of_blue] = start(1, node="blue")
+    if is_unclean:
+        nodes = "Node blue: UNCLEAN (offline)\nOnline: [ red ]"
+        files["red/crm_mon.txt"] = status(row("web", "Started blue (UNCLEAN)"), second=400, nodes=nodes)
     final = final_resources(read(files=files))
     assert (final.is_down("web"), final.is_stopped("web")) == (is_down, None)
 
@@ -95,8 +102,7 @@ def test_a_takeover_ends_the_doubt_about_the_copy_on_an_unfenced_node(read, star
     requested = controller(0, "red", "Initiating start operation web_start_0 on blue")
     monitored = controller(2, "red", "Initiating monitor operation web_monitor_5000 on blue")
     log = requested + monitored + lost(300, "blue") + result(302, "start", start_rc) + stop(350)
-    last = status(row("web", "Stopped"), second=400, nodes="Online: [ red ]\nOFFLINE: [ blue ]")
-    final = final_resources(read(files={"red/messages": log, "red/crm_mon.txt": last}))
+    final = final_resources(read(files={"red/messages": log}))
     assert (final.is_down("web"), final.is_stopped("web")) == (is_down, None)
 
 

@@ -75,7 +75,7 @@ def test_the_cause_is_that_of_its_time_and_the_steps_are_those_of_the_end(during
     assert "during/bundle/node02/paths.txt:3" in printed("show", "--all", after, during)
     assert both.count("Permission denied") == 1
     assert "$ chown" not in both
-    assert re.search("To restore .* To fix", both)[0] in printed("show", after)
+    assert re.search("To restore .* To get the spare back", both)[0] in printed("show", after)
 
 
 def test_a_fault_that_is_still_there_keeps_its_repair(during, after):

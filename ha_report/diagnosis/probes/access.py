@@ -199,7 +199,7 @@ def _denial_fault(inquiry: Inquiry, name: str, status: PathStatus, letter: str) 
     fault = fault or Fault(POSSIBLE, path, title, (), inquiry.on_node(_step_to_grant(inquiry, account, status, letter)))
     fact = inquiry.fact(sentence, need_tests_on(inquiry.data, inquiry.node).source(path, name), status.source)
     if has_known_reason:
-        fact = fact._replace(addition="")  # the headline and the program's message say as much
+        fact = fact._replace(restates_message=True)
     return fault._replace(confidence=POSSIBLE, parts=(fact, *fault.parts), kind="no-access", is_new=is_new)
 
 

@@ -235,7 +235,7 @@ def _recommendation(review: Review) -> str:
     steps = [step for block in review.report.answer.blocks[:1] for step in block.steps]
     if _ending(review):
         steps = [step for step in steps if step.kind is not StepKind.SEARCH]
-    sentences = list(recommendations_in(steps))
+    sentences = list(dict.fromkeys(recommendations_in(steps)))
     return labelled(Phrase("Recommended"), paragraph(sentences)) if sentences else ""
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase, without_colon, without_lead_in
 from ha_report.knowledge.actions import Verb
 from ha_report.knowledge.error_classes import Error
@@ -40,7 +41,9 @@ def recommendations_in(steps: Sequence[Step]) -> Iterator[str]:
     has_repair = any(step.kind is StepKind.TASK and not _only_releases(step) for step in due)
     restores = any(step.purpose is Purpose.RESTORE and step.kind is not StepKind.SEARCH for step in due)
     for step in due:
-        if step.kind is StepKind.SEARCH:
+        if restores and step.spares and not step.rejoin:  # its sentence need not name its node
+            yield Phrase("Then get {nodes} back as a spare", nodes=listed(step.spares))
+        elif step.kind is StepKind.SEARCH:
             if not has_repair:
                 yield Phrase("Investigate and correct the cause")
         elif step.rejoin and step.kind is StepKind.TASK:

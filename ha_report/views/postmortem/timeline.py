@@ -20,10 +20,20 @@ def timeline_of(review: Review) -> tuple[tuple[PostmortemEvent, ...], str]:
     shown = main_links(links, MAX_LINKS)
     remark = Phrase("The timeline has the main {count} of {all} events.", count=len(shown), all=f"{len(links):,}")
     events = [_with_untold_cause(review, link) for link in shown]
-    for link in _ends_of_outage(review, shown):
+    for link in (*_origins_of_obstacles(review), *_ends_of_outage(review, shown)):
         events.insert(_place_of(link, events), link)
     rows = tuple(PostmortemEvent(*account_row(link, review.clock), link.statement.facts) for link in events)
     return rows, remark if len(shown) < len(links) else ""
+
+
+def _origins_of_obstacles(review: Review) -> list[AccountLink]:
+    """Return the troubles of earlier incidents that the form names, as they still keep the service off a node."""
+    answer = review.report.answer
+    named: set[str] = set()
+    for finding in answer.blocks[0].causes_on_nodes:
+        named.update(finding.claim.failures, finding.claim.facts)
+    outside = [link for link in answer.events if link.is_outside_incident and link.time.time_us]
+    return [link for link in outside if review.entry and link.statement.facts[0] in named]
 
 
 def _ends_of_outage(review: Review, shown: Sequence[AccountLink]) -> Iterator[AccountLink]:

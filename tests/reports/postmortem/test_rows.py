@@ -122,7 +122,7 @@ def test_refused_clients_have_the_downtime_of_the_list_and_no_unrelated_work(cas
         ("sles-day/full-binlog-volume-called-healthy", "Incident of 2027-01-02 12:18:53", "recorded no outage"),
         ("sles-day/postmortem-misses-a2enmod", "# g_wiki is not started: banned", "g_wiki down: g_wiki"),
         ("sles-day/double-fence-not-told", "asked for node02 to be fenced", "node02 booted."),
-        ("heartbeat/cured-cause-stays-the-headline", "Also blocking: db could not stop", "blocking: db could not be"),
+        ("heartbeat/cured-cause-stays-the-headline", "Also blocking: db could not stop", "blocking: app could not be"),
     ],
 )
 def test_a_draft_says_each_thing_once_and_in_its_own_row(name, said, unsaid):

@@ -20,7 +20,9 @@ def impact_of(folder, *log):
     """Return the row on the outage of web, which is the only service that is still down."""
     starts = [result(-3600, name, "start", "ok") for name in ("web", "mail")]
     status = STATUS_OF_TWO_DOWN.replace("postfix): Stopped", "postfix): Started node01")
-    bundle = write_bundle(folder, {"node01/syslog": "".join([*starts, *log]), "node01/crm_mon.txt": status})
+    configuration = "primitive web ocf:heartbeat:apache\nprimitive mail ocf:heartbeat:postfix\n"
+    files = {"node01/syslog": "".join([*starts, *log]), "node01/crm_mon.txt": status, "node01/crm.txt": configuration}
+    bundle = write_bundle(folder, files)
     return form_row(render(report_of(bundle)), "Impact")
 
 

@@ -63,6 +63,7 @@ from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
 )
 from ha_report.diagnosis.rules.held_back.stopped_unwatched import unwatched_stop_findings
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import ticket_and_promotion_findings
+from ha_report.diagnosis.rules.held_back.unexplained_outages import stop_by_edit
 from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_node_findings, unpromotable_replica_findings
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
@@ -274,7 +275,7 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
         if not failures(data):
             yield from refused
         return
-    stopped = [name for name in stopped if not history_of(data).disabled_or_removed(name)]
+    stopped = [name for name in stopped if not (history_of(data).disabled_or_removed(name) or stop_by_edit(data, name))]
     if not stopped or not any(is_node_up(data, node.name) for node in data.nodes):
         return
     if unclean := [node.name for node in unclean_nodes(data)]:

@@ -67,12 +67,23 @@ def _stopped_by_edit_findings(data: ClusterData, findings: Sequence[Finding]) ->
             explained.update(finding.claim.outages)
     stops_by_edit: dict[tuple[Fact, str], list[Fact]] = {}
     for name in sorted(present.unintended_outages - explained):
-        for stop in present.facts_of_resource(name, FactKind.DOWN):
-            edit = _edit_behind(data, stop)
-            if edit and stop.node and present.is_stopped(name) and not _has_known_obstacle(data, name, stop.node):
-                stops_by_edit.setdefault((edit, stop.node), []).append(stop)
+        if found := stop_by_edit(data, name):
+            stop, edit = found
+            stops_by_edit.setdefault((edit, str(stop.node)), []).append(stop)
     for (edit, node), stops in stops_by_edit.items():
         yield _stopped_by_edit_finding(data, change_of(data, edit), node, stops)
+
+
+def stop_by_edit(data: ClusterData, name: str) -> tuple[Fact, Fact] | None:
+    """Return the lasting stop of a resource and the edit behind it, if only that edit can explain the stop."""
+    present = present_state(data)
+    if latest_evaluation(data) or not present.is_stopped(name):
+        return None
+    for stop in present.facts_of_resource(name, FactKind.DOWN):
+        edit = _edit_behind(data, stop)
+        if edit and stop.node and not _has_known_obstacle(data, name, stop.node):
+            return stop, edit
+    return None
 
 
 def _edit_behind(data: ClusterData, stop: Fact) -> Fact | None:
