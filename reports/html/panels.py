@@ -15,6 +15,7 @@ from reports.findings.block_parts import Explanation, Quote, explanation_of, quo
 from reports.findings.further_troubles import related_worth_listing, worth_listing
 from reports.findings.labelled_parts import without_parts
 from reports.html.event_lines import EventLine, event_lines
+from reports.incident_list.account_rows import undated_rows
 from reports.incident_list.entry_texts import compact_length_text
 from reports.incident_list.model import IncidentEntry
 from reports.summary.answer_data import AlikeTroubles, Answer, Block, Headline, RelatedTrouble
@@ -48,6 +49,11 @@ class Panel(NamedTuple):
         """The related troubles that no event tells."""
         told = {id(event.related) for event in self.events}
         return [related for related in self.related_troubles if id(related) not in told]
+
+    @property
+    def undated_failures(self) -> list[str]:
+        """The failures that have no place among the events."""
+        return [row.text for row in undated_rows(self.view.answer)]
 
     @property
     def outcome(self) -> str | None:
@@ -120,7 +126,7 @@ def _blocks(report: Report) -> Iterator[tuple[Report, Block]]:
     views = {tab.entry.number: report.on_tab(tab) for tab in report.tabs}
     first, *others = report.answer.blocks
     yield report, first
-    without_events = replace(report, answer=report.answer._replace(events=(), notes=()))
+    without_events = replace(report, answer=report.answer._replace(events=(), undated_failures=(), notes=()))
     for block in others:
         is_of_headline = block.incident is not None and block.incident == first.incident
         yield report if is_of_headline else views.get(block.incident, without_events), block
