@@ -173,7 +173,7 @@ def state_entry(state: ServiceState) -> dict[str, Any]:
         "nodes": state.members.total,
         "nodes_online": state.members.online,
         "nodes_down": [
-            {"node": node.name, "lost": node.is_lost, "since": iso_or_none(utc(node.since_us))}
+            {"node": node.name, "lost": not node.is_confirmed_down, "since": iso_or_none(utc(node.since_us))}
             for node in state.members.down
         ],
         "resources": state.resources,

@@ -143,17 +143,18 @@ def test_a_crash_is_named_before_and_after_the_fencing(tmp_path):
     assert "10:01:00 beta was UNCLEAN 10:01:10 beta was fenced by alpha 10:02:00 beta was offline" in screen
 
 
-def test_an_offline_node_without_a_record_is_not_lost(tmp_path):
-    def is_lost(nodes):
-        report = json.loads(screen_of(tmp_path, NO_FENCING, look(0, nodes), arguments=["show", "--format", "json"]))
+def test_an_offline_node_without_a_record_is_not_called_lost_but_may_still_run(tmp_path):
+    def may_still_run(*parts):
+        report = json.loads(screen_of(tmp_path, NO_FENCING, *parts, arguments=["show", "--format", "json"]))
         return [node["lost"] for node in report["state"]["nodes_down"]]
 
     screen = screen_of(tmp_path, NO_FENCING, look(0, BETA_OFFLINE))
     assert screen.startswith("Node offline: beta")
     assert "lost" not in screen
-    assert is_lost(BETA_OFFLINE) == [False]
+    assert may_still_run(look(0, BETA_OFFLINE)) == [True]
+    assert may_still_run(look(0), typed("pcs cluster stop beta"), look(1, BETA_OFFLINE)) == [False]
     assert screen_of(tmp_path, NO_FENCING, look(0, BETA_UNCLEAN)).startswith("Node lost: beta")
-    assert is_lost(BETA_UNCLEAN) == [True]
+    assert may_still_run(look(0, BETA_UNCLEAN)) == [True]
 
 
 def test_a_kill_explains_the_failure_on_its_own_node(tmp_path):
