@@ -7,8 +7,9 @@ from heapq import merge
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import NetworkFacts
-from ha_report.cluster.model.core import Snapshot, Source, base_name
+from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot, Source, base_name
 from ha_report.cluster.model.transcript import ShownAddresses, ShownStatus, SideCommand, Transcript, TypedCommand
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.common.command_effects import Effect
@@ -75,7 +76,7 @@ def main_session_links(links: Sequence[AccountLink], most: int) -> list[AccountL
 
 
 def _links(data: ClusterData, transcript: Transcript) -> Iterator[AccountLink]:
-    previous: Snapshot | None = None
+    shown = _LastShown()
     was_split = False
     seen_failures: set[Fact] = set()
     moving = set() if transcript.statuses else _moving_addresses(transcript)
@@ -88,6 +89,7 @@ def _links(data: ClusterData, transcript: Transcript) -> Iterator[AccountLink]:
         elif isinstance(step, SideCommand):
             yield _side_link(step)
         elif isinstance(step, ShownStatus):
+            previous = shown.before(step.snapshot)
             since_us = _earliest_news_us(previous, step.snapshot)
             failure_links = list(_failure_links(data, step, seen_failures, since_us, is_first=previous is None))
             yield from failure_links
@@ -98,7 +100,7 @@ def _links(data: ClusterData, transcript: Transcript) -> Iterator[AccountLink]:
             if link := _status_link(data, before, step):
                 yield link
             was_split = step.is_one_sided
-            previous = _as_last_shown(previous, step.snapshot)
+            shown.add(step.snapshot)
         elif arrived := [each for each in step.addresses if each in moving and holders.get(each) != step.host]:
             holders |= dict.fromkeys(arrived, step.host)
             text = Phrase("{host} had {addresses}", host=step.host, addresses=abbreviated_list(arrived))
@@ -132,14 +134,31 @@ def _fencing_links(data: ClusterData, status: ShownStatus, since_us: int) -> Ite
                 yield link_of(LinkRole.RESPONSE, fact.begin, statement, [fact])
 
 
-def _as_last_shown(previous: Snapshot | None, status: Snapshot) -> Snapshot:
-    """Return a status with what an earlier one said of the things that it leaves out."""
-    if previous is None:
-        return status
-    nodes = {node.name: node for node in (*previous.nodes, *status.nodes) if node.state}
-    listed = {row.id for row in status.resources}
-    resources = [*status.resources, *(row for row in previous.resources if row.id not in listed)]
-    return replace(status, nodes=list(nodes.values()), resources=resources)
+class _LastShown:
+    """Remembers each node and resource as the last status that listed it had it."""
+
+    def __init__(self) -> None:
+        self._status: Snapshot | None = None
+        self._nodes: dict[str, NodeState] = {}
+        self._rows: dict[str, dict[str, list[ResourceState]]] = defaultdict(dict)  # by resource, then by instance
+
+    def add(self, status: Snapshot) -> None:
+        self._status = status
+        self._nodes |= {node.name: node for node in status.nodes if node.state}
+        for instance, rows in grouped(status.resources, lambda row: row.id).items():
+            self._rows[base_name(instance)][instance] = rows
+
+    def before(self, status: Snapshot) -> Snapshot | None:
+        """Return the last status, with what is known of just the things that the next one lists."""
+        if self._status is None:
+            return None
+        resources: list[ResourceState] = []
+        for name in dict.fromkeys(base_name(row.id) for row in status.resources):
+            for rows in self._rows[name].values():
+                resources += rows
+        names = dict.fromkeys([*(node.name for node in status.nodes), *(row.node for row in resources if row.node)])
+        nodes = [self._nodes[name] for name in names if name in self._nodes]
+        return replace(self._status, nodes=nodes, resources=resources)
 
 
 def _earliest_news_us(previous: Snapshot | None, status: Snapshot) -> int:
