@@ -1,6 +1,6 @@
 """Decides which outputs in a pasted session no longer hold at its end.
 
-An output holds until the next change, until a later status differs, or until its command is run again.
+An output holds until a change of what it shows, until a later status differs, or until its command is run again.
 """
 
 from collections.abc import Iterator, Sequence
@@ -9,20 +9,20 @@ from typing import NamedTuple
 from ha_report.cluster.canonical_names import short_host_name
 from ha_report.cluster.model.core import Snapshot, base_name
 from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
-from ha_report.common.command_effects import NETWORK_OUTPUTS, TAKE_NODE_DOWN, Effect
+from ha_report.common.command_effects import NETWORK_OUTPUTS, NODE_OUTPUTS, TAKE_NODE_DOWN, Effect
+from parsers.lasting_outputs import ConnectionChanges, SettingChanges
 from parsers.status.partial_statuses import running_places
 from parsers.text.steps import Step
 
 _LEAVE_NODES_ALONE = (Effect.CLEAN_UP, Effect.CONFIGURE, Effect.ENABLE)  # their daemons and replicas are as before
 _CHANGE_CONSTRAINTS = (Effect.MOVE, Effect.BAN)
-_CHANGE_SETTINGS = (Effect.CONFIGURE, Effect.ENABLE, Effect.DISABLE, Effect.STANDBY, Effect.UNSTANDBY)
 _ERROR_LINES = 4  # that a status command prints where no cluster runs
 
 
 class OutdatedOutputs(NamedTuple):
-    """The numbers of the lines that no longer hold."""
+    """The lines that no longer hold, by their numbers."""
 
-    states: set[int]  # no reader may take them for the present
+    rest_of_lines: dict[int, str]  # what a reader may still take for the present; mostly nothing
     messages: set[int]  # they report no problem, whatever their words
 
 
@@ -36,26 +36,35 @@ class _Turns(NamedTuple):
 
 
 def outdated_outputs(
-    steps: Sequence[Step], in_order: Sequence[TypedCommand | ShownStatus], last_output: int, *, has_failures: bool
+    steps: Sequence[Step],
+    in_order: Sequence[TypedCommand | ShownStatus],
+    last_output: int,
+    lines: Sequence[str],
+    *,
+    has_failures: bool,
 ) -> OutdatedOutputs:
     """Return the outputs that are over.  `last_output` is the last line at which the paste shows any state."""
     turns = _turns_in(in_order, last_output)
     statuses = [step for step in in_order if isinstance(step, ShownStatus)]
-    states: set[int] = set()
+    connections, settings = ConnectionChanges(steps, in_order, last_output), SettingChanges(in_order, last_output)
+    rest_of_lines: dict[int, str] = {}
     messages: set[int] = set()
     for step in _expected_errors(steps, in_order):
-        states.update(step.output[:_ERROR_LINES])
+        rest_of_lines |= dict.fromkeys(step.output[:_ERROR_LINES], "")
         messages.update(step.output[:_ERROR_LINES])
     ends_well = bool(statuses) and not has_failures and _runs_everything(statuses[-1].snapshot)
     last_runs = {(step.host, step.command): step.line for step in steps}
     for step in steps:
-        if step.line < _end_of_state(step, turns, has_failures=has_failures):
-            states.update(step.output)
+        is_outdated = step.line < _end_of_state(step, turns, has_failures=has_failures)
+        if is_outdated and not connections.still_holds(step, lines):
+            rest_of_lines |= dict.fromkeys(step.output, "")
+        elif step.effect is Effect.CONFIGURATION:
+            rest_of_lines |= settings.rest_of_lines(step, lines)
         is_over = step.line < max(turns.anything, last_runs[step.host, step.command])
         # After a failure, or while something is stopped, any earlier message may be the reason.
         if step.has_prompt and (_is_noise(step) or (ends_well and is_over)):
             messages.update(step.output)
-    return OutdatedOutputs(states, messages)
+    return OutdatedOutputs(rest_of_lines, messages)
 
 
 def _turns_in(in_order: Sequence[TypedCommand | ShownStatus], last_output: int) -> _Turns:
@@ -70,9 +79,9 @@ def _turns_in(in_order: Sequence[TypedCommand | ShownStatus], last_output: int) 
             anything = line
             if step.effect not in _LEAVE_NODES_ALONE:
                 placement = line
-            if step.effect in _CHANGE_CONSTRAINTS:
+            if step.effect in _CHANGE_CONSTRAINTS and step.interrupts:
                 constraints = line
-            if step.effect in _CHANGE_SETTINGS:
+            if step.effect is Effect.CONFIGURE:
                 settings = line
         previous = step
     return _Turns(placement, constraints, settings, anything)
@@ -91,7 +100,7 @@ def _end_of_state(step: Step, turns: _Turns, *, has_failures: bool) -> int:
         return turns.placement if has_failures else turns.anything
     if step.effect is Effect.CONFIGURATION:
         return turns.constraints if has_failures else max(turns.constraints, turns.settings)
-    return turns.placement if step.effect is Effect.NODE_STATE else 0
+    return turns.placement if step.effect in NODE_OUTPUTS else 0
 
 
 def _runs_everything(status: Snapshot) -> bool:

@@ -10,7 +10,7 @@ from datetime import tzinfo
 from typing import NamedTuple
 
 from ha_report.cluster.canonical_names import short_host_name
-from ha_report.cluster.model.configuration import NetworkFacts
+from ha_report.cluster.model.configuration import NetworkFacts, UnansweredStatus
 from ha_report.cluster.model.core import OperationRecord, Snapshot, Source, base_name
 from ha_report.cluster.model.transcript import (
     ShownAddresses,
@@ -24,12 +24,14 @@ from ha_report.common.command_effects import NETWORK_OUTPUTS, Effect
 from ha_report.files.sudo_arguments import LEFT_OUT, without_private_arguments
 from ha_report.knowledge.typed_commands import Meaning
 from parsers.outdated_outputs import outdated_outputs
+from parsers.quoted_commands import doubtful_lines, without_printed_commands
 from parsers.readers_by_format import reader_of
 from parsers.status.sequence import sequence_of
 from parsers.status.text import PastedStatuses, read_statuses
 from parsers.text.steps import Step, steps_in
 
 _MAX_SHOWN_WORDS = 12  # of a command
+_LINES_OF_ERROR = 2  # pcs repeats the error of crm_mon below its own
 
 
 class Paste(NamedTuple):
@@ -43,26 +45,34 @@ class Paste(NamedTuple):
 
 def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: bool) -> Paste:
     """Return the content of a text that a person may have put together; times without a zone are in `zone`."""
-    steps = steps_in(lines)
+    steps = without_printed_commands(steps_in(lines))
     pasted = read_statuses(lines, file, zone, steps) if has_status else PastedStatuses()
     nodes = {short_host_name(node.name): node.name for part in pasted.excerpts for node in part.snapshot.nodes}
     last_output = _last_output_line(steps, pasted)
-    commands = [_typed(step, file, nodes) for step in steps if step.is_change and _was_run(step, nodes, last_output)]
+    changes = [_typed(step, file, nodes) for step in steps if step.is_change and _was_run(step, nodes, last_output)]
+    unanswered = _final_unanswered_status(steps, pasted, file, nodes)
     is_script = not has_status and not any(step.host for step in steps)  # whose comments look like prompts
-    if is_script or not (commands or _has_repeated_status(steps, pasted)):
+    if is_script or not (changes or unanswered or _has_repeated_status(steps, pasted)):
         return Paste(pasted.at_one_moment(), lines, _networks_by_node(lines, steps, file, nodes))
-    statuses = pasted.in_order([command.source.line for command in commands])
-    sequence = sequence_of(statuses, pasted.locations, commands, _final_error_line(steps))
+    doubtful = doubtful_lines(steps, _status_lines(pasted))
+    commands = [command for command in changes if command.source.line not in doubtful]
+    mentioned = [command for command in changes if command.source.line in doubtful]
+    statuses = pasted.in_order([command.source.line for command in changes])
+    sequence = sequence_of(statuses, pasted.locations, commands, mentioned, unanswered)
     failures, foreign = _own_and_foreign_failures(pasted)
     if sequence.present:
         sequence.present[-1].operations, sequence.present[-1].undecoded = failures, [*pasted.undecoded, *foreign]
     in_order = _with_failures(sequence.steps, failures)
-    outdated = outdated_outputs(steps, in_order, last_output, has_failures=bool(failures))
-    current_lines = ["" if number in outdated.states else line for number, line in enumerate(lines, 1)]
-    all_steps = [*in_order, *_side_commands(steps, file, nodes), *_shown_addresses(lines, steps, file, nodes)]
+    with_mentioned = sorted([*in_order, *mentioned], key=lambda step: step.source.line)
+    outdated = outdated_outputs(steps, with_mentioned, last_output, lines, has_failures=bool(failures))
+    current_lines = [outdated.rest_of_lines.get(number, line) for number, line in enumerate(lines, 1)]
+    side_commands = _side_commands([step for step in steps if step.line not in doubtful], file, nodes)
+    all_steps = [*in_order, *side_commands, *_shown_addresses(lines, steps, file, nodes)]
     all_steps.sort(key=lambda step: step.source.line)
     harmless = outdated.messages | {step.line for step in steps if step.meaning}
-    transcript = Transcript(tuple(all_steps), frozenset(harmless))
+    if lost := sequence.lost_cluster:  # it has a finding of its own
+        harmless.update(range(lost.source.line, lost.source.line + _LINES_OF_ERROR))
+    transcript = Transcript(tuple(all_steps), frozenset(harmless), sequence.lost_cluster)
     return Paste(sequence.present, current_lines, _networks_by_node(current_lines, steps, file, nodes), transcript)
 
 
@@ -76,22 +86,31 @@ def _has_repeated_status(steps: Sequence[Step], pasted: PastedStatuses) -> bool:
     return any(len(own) > 1 for own in times.values())
 
 
-def _final_error_line(steps: Sequence[Step]) -> int:
-    """Return the line of the last status command if that failed, and nothing was changed after it; otherwise 0."""
+def _final_unanswered_status(
+    steps: Sequence[Step], pasted: PastedStatuses, file: str, nodes: dict[str, str]
+) -> UnansweredStatus | None:
+    """Return the last status command if it follows all statuses, found no cluster, and nobody started one after it."""
     for step in reversed(steps):
         if step.effect is Effect.STATUS:
-            return step.output.start if step.was_refused else 0
-        if step.is_change:
+            is_last = 0 < max(_status_lines(pasted), default=0) < step.line
+            host = _host_of(step, nodes)
+            is_on_node = host is None or short_host_name(host) in nodes
+            if step.no_cluster_line and is_last and is_on_node:
+                return UnansweredStatus(host, Source(file, step.no_cluster_line))
             break
-    return 0
+        if step.is_change and step.effect is Effect.START:
+            break
+    return None
+
+
+def _status_lines(pasted: PastedStatuses) -> list[int]:
+    return [*(excerpt.line for excerpt in pasted.excerpts), *(location.line for location in pasted.locations)]
 
 
 def _last_output_line(steps: Sequence[Step], pasted: PastedStatuses) -> int:
     """Return the last line at which the paste shows the state of anything."""
     shown = (step.line for step in steps if step.has_prompt and step.effect and step.effect.is_output)
-    excerpts = [excerpt.line for excerpt in pasted.excerpts]
-    locations = [location.line for location in pasted.locations]
-    return max([*shown, *excerpts, *locations], default=0)
+    return max([*shown, *_status_lines(pasted)], default=0)
 
 
 def _was_run(step: Step, nodes: dict[str, str], last_output: int) -> bool:
@@ -119,7 +138,17 @@ def _typed(step: Step, file: str, nodes: dict[str, str]) -> TypedCommand:
         targets = [host]
     text = _shown_text(step.command, meaning)
     return TypedCommand(
-        Source(file, step.line), text, meaning.effect, host, step.user, tuple(targets), meaning.resource
+        Source(file, step.line),
+        text,
+        meaning.effect,
+        host,
+        step.user,
+        tuple(targets),
+        meaning.resource,
+        other_resources=meaning.other_resources,
+        interrupts=meaning.interrupts,
+        may_enable=meaning.may_enable,
+        has_prompt=step.has_prompt,
     )
 
 

@@ -28,7 +28,9 @@ class Effect(Enum):
     CONFIGURATION = "configuration"  # of the cluster, or a part of it
     NETWORK_LISTING = "network listing"  # all addresses or routes
     NETWORK_EXCERPT = "network excerpt"  # what a filter or an argument leaves out would seem to be missing
-    NODE_STATE = "node state"  # of the membership, the daemons or a replica
+    NODE_STATE = "node state"  # of the daemons, or of an application's roles
+    LINK_STATE = "link state"  # corosync's links and members
+    REPLICA_STATE = "replica state"  # DRBD's roles and connections
 
     @property
     def is_change(self) -> bool:
@@ -38,10 +40,22 @@ class Effect(Enum):
     @property
     def is_output(self) -> bool:
         """Whether it only shows something."""
-        return self in (Effect.STATUS, Effect.CONFIGURATION, Effect.NODE_STATE, *NETWORK_OUTPUTS)
+        return self in (Effect.STATUS, Effect.CONFIGURATION, *NODE_OUTPUTS, *NETWORK_OUTPUTS)
 
 
 NETWORK_OUTPUTS = (Effect.NETWORK_LISTING, Effect.NETWORK_EXCERPT)
+NODE_OUTPUTS = (Effect.NODE_STATE, Effect.LINK_STATE, Effect.REPLICA_STATE)
 SHUTDOWNS = (Effect.STOP, Effect.REBOOT)  # a node then leaves the cluster in an orderly way
 TAKE_NODE_DOWN = (*SHUTDOWNS, Effect.CRASH, Effect.FENCE)
 NODE_EFFECTS = (*TAKE_NODE_DOWN, Effect.START, Effect.STANDBY, Effect.UNSTANDBY)  # they change the state of a node
+# A service may be down after these, unless the row of the command says otherwise.  A start may be a restart.
+INTERRUPTIONS = (
+    *TAKE_NODE_DOWN,
+    Effect.START,
+    Effect.STANDBY,
+    Effect.MOVE,
+    Effect.BAN,
+    Effect.DISABLE,
+    Effect.KILL,
+    Effect.NETWORK,
+)

@@ -3,13 +3,15 @@
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
+from ha_report.cluster.config.lookups import agent_type, is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import failed_by_resource
+from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.model.core import FailedOperation
+from ha_report.common.command_effects import Effect
 from ha_report.common.times import microseconds
 from ha_report.history.final_resources import final_resources
 from ha_report.history.operations.monitor_durations import monitor_delay_us, monitor_interval_us
-from ha_report.history.transcripts import interference_before_failures
+from ha_report.history.typed_interference import typed_interference
 
 
 class InDoubt(NamedTuple):
@@ -53,6 +55,6 @@ def _timed_monitors(data: ClusterData, name: str, failures: list[FailedOperation
 
 
 def _was_provoked(data: ClusterData, failure: FailedOperation) -> bool:
-    """Say whether somebody had just killed something on its node, so that there is no reason for it to recur."""
-    command = interference_before_failures(data).get(min(failure.sources))
-    return command is not None and failure.node in command.nodes
+    """Say whether somebody had just killed it or taken its address away, so that there is no reason for it to recur."""
+    effect = Effect.NETWORK if agent_type(failure.agent) in ADDRESS_AGENTS else Effect.KILL
+    return typed_interference(data, failure, effect) is not None

@@ -4,8 +4,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, TYPED, Change
 from ha_report.cluster.model.core import Snapshot, Source
-from ha_report.cluster.model.transcript import ShownStatus, Transcript, TypedCommand
-from ha_report.common.command_effects import SHUTDOWNS, TAKE_NODE_DOWN, Effect
+from ha_report.cluster.model.transcript import LostCluster, ShownStatus, Transcript, TypedCommand
+from ha_report.common.command_effects import SHUTDOWNS, Effect
 from ha_report.history.nodes.own_views import has_not_joined
 
 
@@ -84,14 +84,19 @@ def ends_with_command(data: ClusterData) -> bool:
 
 
 def ends_with_interruption(data: ClusterData) -> bool:
-    """Say whether a session takes a node or a resource down after its last status."""
+    """Say whether a session may have taken a node or a service down after its last status."""
     for transcript in transcripts_of(data).values():
         for step in reversed(transcript.steps):
             if isinstance(step, ShownStatus):
                 break
-            if isinstance(step, TypedCommand) and step.effect in (*TAKE_NODE_DOWN, Effect.DISABLE):
+            if isinstance(step, TypedCommand) and step.interrupts:
                 return True
     return False
+
+
+def lost_clusters(data: ClusterData) -> list[LostCluster]:
+    """Return the status commands that end a session and unexpectedly found no cluster."""
+    return [transcript.lost_cluster for transcript in transcripts_of(data).values() if transcript.lost_cluster]
 
 
 def present_departure(data: ClusterData, node: str) -> TypedCommand | None:
@@ -112,16 +117,22 @@ def was_shut_down(data: ClusterData, snapshot: Snapshot, node: str) -> bool:
 
 
 @per_cluster
-def interference_before_failures(data: ClusterData) -> dict[Source, TypedCommand]:
-    """Return for the line of a failed action the last command before it, if that was a kill or changed the network."""
-    by_line: dict[Source, TypedCommand] = {}
+def interference_before_failures(data: ClusterData) -> dict[Source, list[TypedCommand]]:
+    """Return for the line of a failed action the last commands before it that killed something or cut the network."""
+    by_line: dict[Source, list[TypedCommand]] = {}
     for transcript in transcripts_of(data).values():
-        last: TypedCommand | None = None
+        commands: list[TypedCommand] = []
+        has_status_followed = False
         for step in transcript.steps:
-            if isinstance(step, TypedCommand):
-                last = step if step.effect in (Effect.KILL, Effect.NETWORK) else None
-            elif isinstance(step, ShownStatus) and last:
-                by_line |= dict.fromkeys(step.failures, last)
+            if isinstance(step, ShownStatus):
+                by_line |= dict.fromkeys(step.failures, commands)
+                has_status_followed = True
+            elif isinstance(step, TypedCommand):
+                is_outside_cluster = step.effect in (Effect.KILL, Effect.NETWORK)
+                if has_status_followed or not is_outside_cluster:
+                    commands, has_status_followed = [], False
+                if is_outside_cluster and step.interrupts:
+                    commands.append(step)
     return by_line
 
 

@@ -3,16 +3,26 @@
 import re
 from collections import defaultdict
 from functools import cache, lru_cache
+from itertools import pairwise
 from typing import NamedTuple
 
-from ha_report.common.command_effects import Effect
+from ha_report.common.command_effects import INTERRUPTIONS, Effect
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.knowledge.base import typed_command_rows
 
 MAX_COMMAND_LENGTH = 1000  # characters of a command that are matched against the table
 _INIT_SCRIPT = lazy_compile(r"(?:/etc/(?:rc\.d/)?init\.d/|rc(?=openais|heartbeat|corosync|pacemaker))(?P<name>[\w.-]+)")
 _WITHOUT_EFFECT = ("--help", "--simulate", "--dry-run")
-_FILE_OPTIONS = {"pcs": "-f", "crm": "-c"}  # the command then changes a copy of the configuration
+# With these a command changes a copy of the configuration, cancels, warns, or only writes a record.
+_OWN_OPTIONS_WITHOUT_EFFECT = {
+    "pcs": ("-f",),
+    "crm": ("-c",),
+    "shutdown": ("-c", "-k", "--show"),
+    **dict.fromkeys(("reboot", "poweroff", "halt"), ("-w", "--wtmp-only")),
+}
+_WITH_SHORT_HELP = ("pcs", "crm", "systemctl", "service", "pkill")  # for shutdown, -h means "halt"
+_OPTIONS_WITH_VALUE = {"pcs": ("--request-timeout",), "systemctl": ("-H", "--host", "-s", "--signal")}
+_REMOTE_HOST = lazy_compile(r"(?:^| )(?:-H ?|--host[ =])(?:\S+@)?(?P<host>\S+)")  # of systemctl
 
 
 class Meaning(NamedTuple):
@@ -23,6 +33,9 @@ class Meaning(NamedTuple):
     resource: str | None = None
     is_local: bool = False  # it acts on the host that runs it
     is_for_all_nodes: bool = False
+    other_resources: tuple[str, ...] = ()
+    interrupts: bool = False  # a service may be down afterwards
+    may_enable: bool = False  # it may replace the target-role of its resources, or of any if it names none
 
 
 class _Row(NamedTuple):
@@ -31,6 +44,8 @@ class _Row(NamedTuple):
     words: str | None = None
     options: str | None = None
     is_local: bool = False
+    interrupts: bool | None = None
+    may_enable: bool = False
 
 
 @cache
@@ -51,19 +66,45 @@ def meaning_of(command: str) -> Meaning | None:
     if script := _INIT_SCRIPT.fullmatch(path):
         program, arguments = "service", [script["name"], *arguments]
     rows = _rows_by_program().get(program)
-    if not rows or any(word in arguments for word in (*_WITHOUT_EFFECT, _FILE_OPTIONS.get(program))):
+    if not rows or _has_no_effect(program, arguments):
         return None
+    remote = _REMOTE_HOST.search(" ".join(arguments)) if program == "systemctl" else None
+    words = _words(program, arguments)
     for row in rows:
-        if match := _match(row, arguments):
-            named = match.groupdict()
-            nodes = tuple((named.get("nodes") or "").split())
-            is_for_all = row.is_local and "--all" in arguments
-            is_local = row.is_local and not (nodes or is_for_all)
-            return Meaning(Effect(row.action), nodes, named.get("resource"), is_local, is_for_all)
+        if row.options is None:
+            match = re.fullmatch(row.words or "", words)
+        else:
+            match = re.match(row.options, " ".join(arguments))
+        if match:
+            named = match.groupdict() | ({"nodes": remote["host"]} if remote else {})
+            return _meaning(row, named, has_all="--all" in arguments)
     return None
 
 
-def _match(row: _Row, arguments: list[str]) -> re.Match[str] | None:
-    if row.options is not None:
-        return re.match(row.options, " ".join(arguments))
-    return re.fullmatch(row.words or "", " ".join(word for word in arguments if not word.startswith("-")))
+def _has_no_effect(program: str, arguments: list[str]) -> bool:
+    if program in _WITH_SHORT_HELP and "-h" in arguments:
+        return True
+    return any(option in arguments for option in (*_WITHOUT_EFFECT, *_OWN_OPTIONS_WITHOUT_EFFECT.get(program, ())))
+
+
+def _words(program: str, arguments: list[str]) -> str:
+    """Return the arguments that are neither options nor their values."""
+    with_value = _OPTIONS_WITH_VALUE.get(program, ())
+    pairs = pairwise(["", *arguments])
+    return " ".join(word for before, word in pairs if not word.startswith("-") and before not in with_value)
+
+
+def _meaning(row: _Row, named: dict[str, str], *, has_all: bool) -> Meaning:
+    effect = Effect(row.action)
+    nodes = tuple((named.get("nodes") or "").split())
+    is_for_all = row.is_local and has_all
+    return Meaning(
+        effect,
+        nodes,
+        named.get("resource"),
+        is_local=row.is_local and not (nodes or is_for_all),
+        is_for_all_nodes=is_for_all,
+        other_resources=tuple((named.get("others") or "").split()),
+        interrupts=effect in INTERRUPTIONS if row.interrupts is None else row.interrupts,
+        may_enable=row.may_enable or effect is Effect.ENABLE,
+    )

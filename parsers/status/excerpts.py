@@ -119,22 +119,24 @@ def other_views(statuses: Iterable[Snapshot], present: Snapshot) -> list[Snapsho
     """Return the latest status of each node that is apart from the one that printed the `present`."""
     by_viewer: dict[object, list[Snapshot]] = defaultdict(list)
     for status in statuses:
-        by_viewer[status.host or frozenset(_online(status))].append(status)
+        by_viewer[status.host or frozenset(online_nodes(status))].append(status)
     return [view for view in map(latest_status, by_viewer.values()) if is_apart(view, present)]
 
 
 def is_apart(view: Snapshot, present: Snapshot) -> bool:
     """Say whether two statuses are of nodes that do not see each other.  Those that do share one status."""
-    online, online_now = _online(view), _online(present)
+    online, online_now = online_nodes(view), online_nodes(present)
     if view.host and present.host and view.host != present.host:
         was_together = present.host in online and bool(online_now)  # a node that has not joined outdates nothing
         return view.host not in online_now and not was_together
-    return bool(online and online_now) and online <= _offline(present) and online_now <= _offline(view)
+    return bool(online and online_now) and online <= offline_nodes(present) and online_now <= offline_nodes(view)
 
 
-def _online(status: Snapshot) -> set[str]:
-    return {node.name for node in status.nodes} - _offline(status)
+def online_nodes(status: Snapshot) -> set[str]:
+    """Return the nodes that a status does not show offline."""
+    return {node.name for node in status.nodes} - offline_nodes(status)
 
 
-def _offline(status: Snapshot) -> set[str]:
+def offline_nodes(status: Snapshot) -> set[str]:
+    """Return the nodes that a status shows offline."""
     return {node.name for node in status.nodes if node.is_offline}

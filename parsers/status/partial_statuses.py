@@ -34,22 +34,25 @@ def _inactive_resources(status: Excerpt, whole: Excerpt) -> list[ResourceState]:
     ]
 
 
-def after_stops(previous: Snapshot, commands: Sequence[TypedCommand], line: int) -> Snapshot | None:
-    """Return what is known at a `line` where a status command fails; None unless the `commands` have stopped a node."""
+def stopped_nodes(previous: Snapshot, commands: Sequence[TypedCommand]) -> set[str]:
+    """Return the nodes of a status on which the `commands` after it have stopped the cluster."""
     stopped: set[str] = set()
     for command in commands:
         if command.effect is Effect.STOP:
             stopped.update(command.nodes)
         elif command.effect is Effect.START:
             stopped.difference_update(command.nodes or list(stopped))
-    if stopped.isdisjoint(node.name for node in previous.nodes):
-        return None
+    return stopped.intersection(node.name for node in previous.nodes)
+
+
+def without_answer(previous: Snapshot, stopped: set[str], line: int) -> Snapshot:
+    """Return what is still known at a `line` where a status command finds no cluster."""
     nodes = []
     for node in previous.nodes:
         is_down = node.name in stopped or (node.is_offline and not node.is_unclean)
         nodes.append(NodeState(node.name, "OFFLINE" if is_down else None))
     resources = []
-    if all(node.state for node in nodes) and all(row.managed is not False for row in previous.resources):
+    if stopped and all(node.state for node in nodes) and all(row.managed is not False for row in previous.resources):
         resources = [row._replace(role="Stopped", node=None, failed=False) for row in previous.resources]
     status = Snapshot(previous.file, previous.format, nodes=nodes, resources=resources, lacks_resources=not resources)
     return replace(status, line=line, own_lines=range(line, line + 1), is_implied=True)

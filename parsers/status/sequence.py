@@ -1,17 +1,21 @@
 """Puts the statuses and the changes of a paste in order, and decides which statuses are its present.
 
-Statuses with no change between them are views of one moment.  A change ends that moment.
+Statuses with no change between them are views of one moment.  A change ends that moment, but the view of a
+node that is apart holds until something changes on its side.
 """
 
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from ha_report.cluster.model.configuration import UnansweredStatus
 from ha_report.cluster.model.core import Snapshot, Source
-from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
+from ha_report.cluster.model.transcript import LostCluster, ShownStatus, TypedCommand
 from ha_report.common.command_effects import TAKE_NODE_DOWN, Effect
-from parsers.status.excerpts import is_apart, latest_status, other_views
-from parsers.status.partial_statuses import after_stops, as_members, completed, is_known
+from parsers.status.earlier_views import EarlierViews
+from parsers.status.excerpts import is_apart, latest_status, offline_nodes, other_views
+from parsers.status.partial_statuses import as_members, completed, is_known, stopped_nodes, without_answer
+from parsers.status.relatives import Relatives
 
 
 class StatusSequence(NamedTuple):
@@ -19,35 +23,41 @@ class StatusSequence(NamedTuple):
 
     steps: list[TypedCommand | ShownStatus]
     present: list[Snapshot]  # the views of nodes that are apart, then the latest
+    lost_cluster: LostCluster | None
 
 
 def sequence_of(
     statuses: Sequence[Snapshot],
     locations: Sequence[Snapshot],
     commands: Sequence[TypedCommand],
-    failed_status_line: int = 0,
+    mentioned: Sequence[TypedCommand],
+    unanswered: UnansweredStatus | None,
 ) -> StatusSequence:
     """Return the statuses, the `locations` of single resources and the commands of one file as a sequence.
 
-    `failed_status_line` is that of a status command after all of them that found no cluster, if there is one.
+    The `mentioned` commands may not have been run: they explain nothing, but no view from before them proves a split.
+    `unanswered` is a status command after all statuses that found no cluster.
     """
     located = {id(location) for location in locations}
+    doubtful = {command.source for command in mentioned}
     builder = _SequenceBuilder()
-    items: list[Snapshot | TypedCommand] = [*statuses, *locations, *commands]
+    items: list[Snapshot | TypedCommand | UnansweredStatus] = [*statuses, *locations, *commands, *mentioned]
+    if unanswered:
+        items.append(unanswered)
     for item in sorted(items, key=_line_of):
         if isinstance(item, TypedCommand):
-            builder.add_command(item)
+            builder.add_command(item, was_run=item.source not in doubtful)
+        elif isinstance(item, UnansweredStatus):
+            builder.add_unanswered(item)
         elif id(item) in located:
             builder.add_location(item)
         else:
             builder.add_status(item)
-    if failed_status_line:
-        builder.add_failed_status(failed_status_line)
     return builder.finished()
 
 
-def _line_of(item: Snapshot | TypedCommand) -> int:
-    return item.source.line if isinstance(item, TypedCommand) else item.line
+def _line_of(item: Snapshot | TypedCommand | UnansweredStatus) -> int:
+    return item.line if isinstance(item, Snapshot) else item.source.line
 
 
 class _SequenceBuilder:
@@ -58,9 +68,14 @@ class _SequenceBuilder:
         self._moment: list[Snapshot] = []  # the latest statuses with no change between them
         self._pending: list[TypedCommand] = []  # typed since then
         self._one_sided: set[int] = set()  # the lines of the statuses that show one side of a split
+        self._changes: list[TypedCommand] = []  # the pending commands, and those that were only mentioned
+        self._earlier_views = EarlierViews()
+        self._lost_cluster: LostCluster | None = None
 
-    def add_command(self, command: TypedCommand) -> None:
-        self._pending.append(command)
+    def add_command(self, command: TypedCommand, *, was_run: bool) -> None:
+        self._changes.append(command)
+        if was_run:
+            self._pending.append(command)
 
     def add_location(self, location: Snapshot) -> None:
         if self._moment:
@@ -71,33 +86,47 @@ class _SequenceBuilder:
     def add_status(self, status: Snapshot) -> None:
         if self._moment:
             status = completed(status, self._moment[-1], self._pending)
-        if self._pending:
+        if self._changes:
             self._begin_moment()
+        self._earlier_views.compare(status)
         self._moment.append(status)
 
-    def add_failed_status(self, line: int) -> None:
-        if self._moment and (status := after_stops(self._moment[-1], self._pending, line)):
-            self._begin_moment()
-            self._moment.append(status)
-
-    def finished(self) -> StatusSequence:
-        self._end_moment()
-        order, present = _with_time_bounds([*self._order, *self._pending]), []
-        if self._moment:
-            latest = latest_status(self._moment)
-            present = [*other_views(self._moment, latest), latest]
-        return StatusSequence(_steps(order, present, self._one_sided), present)
-
-    def _begin_moment(self) -> None:
-        self._end_moment()
-        self._order += self._pending
-        self._moment, self._pending = [], []
-
-    def _end_moment(self) -> None:
-        """Keep its statuses up to the latest.  If nodes are apart, only the latest of each side counts."""
+    def add_unanswered(self, asked: UnansweredStatus) -> None:
+        """Replace the last status, unless it shows the host offline and so agrees."""
         if not self._moment:
             return
+        previous = self._moment[-1]
+        stopped = stopped_nodes(previous, self._pending)
+        known_down = stopped | offline_nodes(previous)
+        is_expected = asked.host in known_down if asked.host else bool(known_down)
+        if not is_expected:
+            causes = [each for each in self._pending if each.effect in TAKE_NODE_DOWN and asked.host in each.nodes]
+            self._lost_cluster = LostCluster(asked.source, asked.host, causes[-1] if causes else None)
+        if stopped or not is_expected:
+            self._begin_moment()
+            self._moment.append(without_answer(previous, stopped, asked.source.line))
+
+    def finished(self) -> StatusSequence:
+        present = self._end_moment()
+        if present:
+            present = [*self._earlier_views.apart_from(present[-1]), *present]
+        order = _with_time_bounds([*self._order, *self._pending])
+        return StatusSequence(_steps(order, present, self._one_sided), present, self._lost_cluster)
+
+    def _begin_moment(self) -> None:
+        self._earlier_views.add(self._end_moment())
+        for command in self._changes:
+            self._earlier_views.apply(command)
+        self._order += self._pending
+        self._moment, self._pending, self._changes = [], [], []
+
+    def _end_moment(self) -> list[Snapshot]:
+        """Keep its statuses up to the latest, and return the last of each side.  If there are several, only they count."""
+        if not self._moment:
+            return []
         latest = latest_status(self._moment)
+        if earlier := self._earlier_views.apart_from(latest):
+            self._one_sided.update(side.line for side in (*earlier, latest))
         if others := other_views(self._moment, latest):
             sides = sorted([*others, latest], key=_line_of)
             self._one_sided.update(side.line for side in sides)
@@ -105,6 +134,7 @@ class _SequenceBuilder:
             self._order += [*(status for status in before if not any(is_apart(status, side) for side in sides)), *sides]
         else:
             self._order += [status for status in self._moment if status.line <= latest.line]
+        return [*others, latest]
 
 
 def _with_time_bounds(order: Sequence[TypedCommand | Snapshot]) -> list[TypedCommand | Snapshot]:
@@ -154,6 +184,7 @@ class _Requests:
         self._departures: dict[str, TypedCommand] = {}
         self._away: set[str] = set()  # a command that takes one of these nodes down explains nothing
         self._disabled: set[str | None] = set()
+        self._relatives = Relatives()
 
     def add(self, command: TypedCommand) -> None:
         if command.effect in TAKE_NODE_DOWN:
@@ -163,9 +194,11 @@ class _Requests:
             for node in command.nodes or list(self._away):
                 self._departures.pop(node, None)
                 self._away.discard(node)
-        elif command.effect is Effect.DISABLE and command.resource:
-            self._disabled.add(command.resource)
-        elif command.effect in (Effect.ENABLE, Effect.CONFIGURE):  # also for a group that holds it
+        elif command.effect is Effect.DISABLE:
+            self._disabled.update(command.resources)
+        elif command.may_enable and command.resources:
+            self._disabled -= self._relatives.of(command.resources)
+        elif command.may_enable:
             self._disabled.clear()
 
     def departures(self, status: Snapshot) -> dict[str, TypedCommand]:
@@ -181,6 +214,7 @@ class _Requests:
 
     def mark_disabled(self, status: Snapshot) -> None:
         """Mark what a command has stopped: older versions of crm_mon do not."""
+        self._relatives.learn(status)
         for position, row in enumerate(status.resources):
             if row.role == "Stopped" and not row.failed and not self._disabled.isdisjoint((row.id, row.parent)):
                 status.resources[position] = row._replace(disabled=True)

@@ -35,13 +35,15 @@ _QUOTE_OR_END = lazy_compile(r"""'[^']*'|"[^"]*"|(?P<end>;|&&|\s&(?:\s|$)|\s#.*|
 _REDIRECTION = lazy_compile(r"(?: +(?:[12&]?> ?/dev/null|2>&1))+$")
 _LINES_OF_ANSWER = 3  # warnings may precede an error
 _REFUSAL = lazy_compile(
-    r"(?:Error|ERROR)\b|[Uu]sage: |Failed to |Job for \S+ failed|Sorry, "
+    r"(?:Error|ERROR)\b|[Uu]sage: |Failed to |Job for \S+ failed|Sorry, |sudo: .*(?:password|tty)|\S+ is not (?:in the sudoers|allowed to run sudo)"
+    r"|.*(?:[Mm]ust be (?:root|superuser)|[Nn]eed to be root|Access denied)"
     r"|.*(?:not found$|Permission denied|not permitted|No such (?:process|device|file)|no process found|\[ *FAILED *\])"
 )
 _TYPO = lazy_compile(r"[Uu]sage: |.*(?:[Cc]ommand (?:'\S+' )?not found|No such command)")
 _NO_CLUSTER = lazy_compile(
     r"is pacemaker running|[Cc]onnect(?:ion)? to (?:the )?(?:cluster|CIB)(?: failed|:)|cluster is not (?:currently running|available)"
 )
+_NO_ACCESS = lazy_compile(r"Permission denied|not permitted")  # the cluster may well be running
 _LOGIN = lazy_compile(r"ssh(?: +-[tqnAT]+| +-[oip] ?\S+)* +[\w@.-]+|exit|logout")
 # pcs has then made the change, and waited in vain for its result.
 _UNMET_WAIT = lazy_compile(r"Error: (?:waiting timeout|[Rr]esource '\S+' is (?:not )?running on )")
@@ -61,6 +63,8 @@ class Step(NamedTuple):
     took_effect: bool = True  # False if it was refused, or never committed
     was_refused: bool = False  # its output begins with an error
     is_mistyped: bool = False  # that error is a usage, or says that there is no such command
+    no_cluster_line: int = 0  # that of the error, if it says that no cluster runs on the host
+    may_be_comment: bool = False  # its prompt is only a "#"
 
     @property
     def effect(self) -> Effect | None:
@@ -86,10 +90,12 @@ def steps_in(lines: Sequence[str]) -> list[Step]:
     steps = []
     for step, next_line in zip(typed, next_lines, strict=False):
         output = range(step.output.start, next_line)
-        answer = (texts[number - 1][:MAX_PROMPT_LENGTH] for number in output[:_LINES_OF_ANSWER])
-        if error := _refusal_in(answer):
+        answer = [texts[number - 1][:MAX_PROMPT_LENGTH] for number in output[:_LINES_OF_ANSWER]]
+        if error := _refusal_in(iter(answer)):
             refused = step._replace(took_effect=False, was_refused=True, is_mistyped=bool(_TYPO.match(error)))
-            steps += _single_commands(refused._replace(output=output), finds_no_cluster=bool(_NO_CLUSTER.search(error)))
+            if _NO_CLUSTER.search(error) and not any(map(_NO_ACCESS.search, answer)):
+                refused = refused._replace(no_cluster_line=output[answer.index(error)])
+            steps += _single_commands(refused._replace(output=output))
         else:
             steps += _single_commands(step._replace(output=output))
     return steps
@@ -160,7 +166,8 @@ def _in_crm_shell(text: str, number: int, previous: Step | None) -> Step | None:
 def _in_shell(text: str, number: int, text_above: str) -> Step | None:
     prompt = None if _REMARK.match(text) else parse_any_prompt(text)
     if prompt:
-        return Step(number, prompt.command, None, prompt.host, user_in_prompt(text), name_in_caption(text_above))
+        step = Step(number, prompt.command, None, prompt.host, user_in_prompt(text), name_in_caption(text_above))
+        return step._replace(may_be_comment=text.startswith("#"))
     other = _OTHER_PROMPT.fullmatch(text)
     if other and any(map(_is_known, _commands_in(other["command"]))):
         return Step(number, other["command"], None, other["host"], other["user"])
@@ -177,7 +184,7 @@ def _is_known(command: str) -> bool:
     return meaning_of(_without_wrappers(remote["command"].strip("'\"")) if remote else command) is not None
 
 
-def _single_commands(step: Step, *, finds_no_cluster: bool = False) -> list[Step]:
+def _single_commands(step: Step) -> list[Step]:
     """Return a step for each command of a line.  The output counts as that of the last."""
     steps = []
     for typed in _commands_in(step.command):
@@ -189,7 +196,7 @@ def _single_commands(step: Step, *, finds_no_cluster: bool = False) -> list[Step
             commands = [command]
         steps += [step._replace(command=each, meaning=meaning_of(each), host=host, user=user) for each in commands]
     silent = [each._replace(output=range(0)) for each in steps[:-1]]
-    if finds_no_cluster and steps and steps[-1].effect is Effect.STATUS:  # "systemctl stop pacemaker; crm_mon -1"
+    if step.no_cluster_line and steps and steps[-1].effect is Effect.STATUS:  # "systemctl stop pacemaker; crm_mon -1"
         silent = [_as_accepted(each) if each.effect in TAKE_NODE_DOWN else each for each in silent]
     return [*silent, *steps[-1:]] or [step]
 

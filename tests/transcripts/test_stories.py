@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from tests.support.growth import grows_evenly
 from tests.support.outputs import printed, unwrapped
 from tests.support.paths import SHARED
 from tests.transcripts.sessions import (
@@ -300,6 +301,26 @@ def test_the_count_of_an_earlier_status_is_not_held_against_a_later_one(tmp_path
         tmp_path, before, typed("pcs resource enable web"), typed("pcs resource", GROUP.format("Started alpha"))
     )
     assert screen.startswith("Nothing is down")
+
+
+def test_time_grows_evenly_if_each_excerpt_names_another_resource(tmp_path):
+    def show(count):
+        steps = []
+        for number in range(count):
+            row = f"  * r{number}\t(ocf:heartbeat:Dummy):\t Stopped\n"
+            steps += [typed(f"pcs resource disable r{number}"), typed("pcs status resources", row)]
+        assert f"r{count - 1} was stopped" in screen_of(tmp_path, look(0), *steps)
+
+    assert grows_evenly(show, 400)
+
+
+def test_an_excerpt_is_compared_with_the_last_status_that_listed_its_resource(tmp_path):
+    def excerpt(name, state):
+        return typed("pcs status resources", f"  * {name}\t(ocf:heartbeat:Dummy):\t {state}\n")
+
+    start = look(0), typed("pcs resource disable web"), excerpt("web", "Stopped"), typed("pcs resource cleanup")
+    assert "then vip ran on beta" in screen_of(tmp_path, *start, excerpt("vip", ON_BETA))
+    assert "vip ran on alpha" not in screen_of(tmp_path, *start, excerpt("vip", "Started alpha"))
 
 
 def test_secrets_in_commands_are_not_shown(tmp_path):

@@ -334,7 +334,7 @@ class Snapshot:
     host: str | None = None  # the node that printed it, if a prompt or a caption in a paste names one
     line: int = 1  # at which it begins in a pasted session
     own_lines: range | None = None  # in a pasted session; other statuses have the rest of its file
-    is_implied: bool = False  # no status was printed: the command for it failed, as the cluster had been stopped
+    is_implied: bool = False  # no status was printed: the command for it found no cluster
 
     @property
     def input_name(self) -> str | None:

@@ -18,6 +18,15 @@ class TypedCommand(NamedTuple):
     resource: str | None = None
     earliest_us: int | None = None
     latest_us: int | None = None
+    other_resources: tuple[str, ...] = ()
+    interrupts: bool = False  # a service may be down afterwards
+    may_enable: bool = False  # it may replace the target-role of its resources, or of any if it names none
+    has_prompt: bool = True  # without one, it may be a mere suggestion
+
+    @property
+    def resources(self) -> tuple[str, ...]:
+        """All resources that it names."""
+        return (self.resource, *self.other_resources) if self.resource else ()
 
 
 class SideCommand(NamedTuple):
@@ -50,6 +59,14 @@ class ShownAddresses(NamedTuple):
     addresses: tuple[str, ...]
 
 
+class LostCluster(NamedTuple):
+    """The last status command of a session, which found no cluster where nobody had stopped it."""
+
+    source: Source  # of the error
+    host: str | None
+    command: TypedCommand | None = None  # that has crashed, rebooted or fenced the host since the last status
+
+
 TranscriptStep = TypedCommand | SideCommand | ShownStatus | ShownAddresses
 
 
@@ -59,6 +76,7 @@ class Transcript(NamedTuple):
     steps: tuple[TranscriptStep, ...]
     # The lines that report no problem, whatever their words: commands, and the outputs that no longer hold.
     harmless_lines: frozenset[int] = frozenset()
+    lost_cluster: LostCluster | None = None
 
     @property
     def commands(self) -> list[TypedCommand]:

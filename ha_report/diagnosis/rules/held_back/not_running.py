@@ -15,6 +15,7 @@ from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
+from ha_report.history.transcripts import change_by, lost_clusters
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.results.finding import Claim, Depth, Finding, StateAtEnd
@@ -22,10 +23,18 @@ from ha_report.results.step import Purpose, Step
 
 
 def not_running_findings(data: ClusterData) -> Iterator[Finding]:
-    """Report that no cluster runs on the node that somebody asked, unless a status shows the cluster."""
-    if any(snapshot.shows_state or snapshot.unjoined_nodes for snapshot in data.snapshots):
+    """Report that no cluster runs on the node that somebody asked, unless a status shows the cluster.
+
+    In a session, a status that precedes the question does not count.
+    """
+    lost = lost_clusters(data)
+    if lost:
+        asked = [UnansweredStatus(each.host, each.source) for each in lost]
+    elif any(snapshot.shows_state or snapshot.unjoined_nodes for snapshot in data.snapshots):
         return
-    unanswered = [status for status in _unanswered_statuses(data) if not _has_known_reason(data, status.host)]
+    else:
+        asked = _unanswered_statuses(data)
+    unanswered = [status for status in asked if not _has_known_reason(data, status.host)]
     if not unanswered:
         return
     nodes = list(dict.fromkeys(status.host for status in unanswered if status.host))
@@ -35,6 +44,8 @@ def not_running_findings(data: ClusterData) -> Iterator[Finding]:
     is_idle = bool(units) and all(unit.state == "inactive" for unit in units)
     disabled = [unit for unit in units if is_idle and unit.at_boot == "disabled"]
     details = Phrase("A status command got no answer there. The state of the cluster on other nodes is unknown.")
+    command = lost[0].command if len(lost) == 1 else None
+    sources = [status.source for status in unanswered] + [unit.source for unit in disabled]
     if disabled:
         title = Phrase.counted(
             "The cluster is not running on {nodes}, where {units} is not enabled at boot",
@@ -44,6 +55,12 @@ def not_running_findings(data: ClusterData) -> Iterator[Finding]:
             units=listed(unit.name for unit in disabled),
         )
         offer = state_cause(title, LIKELY, details)
+    elif command:
+        title = Phrase(
+            "The cluster is not running on {nodes} after {change}", nodes=where, change=change_by(command).what
+        )
+        offer = state_cause(title, LIKELY, details)
+        sources.append(command.source)
     else:
         offer = state_cause(Phrase("The cluster is not running on {nodes}", nodes=where), CAUSE_UNKNOWN, details)
     steps = [
@@ -53,9 +70,11 @@ def not_running_findings(data: ClusterData) -> Iterator[Finding]:
     ]
     steps += _steps_to_start(data, where, nodes, disabled) if is_idle else [_step_to_find_reason(where, nodes)]
     draft = Finding(
-        evidence=quotes(data, [status.source for status in unanswered] + [unit.source for unit in disabled]),
+        evidence=quotes(data, sources),
         steps=tuple(steps),
-        claim=Claim(depth=Depth.CAUSE if disabled else Depth.STATE, at_end=StateAtEnd(is_cluster_stopped=True)),
+        claim=Claim(
+            depth=Depth.CAUSE if disabled or command else Depth.STATE, at_end=StateAtEnd(is_cluster_stopped=True)
+        ),
     )
     yield decided_finding(data, trouble_of_state(TroubleKind.REFUSED_START, node=node), draft, offer)
 

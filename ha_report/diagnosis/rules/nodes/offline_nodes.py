@@ -221,7 +221,8 @@ def _commanded_finding(data: ClusterData, name: str, command: TypedCommand, stat
         evidence=(*quotes(data, [command.source]), *_offline_status_lines(data, name)),
         steps=_steps_after_command(data, name, command),
     )
-    return decided_finding(data, trouble, draft, state_cause(title, CERTAIN if is_orderly else LIKELY))
+    confidence = CERTAIN if is_orderly and command.has_prompt else LIKELY
+    return decided_finding(data, trouble, draft, state_cause(title, confidence))
 
 
 def _steps_after_command(data: ClusterData, name: str, command: TypedCommand) -> Steps:

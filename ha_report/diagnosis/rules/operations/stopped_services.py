@@ -38,8 +38,8 @@ from ha_report.history.operations.address_failures import is_address, monitor_fo
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.run_events import results_before
-from ha_report.history.time_bounds import is_same_or_later
-from ha_report.history.transcripts import change_by, interference_before_failures
+from ha_report.history.transcripts import change_by
+from ha_report.history.typed_interference import typed_interference
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.message_form import without_header
@@ -271,23 +271,21 @@ def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
 
 
 def _after_typed_command(data: ClusterData, failures: list[Failure], conclusion: Cause, effect: Effect) -> Cause:
-    """Name the command that a pasted session has on the same node, just before it first lists the failure."""
+    """Name the command of a pasted session that caused a failure.  The search ends only if it names the resource."""
     failure = failures[0]
-    command = interference_before_failures(data).get(min(failure.first.sources))
-    if len(failures) > 1 or command is None or command.effect is not effect or failure.node not in command.nodes:
+    interference = typed_interference(data, failure.first, effect) if len(failures) == 1 else None
+    if interference is None:
         return conclusion
-    may_be_older = command.earliest_us is None or not is_same_or_later(failure.time_us, command.earliest_us)
-    if may_be_older or command.resource not in (None, failure.resource):
-        return conclusion
-    return conclusion._replace(
+    command = interference.command
+    conclusion = conclusion._replace(
         basis=Basis.STATED,
         confidence=LIKELY,
         clause=Phrase("{what} after {change}", what=conclusion.clause, change=change_by(command).what),
-        details="",
         evidence=(*quotes(data, [command.source]), *conclusion.evidence),
-        fix=tuple(steps_for_data(data, failure)),
-        open_question=None,
     )
+    if not interference.names_resource:
+        return conclusion
+    return conclusion._replace(details="", fix=tuple(steps_for_data(data, failure)), open_question=None)
 
 
 def _stop_commands(data: ClusterData, trouble: Trouble) -> list[Change]:

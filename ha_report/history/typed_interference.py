@@ -1,0 +1,68 @@
+"""Finds the command in a pasted session that killed a service or removed an address behind the cluster's back."""
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import FailedOperation
+from ha_report.cluster.model.transcript import TypedCommand
+from ha_report.cluster.service_names import matches_program_name, names_in_command, service_names
+from ha_report.common.command_effects import Effect
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import microseconds
+from ha_report.history.changes.earlier_settings import parameters_at
+from ha_report.history.time_bounds import is_same_or_later
+from ha_report.history.transcripts import interference_before_failures
+
+_KILL_BY_NUMBER = lazy_compile(r"(?:\S*/)?kill (?:-\w+ (?:[A-Z]+ )?)?\d[\d ]*")
+_REMOVED_ADDRESS = lazy_compile(r" del(?:ete)? (?:dev \S+ )?(?:local )?(?P<address>[\da-fA-F]*[.:][\da-fA-F.:]+)")
+_FIREWALL = lazy_compile(r"(?:\S*/)?ip6?tables ")  # it takes no address away
+
+
+class Interference(NamedTuple):
+    """A command that may have caused a failure."""
+
+    command: TypedCommand
+    names_resource: bool  # False: the paste does not show whose process, address or device it names
+
+
+def typed_interference(data: ClusterData, failure: FailedOperation, effect: Effect) -> Interference | None:
+    """Return the command on the node of a failure, just before it is first listed, unless it names something else."""
+    possible = None
+    time_us = microseconds(failure.time) if failure.time else None
+    for command in reversed(interference_before_failures(data).get(min(failure.sources), [])):
+        if command.effect is not effect or failure.node not in command.nodes:
+            continue
+        if command.earliest_us is None or not is_same_or_later(time_us, command.earliest_us):
+            continue  # the failure may be older
+        if command.effect is Effect.KILL:
+            names_resource = _names_service(data, failure, command)
+        else:
+            names_resource = _names_address(parameters_at(data, failure.resource, time_us) or {}, command)
+        if names_resource:
+            return Interference(command, names_resource=True)
+        if names_resource is None and possible is None:
+            possible = Interference(command, names_resource=False)
+    return possible
+
+
+def _names_service(data: ClusterData, failure: FailedOperation, command: TypedCommand) -> bool | None:
+    """Say whether a command ends the service that failed; None if that is not known."""
+    if command.resource:
+        return command.resource == failure.resource
+    if _KILL_BY_NUMBER.fullmatch(command.text):
+        return None
+    speakers = service_names(data, failure.resource, failure.agent)
+    return any(matches_program_name(name, speakers) for name in names_in_command(command.text))
+
+
+def _names_address(parameters: Mapping[str, str], command: TypedCommand) -> bool | None:
+    """Say whether a command takes away the address that failed, or its device; None if that is not known."""
+    if _FIREWALL.match(command.text):
+        return False
+    if removal := _REMOVED_ADDRESS.search(command.text):
+        address = parameters.get("ip") or parameters.get("ipv6addr")
+        return removal["address"].lower() == address.lower() if address else None
+    if device := parameters.get("nic"):
+        return device in (word.partition(":")[0] for word in command.text.split())
+    return None

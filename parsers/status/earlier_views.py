@@ -1,0 +1,53 @@
+"""Keeps what one side of a split has shown while commands are typed that do not change that side."""
+
+from collections.abc import Iterable
+
+from ha_report.cluster.model.core import Snapshot
+from ha_report.cluster.model.transcript import TypedCommand
+from ha_report.common.command_effects import TAKE_NODE_DOWN, Effect
+from parsers.status.excerpts import is_apart, offline_nodes, online_nodes
+
+_LEAVE_CLUSTER_ALONE = (Effect.KILL, Effect.NETWORK)  # it repairs what they break, as far as it can
+
+
+class EarlierViews:
+    """The statuses of earlier moments that lack a node, until a command or a later status outdates them."""
+
+    def __init__(self) -> None:
+        self._views: list[Snapshot] = []
+        self._taken_down: set[str] = set()
+
+    def add(self, views: Iterable[Snapshot]) -> None:
+        """Take the last status of each side at the end of a moment."""
+        self._views += [view for view in views if online_nodes(view) and offline_nodes(view)]
+
+    def apply(self, command: TypedCommand) -> None:
+        """Forget the views that a command may have changed."""
+        self._views = [view for view in self._views if not self._changes(command, view)]
+        if command.effect in TAKE_NODE_DOWN:
+            self._taken_down.update(command.nodes)
+
+    def compare(self, status: Snapshot) -> None:
+        """Forget the views of which a later status has a member, or that its own host printed."""
+        online = online_nodes(status)
+        self._views = [
+            view
+            for view in self._views
+            if online.isdisjoint(online_nodes(view)) and status.host not in online_nodes(view)
+        ]
+
+    def apart_from(self, status: Snapshot) -> list[Snapshot]:
+        """Return the views that exclude a status, and that it excludes."""
+        if not online_nodes(status):
+            return []
+        return [view for view in self._views if is_apart(view, status) and online_nodes(view) <= offline_nodes(status)]
+
+    def _changes(self, command: TypedCommand, view: Snapshot) -> bool:
+        if not command.interrupts or command.effect in _LEAVE_CLUSTER_ALONE:
+            return False
+        side = online_nodes(view)
+        if command.effect is Effect.START and not self._taken_down.isdisjoint(command.nodes):
+            return True  # the view lacks that node because it was down, not because they were apart
+        if command.effect in (*TAKE_NODE_DOWN, Effect.START):
+            return not command.nodes or not side.isdisjoint(command.nodes)
+        return command.host not in offline_nodes(view)  # a request reaches only the side on which it is typed
