@@ -82,3 +82,21 @@ def test_the_example_of_the_guide_is_what_standard_input_gives():
         command, input=textwrap.dedent(session) + "\n", capture_output=True, text=True, check=True
     ).stdout
     assert unwrapped(printed) == unwrapped(f"{answer} Add --all for the rest.")
+
+
+@pytest.mark.parametrize("keys", ["\x1b[250B", "\x1b[250B\r\n", "\x1b[H\x1b[250B."], ids=["down", "lines", "pictures"])
+def test_moving_the_cursor_down_does_not_inflate_a_recording(keys):
+    recording = f"{HEADER.format(80)}# date\r\n{keys * 500}\r\n# exit"
+    lines = [text for _, text in RECORDING.undo(enumerate(recording.split("\n"), 1))]
+    assert (lines[0], lines[-1]) == ("# date", "# exit")
+    assert len(lines) < 1100
+
+
+def test_the_cursor_stops_at_the_bottom_of_the_window_and_not_before():
+    assert shown_by("top\x1b[5B\rfoot\x1b[5A\rTOP\x1b[5B\r\n") == ["TOP", "foot"]
+    assert shown_by("\x1b[250B\rfirst\x1b[250B\rlater\r\n") == ["later"]
+
+
+def test_the_empty_lines_of_an_output_stay():
+    lines = enumerate((HEADER.format(80) + "one\r\n\r\n\r\ntwo").split("\n"), 1)
+    assert [text for _, text in RECORDING.undo(lines)] == ["one", "", "", "two"]

@@ -112,8 +112,10 @@ def _number(parameter: str) -> int:
 def _edit(screen: Screen, function: str, parameter: int) -> None:
     """Apply a function that works from the cursor."""
     count = parameter or 1
-    if function in "AB":
-        screen.move_to(screen.row + (1 if function == "B" else -1) * count, screen.column)
+    if function == "A":
+        screen.move_to(screen.row - count, screen.column)
+    elif function == "B":
+        screen.move_down(count)
     elif function in "CD":
         screen.move_to(screen.row, screen.column + (1 if function == "C" else -1) * count)
     elif function == "G":

@@ -54,6 +54,11 @@ class Screen:
         self.row, self.column = max(row, 0), min(max(column, 0), self.width - 1)
         self._rows += [_Row(self.number) for _ in range(self.row + 1 - len(self._rows))]
 
+    def move_down(self, count: int) -> None:
+        """Go down, but not beyond the last row of the window: only a new line scrolls (CUD)."""
+        last_row = max(len(self._rows), _MAX_ROWS) - 1
+        self.move_to(min(self.row + count, last_row), self.column)
+
     def jump_to(self, row: int, column: int) -> None:
         """Go to a position that a program names."""
         self.move_to(min(row, _MAX_ROWS - 1), column)
@@ -138,9 +143,13 @@ class Screen:
 
 
 def _lines_of(rows: list[_Row]) -> Iterator[NumberedLine]:
+    """Join the wrapped rows.  The empty rows that one line of the recording has skipped become one."""
     parts: list[_Row] = []
+    previous = None
     for row in rows:
         parts.append(row)
         if not row.is_wrapped or row is rows[-1]:
-            yield parts[0].number, "".join(part.text for part in parts)
-            parts = []
+            line = parts[0].number, "".join(part.text for part in parts)
+            if line[1] or line != previous:
+                yield line
+            parts, previous = [], line
