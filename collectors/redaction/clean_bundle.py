@@ -27,6 +27,7 @@ from collectors.redaction.hold_until_masked import BlockStore
 from collectors.redaction.mask_file import BLOCK, Read, Redactor
 from collectors.redaction.originals import original_names, original_secrets
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
+from collectors.redaction.patterns.typed_commands import TYPED_ARGUMENTS
 from collectors.redaction.pseudonyms import SCANNED_BYTES, Pseudonyms
 from collectors.redaction.settings.sections import Sections, has_configuration
 from collectors.redaction.settings.shapes import KnownNames
@@ -205,13 +206,16 @@ class BundleCleaner:
             form = None  # its own syntax can look like one
         if form:
             self._forms[file] = form
+        typed_in_text = 0
         if form and form.text:
             self.learn_names(form.text, file)
-            self.learn_secrets(form.text, file)
+            typed_in_text = self.learn_secrets(form.text, file)[TYPED_ARGUMENTS]
         if not (form and form.is_opaque):
             self.learn_names(path, file)
         if not (form and form.is_opaque) or form.text:  # the text lacks the markup, which may label a secret
-            self.learn_secrets(path, file)
+            typed_in_file = self.learn_secrets(path, file)[TYPED_ARGUMENTS]
+            if form and typed_in_file < typed_in_text:  # the form hides a prompt, and no check looks for plain words
+                self._forms[file] = form._replace(is_opaque=True)
 
     @contextmanager
     def recording_read_errors(self, path: Path, file: str) -> Iterator[None]:
@@ -234,8 +238,8 @@ class BundleCleaner:
         without_text = {(file, form.name) for file, form in self._forms.items() if not form.text}
         return any(why != EARLIER_REPORT for _, why in self.left_out.items() - without_text)
 
-    def learn_secrets(self, path: Path, file: str) -> None:
-        """Scan an ordinary file for secrets."""
+    def learn_secrets(self, path: Path, file: str) -> Counter[str]:
+        """Scan an ordinary file for secrets, and return how many of each kind it has."""
         counts: Counter[str] = Counter()
         with self.recording_read_errors(path, file), open_decompressed(path) as plain:
             blocks = self.redactor.first_pass(file, plain.read, counts)
@@ -243,6 +247,7 @@ class BundleCleaner:
             deque(blocks if self.pseudonyms else self.redactor.digests.learn_from(file, blocks), maxlen=0)
             if not counts:
                 self._without_secrets.add(path)
+        return counts
 
     def learn_names(self, path: Path, file: str) -> None:
         """Read a file for hosts, users and networks, if they get pseudonyms."""

@@ -15,6 +15,7 @@ from collectors.redaction import value_syntax
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
 from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.patterns.sudo_commands import SUDO_ARGUMENTS
+from collectors.redaction.typed_lines import continued_commands
 from ha_report.common.literal_search import Match, group_finder, literal_finder
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import MASKED
@@ -91,6 +92,21 @@ class SecretFinder:
 
     def find(self, text: bytes) -> list[Secret]:
         """Return the secrets of `text` in order."""
+        secrets = {secret[:2]: secret for secret in self._in_continued_commands(text)}
+        as_written = self._find_as_written(text)
+        if not secrets:
+            return as_written
+        for secret in as_written:
+            secrets.pop(secret[:2], None)
+        return sorted([*as_written, *secrets.values()])
+
+    def _in_continued_commands(self, text: bytes) -> Iterator[Secret]:
+        for joined, spans in continued_commands(text):
+            for secret in self._find_as_written(joined):
+                begin, end = spans[secret.begin][0], spans[secret.end - 1][1]
+                yield secret._replace(begin=begin, end=end, context_begin=spans[0][0])
+
+    def _find_as_written(self, text: bytes) -> list[Secret]:
         all_secrets: list[Secret] = []
         for rows, matches in zip(_row_groups(), _search()(text), strict=True):
             tried_until: dict[SecretPattern, int] = {}

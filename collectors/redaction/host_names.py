@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from collectors.redaction.common_words import is_common
 from collectors.redaction.name_positions import is_telling
 from collectors.redaction.possible_patterns import matches_of
+from collectors.redaction.prompt_names import hosts_in_prompts
 from collectors.redaction.pseudonymous_addresses import IPV6
 from collectors.redaction.public_suffixes import is_site_name, public_suffix
 from ha_report.common.safe_regex import lazy_compile
@@ -151,6 +152,7 @@ def hosts_in(text: bytes) -> Iterator[bytes]:
     certain_hosts = [match[1] for match in matches_of((*CERTAIN_HOST_PATTERNS, DOMAIN_COMPONENTS), text)]
     certain_hosts += [name for hosts in DRBD_HOSTS.findall(text) for name in re.findall(NAME, hosts)]
     certain_hosts += filter(is_telling, PEER.findall(text))
+    certain_hosts += hosts_in_prompts(text)
     yield from (name for name in (*certain_hosts, *_export_hosts(text)) if not is_common(name) and is_private(name))
 
 

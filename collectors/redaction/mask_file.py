@@ -21,6 +21,7 @@ from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
 from collectors.redaction.patterns.logged_calls import CALL_ARGUMENTS, LOGGED_LOGIN
 from collectors.redaction.patterns.rejected_lines import REJECTED_SETTING
 from collectors.redaction.patterns.resource_arguments import PARAMETER_ARGUMENTS
+from collectors.redaction.patterns.typed_commands import TYPED_ARGUMENTS
 from collectors.redaction.repeated_values import KnownSecrets, find_known
 from collectors.redaction.settings.masking import SERVICE_SETTING, SettingsMask, passwords_in
 from collectors.redaction.settings.quoted_lines import MAX_LINES
@@ -49,6 +50,7 @@ POSITIONAL_KINDS = (
     CALL_ARGUMENTS,
     LOGGED_LOGIN,
     REJECTED_SETTING,
+    TYPED_ARGUMENTS,
 )  # masked by position; mostly ordinary words
 MARKED_FROM_AFAR = (CALL_ARGUMENTS, LOGGED_LOGIN, REJECTED_SETTING)  # a truncated line may lack their marker
 MAX_EXCERPTS = 10_000  # entries learnt from whole files

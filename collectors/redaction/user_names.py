@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from collectors.redaction.common_words import SYSTEM_USERS
 from collectors.redaction.domain_logins import domain_logins_in
 from collectors.redaction.possible_patterns import matches_of
+from collectors.redaction.prompt_names import accounts_in_prompts
 from ha_report.common.safe_regex import lazy_compile
 
 USER = rb"[\w-]{1,64}(?:\.[\w-]{1,64}){0,4}"
@@ -131,6 +132,7 @@ def accounts_in(text: bytes) -> Iterator[bytes]:
     for match in matches_of((*ACCOUNT_PATTERNS, LOGIN), text):
         yield from match[match.lastindex or 0].replace(b":", b" ").split()
     yield from domain_logins_in(text)
+    yield from accounts_in_prompts(text)
     if b"'@'" in text or b"`@`" in text:
         yield from MYSQL_ACCOUNT.findall(text)
     for host in REMOTE_PATH.finditer(text):

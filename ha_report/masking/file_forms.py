@@ -5,13 +5,15 @@ from pathlib import Path
 from collectors.redaction.file_forms import FileForm
 from parsers.readers_by_format import TITLE
 from parsers.recognise import describe_unsupported
+from parsers.source_files import Origin
 from parsers.text import journal_file
 from parsers.text.encodings import encoding_of
 from parsers.text.file_head import BINARY, NESTED_ARCHIVE, read_head
 from parsers.text.forms.html_page import HTML_PAGE
 from parsers.text.forms.mail import MAIL, QUOTED_PRINTABLE, UUENCODED
+from parsers.text.forms.recording import RECORDING
 from parsers.text.forms.rtf import RTF
-from parsers.text.restored_text import restore
+from parsers.text.restored_text import forms_of, restore
 
 _OPAQUE_FORMS = frozenset(form.name for form in (MAIL, QUOTED_PRINTABLE, UUENCODED, RTF, HTML_PAGE))
 
@@ -32,4 +34,7 @@ def read_form(path: Path, into: Path) -> FileForm | None:
     encoding = encoding_of(head) or "text"
     is_wide = encoding.startswith(("utf-16", "utf-32"))
     name = encoding.upper() if is_wide else next(iter(restored.forms), encoding)
-    return FileForm(name, restored.path, is_wide or not _OPAQUE_FORMS.isdisjoint(restored.forms), restored.size.damage)
+    # The keys of a recording may spell a secret in pieces, or one that was rubbed out.
+    is_recording = RECORDING in forms_of(head, encoding_of(head), path.stat().st_size, Origin.UNKNOWN)
+    is_opaque = is_wide or is_recording or not _OPAQUE_FORMS.isdisjoint(restored.forms)
+    return FileForm(name, restored.path, is_opaque, restored.size.damage)

@@ -15,6 +15,7 @@ from collectors.redaction.patterns.rejected_lines import REJECTED_LINES
 from collectors.redaction.patterns.resource_arguments import RESOURCE_ARGUMENTS
 from collectors.redaction.patterns.service_logs import SERVICES
 from collectors.redaction.patterns.sudo_commands import SUDO
+from collectors.redaction.patterns.typed_commands import TYPED_COMMANDS
 from collectors.redaction.sql_strings import GAP, passwords_at
 from ha_report.common.safe_regex import lazy_compile
 
@@ -35,6 +36,7 @@ SECRET_PATTERNS = (
     *LOGGED_CALLS,
     *REJECTED_LINES,
     *SUDO,
+    *TYPED_COMMANDS,
     *LABELLED_PASSWORDS,
     SecretPattern(
         "private key", (b"-----BEGIN ", b"---- BEGIN SSH2 "),
