@@ -76,7 +76,8 @@ def read_document(
             _read_section(section, kind, file, time, document)
     else:
         if known_format not in SYSTEM_READERS and (parts := separate_xml(text)):
-            _read_xml(parts.xml.encode(), parts.xml_format, file, zone, document)
+            for its_format, xml in parts.documents.items():
+                _read_xml(xml.encode(), its_format, file, zone, document)
             text = parts.rest
         _read_section(text, known_format, file, time, document)
         document.is_cut_off = _is_cut_off(text, known_format)
@@ -199,7 +200,7 @@ def _without_comments(text: str) -> str:
 
 def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document: ParsedDocument) -> None:
     tree, model = _parsed_cib(data) if known_format == "cib" else (xml_tree.parse(data), None)
-    document.damage = tree.error
+    document.damage = document.damage or tree.error
     if tree.root is None:
         return
     if known_format == CLUSTER_CONF:

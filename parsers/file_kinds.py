@@ -224,7 +224,7 @@ def _set_format(file: BundleFile) -> None:
 
 def _set_format_by_content(file: BundleFile) -> None:
     is_paste = not (file.found.bundles or file.found.folders)
-    if is_paste and separate_xml(file.head):
+    if not file.found.bundles and separate_xml(file.head):
         file.has_snapshot, file.log = True, ParsedLog(file.input)
         return
     has_other_parts = is_paste and "\n\n" in file.head.strip() and xml_format(file.head) is None

@@ -1,4 +1,4 @@
-"""Separates an XML document from the logs or outputs that were pasted above or below it."""
+"""Separates XML documents from each other, and from the logs or outputs that were pasted above or below them."""
 
 from typing import NamedTuple
 
@@ -7,27 +7,41 @@ from parsers.recognise import HEAD_BYTES, xml_format
 from parsers.text.forms.known_text import is_known_non_xml
 
 _ROOT = lazy_compile(r"(?m)^[ \t]*<(cib|crm_mon|pacemaker-result)\b")
+_UNDATED_MESSAGE = lazy_compile(r"(?m)^[\w.-]{1,64}(?:\([\w.:-]{1,128}\))?\[\d{1,8}\]: +\S")
 
 
 class Separated(NamedTuple):
-    """The two parts of a text.  Each has empty lines in place of the other, so that line numbers stay."""
+    """The parts of a text.  Each has empty lines in place of the others, so that line numbers stay."""
 
-    xml: str
-    xml_format: str
+    documents: dict[str, str]  # by their formats
     rest: str
 
 
 def separate_xml(text: str) -> Separated | None:
-    """Return the first whole XML document and the rest; None unless the rest is a log or a known output."""
-    root = _ROOT.search(text)
-    if root is None:
+    """Return the first whole CIB, the first whole status, and the rest; None for one document among prose."""
+    documents: dict[str, str] = {}
+    pieces, has_other_part = [], False
+    copied_to = searched_to = 0
+    while root := _ROOT.search(text, searched_to):
+        closing_tag = f"</{root[1]}>"
+        begin, closing = root.start(), text.find(closing_tag, root.start())
+        if closing < 0:
+            break
+        searched_to = closing + len(closing_tag)
+        body = text[begin:searched_to]
+        known_format = xml_format(body[:HEAD_BYTES])
+        if known_format is None or known_format in documents:
+            continue
+        documents[known_format] = "\n" * text.count("\n", 0, begin) + body
+        has_other_part = has_other_part or _is_readable(text[copied_to:begin])
+        pieces += [text[copied_to:begin], "\n" * body.count("\n")]
+        copied_to = searched_to
+    if not documents or not (len(documents) > 1 or has_other_part or _is_readable(text[copied_to:])):
         return None
-    before = text[: root.start()]
-    body, closing_tag, after = text[root.start() :].partition(f"</{root[1]}>")
-    known_format = xml_format(body[:HEAD_BYTES])
-    if not closing_tag or known_format is None:
-        return None
-    if not (is_known_non_xml(before[:HEAD_BYTES]) or is_known_non_xml(after[:HEAD_BYTES])):
-        return None
-    xml = "\n" * before.count("\n") + body + closing_tag
-    return Separated(xml, known_format, before + "\n" * body.count("\n") + after)
+    return Separated(documents, "".join([*pieces, text[copied_to:]]))
+
+
+def _is_readable(text: str) -> bool:
+    """Say whether a text is a log, a known output, or has a program's message without a time."""
+    head = text[:HEAD_BYTES]
+    return is_known_non_xml(head) or _UNDATED_MESSAGE.search(head) is not None

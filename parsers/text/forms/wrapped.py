@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from ha_report.common.safe_regex import lazy_compile
 from parsers.system.sar_signatures import is_sar_text
+from parsers.text.forms.known_text import XML_BEGIN
 from parsers.text.forms.model import Form, Lines, NumberedLine
 
 _SAMPLE_LINES = 400  # examined to detect wrapping
@@ -26,6 +27,7 @@ _LOG_LINE_START = lazy_compile(
     r"|[A-Z][a-z]{2} \d{4}-\d\d-\d\d \d\d:\d\d|\d{1,2}月 *\d{1,2}|[\w/.-]{1,60}(?:\([^()\s]+\))?\[\d+\](?::\s|:?$)|-- |==> "
     r"|\S{1,200}(?::\d+:|-\d+-(?=[A-Z][a-z]{2} |\d{4}[-/]\d\d[-/]\d\d[T_ ])))"  # grep's file and line
 )
+_LINE_OF_XML = lazy_compile(r"\s*<[/A-Za-z].*>\s*")
 _STATUS_LINE_START = lazy_compile(r" {2,}\* |Last (?:updated|change): ")  # of a status beside the log
 
 
@@ -122,6 +124,8 @@ def _unwrap(lines: Lines) -> Iterator[NumberedLine]:
 def _continues(before: str, text: str, width: int) -> bool:
     if not text.strip(" \r\0") or _LOG_LINE_START.match(text) or not before.strip():
         return False
+    if XML_BEGIN.match(text) or (_LINE_OF_XML.fullmatch(before) and _LINE_OF_XML.fullmatch(text)):
+        return False  # of a document beside the log
     return len(before) <= width < len(before) + len(text.partition(" ")[0]) + 2
 
 

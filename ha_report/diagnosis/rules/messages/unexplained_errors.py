@@ -120,8 +120,8 @@ def _findings_on_other_parts(data: ClusterData, told: ToldParts) -> Iterator[Fin
 
 
 def _warnings_among(data: ClusterData, lines: Sequence[PastedLine]) -> list[PastedLine]:
-    """Return the warnings, the clearest first; none if the files show the state of the cluster, or that it works."""
-    if data.snapshots or cluster_has_worked(data):
+    """Return the warnings, the clearest first; none if the files show that the cluster works."""
+    if cluster_has_worked(data):
         return []
     return sorted(filter(_is_warning, lines), key=lambda line: -clarity(line.message))
 
@@ -205,7 +205,8 @@ def _with_pasted_errors(
     others = [line for line in lines if not (line.event and _is_error(line.event))]
     if error_groups and not (others and others[0].clarity > max(group.first.clarity for group in error_groups)):
         return error_groups
-    lines = lines or _warnings_among(data, unexpected)
+    if not (lines or data.snapshots):  # beside a status, only those of another part count
+        lines = _warnings_among(data, unexpected)
     return [_ErrorGroup(line._replace(message=bare_message(line.message)), 1) for line in lines]
 
 

@@ -21,7 +21,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
-from ha_report.cluster.nodes.link_status import link_statuses
+from ha_report.cluster.nodes.link_status import LinksToPeer, link_statuses
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, name_if_known, node_names
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.reasons import with_reason
@@ -83,22 +83,42 @@ def link_findings(data: ClusterData, explained_facts: Collection[str]) -> Iterat
     down = grouped(unexplained, lambda link: link.specifics_as(BrokenLink).number)
     silences = list(last_silences(data))
     no_link_reports = [silence.report for silence in silences if silence.report.kind == "link-lost"]
-    if findings := [_link_down_finding(data, losses, no_link_reports) for losses in down.values()] or list(
-        _interface_down_findings(data)
-    ):
-        yield from findings
-    elif not (silences or isolated or facts_of(data, FactKind.LINK_DOWN, FactKind.SPLIT)):
-        yield from () if setup_findings(data) else _findings_from_status(data)  # these say why the links are down
+    interface_findings = [] if down else list(_interface_down_findings(data))
+    if down or interface_findings:
+        yield from (_link_down_finding(data, losses, no_link_reports) for losses in down.values())
+        yield from interface_findings
     else:
         yield from [_no_link_finding(data, report) for report in no_link_reports] or [
             _lost_token_finding(data, silence) for silence in silences[:1]
         ]
+    # Each of these says why the links of a status are down.
+    if not (silences or interface_findings or facts_of(data, FactKind.SPLIT) or setup_findings(data)):
+        yield from _findings_from_status(data)
+
+
+def _is_logged(data: ClusterData, status: LinksToPeer) -> bool:
+    """Say whether the logs report each link that a status shows as down."""
+    reports = (fact for fact in facts_of(data, FactKind.LINK_DOWN) if _may_have_same_ends(fact, status))
+    logged = {fact.specifics_as(BrokenLink).number for fact in reports}
+    return None in logged or all(link.name in logged for link in status.down)
+
+
+def _may_have_same_ends(report: Fact, status: LinksToPeer) -> bool:
+    """A ring has no other end.  A link has one, which the two sources may call by its name and by its number."""
+    if bool(report.others) != bool(status.peer):
+        return status.node is not None and status.node == report.node
+    ends = [status.node, status.peer] if status.peer else [status.node]
+    named_ends = {end for end in ends if end and name_if_known(end)}
+    reported_ends = {report.node, *report.others}
+    return named_ends <= reported_ends or not all(end and name_if_known(end) for end in reported_ends)
 
 
 def _findings_from_status(data: ClusterData) -> Iterator[Finding]:
     """Report the first node with links that only a status shows as down, unless one of their ends is known to be away."""
     for status in link_statuses(data):
         if not status.down or any(current_away_periods(data, end) for end in (status.node, status.peer) if end):
+            continue
+        if _is_logged(data, status):
             continue
         words = {"node": status.node, "peer": status.peer, "links": listed(link.name for link in status.down)}
         title = Phrase("The connection from {node|this node} to {peer|the others} is down on link {links}", **words)

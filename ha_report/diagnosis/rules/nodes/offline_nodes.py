@@ -8,6 +8,7 @@ from ha_report.cluster.model.core import Evidence, NodeState, Snapshot
 from ha_report.cluster.model.transcript import TypedCommand
 from ha_report.cluster.nodes.fence_devices import failed_devices, fencing_is_off
 from ha_report.cluster.nodes.membership_changes import other_names
+from ha_report.cluster.time_tolerances import RECURRENCE_PAUSE
 from ha_report.common.command_effects import SHUTDOWNS, Effect
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
@@ -27,7 +28,7 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.no_fence_device import no_device_evidence
 from ha_report.diagnosis.findings.state_clauses import offline_clause
-from ha_report.diagnosis.messages.daemon_problems import daemon_problems
+from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import lasting_absence
@@ -59,6 +60,7 @@ from ha_report.results.step import Step, StepKind, Steps
 from ha_report.wording.recorded_absences import MissedLeave, no_shutdown_sentence
 
 _LOST_STATES = ("lost", "dead")
+_MEMBERSHIP_DAEMONS = frozenset(("corosync", "heartbeat"))
 
 
 def offline_node_findings(data: ClusterData) -> Iterator[Finding]:
@@ -71,19 +73,44 @@ def offline_node_findings(data: ClusterData) -> Iterator[Finding]:
     explained |= {node.name for node in data.nodes if outside_cluster(data, node.name)}
     explained |= {*data.stray_nodes, *(name for name in unjoined_nodes(data) if is_idle_outsider(data, name))}
     if _has_no_member(data):
-        if not daemon_problems(data):
+        if not any(_may_prevent_joining(data, problem) for problem in daemon_problems(data)):
             yield _no_cluster_finding(data)
         return
     if pcs_no_device_warning(data):
         explained |= {node.name for node in unclean_nodes(data)}
     for node in data.nodes:
         state = "" if node.name in explained else node.lowercase_state
-        if state == "pending":
+        if status := _status_unclean_anew(data, node):
+            yield _unclean_finding(data, node, status)
+        elif state == "pending":
             yield _pending_finding(data, node)
         elif (
             ("offline" in state or "unclean" in state) and "guest" not in node.roles and not is_node_up(data, node.name)
         ):
             yield _offline_finding(data, node)
+
+
+def _may_prevent_joining(data: ClusterData, problem: DaemonProblem) -> bool:
+    """Say whether a problem is from the time of the last status or, if that is not known, of the membership layer."""
+    status_us = data.snapshots[-1].time_us if data.snapshots else None
+    if status_us is None or problem.last_us is None:
+        return not _MEMBERSHIP_DAEMONS.isdisjoint(problem.symptom.programs)
+    return status_us - problem.last_us <= RECURRENCE_PAUSE
+
+
+def _status_unclean_anew(data: ClusterData, node: NodeState) -> Snapshot | None:
+    """Return the last status if it shows a node unclean long after its last fencing had made it clean."""
+    if not node.is_unclean or pcs_no_device_warning(data):
+        return None
+    own = [fencing for fencing in fencings(data) if fencing.node == node.name]
+    statuses = [snapshot for snapshot in data.snapshots if node in snapshot.nodes]
+    if not (own and own[-1].succeeded and statuses):
+        return None
+    clean_us, status = own[-1].end_us + RECURRENCE_PAUSE, statuses[-1]
+    has_left_since = any(each.node == node.name and each.time_us > clean_us for each in departures(data))
+    if has_left_since or status.time_us is None or status.time_us <= clean_us:
+        return None
+    return status
 
 
 def _has_no_member(data: ClusterData) -> bool:
