@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from ha_report.common.times import SECOND
 from ha_report.history.last_state import is_node_up
-from ha_report.history.operations.old_records import may_all_be_recovered
+from ha_report.history.operations.old_records import may_be_recovered
 from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, possibly_running_periods
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.resource_downtime import downtime_rows
@@ -121,8 +121,8 @@ REPEAT = scheduler(100, "Processing failed op monitor for web on red: not runnin
 )
 def test_a_failure_that_the_scheduler_only_repeats_may_be_over_unless_it_acts_on_it(read, beside, recovered):
     log = read(REPEAT, scheduler(100, beside))
-    assert may_all_be_recovered(log, "web") is recovered
-    assert not may_all_be_recovered(log, "db")
+    [failed] = log.failed_operations
+    assert may_be_recovered(log, failed) is recovered
 
 
 @pytest.mark.parametrize(("second", "recovered"), [(30, False), (600, True)])
@@ -131,7 +131,8 @@ def test_a_failure_that_a_status_lists_long_afterwards_may_be_over(read, second,
         "\nFailed Resource Actions:\n* web_monitor_10000 on red 'not running' (7): call=9, status=complete,"
         " exitreason='', last-rc-change='Mon May  4 10:00:00 2026', queued=0ms, exec=0ms\n"
     )
-    assert may_all_be_recovered(read(files={"status.txt": status(second=second) + failed}), "web") is recovered
+    data = read(files={"status.txt": status(second=second) + failed})
+    assert may_be_recovered(data, data.failed_operations[0]) is recovered
 
 
 def test_the_proofs_are_those_of_where_it_runs_may_run_and_is_stopped(read):

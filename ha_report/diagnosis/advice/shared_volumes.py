@@ -64,7 +64,7 @@ def _moved(data: ClusterData, step: Step, directory: str, holder: str) -> Step:
 def _postponed(data: ClusterData, step: Step, directory: str) -> Step:
     """Leave the choice of the node to the reader, who has to get the file system mounted first."""
     warning = Phrase(
-        "These files do not show {directory} mounted. Do the following only where the cluster has mounted it.",
+        "ha-report found {directory} mounted on no node. Do the following only where the cluster has mounted it.",
         directory=directory,
     )
     commands = []

@@ -51,7 +51,7 @@ def _kill_fault(inquiry: Inquiry, signal: Event, volume: str, own_line: Source |
     parts = [inquiry.fact(sent, Source(signal.file, signal.line), own_line)]
     if parameters is not None and not is_linked(data, "order", resource, volume):
         reason = Phrase(
-            "No constraint orders {resource} after {volume}, so the cluster did not stop it first.", **words
+            "No constraint orders {resource} after {volume}, so the cluster may unmount that while it runs.", **words
         )
         parts.append(inquiry.fact(reason))
     fix = (step_to_start_after(data, resource, volume),)

@@ -5,7 +5,7 @@ monitor fails is restarted.
 """
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import between, events_about, events_of, failed_by_resource
+from ha_report.cluster.event_lookups import between, events_about, events_of
 from ha_report.cluster.model.core import Event, FailedOperation, OcfRc, Source, base_name
 from ha_report.cluster.time_tolerances import CLUSTER_REACTION, SCHEDULER_RUN
 from ha_report.common.safe_regex import lazy_compile
@@ -27,12 +27,6 @@ def may_be_recovered(data: ClusterData, failed: FailedOperation) -> bool:
         and _has_only_later_records(data, failed)
         and not _is_kept_stopped(data, failed)
     )
-
-
-def may_all_be_recovered(data: ClusterData, resource: str) -> bool:
-    """Say whether a resource has failures, and `may_be_recovered` is true of all of them."""
-    failures = failed_by_resource(data).get(base_name(resource), ())
-    return bool(failures) and all(may_be_recovered(data, failed) for failed in failures)
 
 
 def is_dated_by_repeat(data: ClusterData, failed: FailedOperation) -> bool:

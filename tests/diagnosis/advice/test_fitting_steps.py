@@ -122,7 +122,7 @@ def test_a_command_on_a_volume_that_no_node_has_names_no_node():
     with cluster_of(files, "primitive fs Filesystem params directory=/srv/cache") as data:
         step = where_mounted(data, give_away("red"), "cache")
     assert [(command.nodes, command.place) for command in step.commands] == [((), Place.UNKNOWN)]
-    assert step.full_sentence.startswith("These files do not show /srv/cache mounted.")
+    assert step.full_sentence.startswith("ha-report found /srv/cache mounted on no node.")
 
 
 def test_without_tables_of_mounts_the_status_tells_where_a_volume_is():

@@ -6,7 +6,7 @@
 # shellcheck source=tests/lab/scenarios/fitting-steps/services.sh
 . "$(dirname "$0")/services.sh"
 
-echo '<?php echo 6 * 7, "\n";' | put both /var/www/html/index.php
+printf '%s\n' '<?php echo 6 * 7, "\n";' | put both /var/www/html/index.php
 on both "sed -i '/DocumentRoot/a php_admin_flag engine on' /etc/apache2/sites-available/000-default.conf"
 web_server
 admin node02 "env DEBIAN_FRONTEND=noninteractive apt-get -qy purge 'libapache2-mod-php*'"
