@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ha_report.answer.subject import Subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.time_tolerances import WIDEST_RANGE
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, WIDEST_RANGE
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_following
@@ -17,6 +17,7 @@ from ha_report.incidents.account.fault import fault_finding, is_about_fault, roo
 from ha_report.incidents.account.later_troubles import lasting_troubles
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.course import course_of
+from ha_report.incidents.present_state import present_state
 from ha_report.results.finding import Finding, Topic
 from ha_report.wording.statements import Statement
 from reports.summary.answer_data import Headline, RelatedTrouble
@@ -47,7 +48,7 @@ def headline_on(finding: Finding) -> Headline:
     return Headline(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
 
 
-def opening_statement(account: IncidentAccount, orderly_stop: str | None = None) -> Statement:
+def opening_statement(account: IncidentAccount, orderly_stop: Phrase | None = None) -> Statement:
     """Return the fault; if nothing failed, with what cost the quorum or left the service with nowhere to run."""
     fault, course = account.fault.link, account.course
     has_obstacle = course.obstacles and not _came_and_went_unexplained(account)
@@ -55,6 +56,8 @@ def opening_statement(account: IncidentAccount, orderly_stop: str | None = None)
         last = course.obstacles[-1]
         return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
     has_clue = course.ended_by is not None or account.has_trigger  # what somebody did before it or to end it
+    if orderly_stop and has_clue:
+        return fault.statement._replace(text=orderly_stop)
     if fault.kind in OUTAGES and not has_clue:
         what = orderly_stop or fault.statement.text
         return fault.statement._replace(text=Phrase("{what}; ha-report found no reason in these files", what=what))
@@ -76,7 +79,13 @@ def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | N
         return None
     if len(nodes) != 1 or None in nodes:
         return None
-    words = {"resources": abbreviated_list([str(stop.resource) for stop in stops]), "node": nodes.pop()}
+    node, present = str(nodes.pop()), present_state(data)
+    if stops[0].lasts:  # without a configuration, the members of a group are services of their own
+        alike = [each for each in present.facts(FactKind.DOWN) if each.node == node and each not in stops]
+        stops += [each for each in alike if each.begin.is_near(stops[0].begin, CLOCK_SKEW)]
+    words = {"resources": abbreviated_list([str(stop.resource) for stop in stops]), "node": node}
+    if stops[0].lasts and present.facts_of_nodes([node], FactKind.STANDBY):
+        return Phrase("The cluster stopped {resources} on {node}, which is in standby", **words)
     if all(facts_following(data, stop, FactKind.MOVED) for stop in stops):
         return Phrase("The cluster moved {resources} off {node}", **words)
     return Phrase("The cluster stopped {resources} on {node}", **words)

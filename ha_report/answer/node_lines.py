@@ -11,7 +11,7 @@ from ha_report.answer.node_obstacles import NodeObstacle, ObstacleKind, ServiceO
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_promotable, multi_node_resources
 from ha_report.cluster.grouping import grouped
-from ha_report.common.phrases import listed
+from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.of_failures import migration_threshold
@@ -77,7 +77,7 @@ def node_lines_of(
         lines.append(NodeLine(tuple(reasons.unexplained), text))
     if len(lines) > MAX_LINES:
         return None
-    return NodeLines(_heading(own, unpromoted), tuple(lines), is_complete=not reasons.unexplained)
+    return NodeLines(_heading(own, down, unpromoted), tuple(lines), is_complete=not reasons.unexplained)
 
 
 def _is_of_headline(line: NodeLine, headline: Finding | None) -> bool:
@@ -215,7 +215,10 @@ def _ban_sentence(data: ClusterData, obstacle: NodeObstacle, nodes: Sequence[str
     return Phrase("{resource} is banned from {nodes} after failing there", **words)
 
 
-def _heading(own: ServiceObstacles, unpromoted: Sequence[str]) -> Phrase:
+def _heading(own: ServiceObstacles, down: Sequence[str], unpromoted: Sequence[str]) -> Phrase:
     if unpromoted:
         return Phrase("Why {resource} is promoted on no node", resource=unpromoted[0])
-    return Phrase("Why no node runs {service}", service=own.service.name)
+    is_whole_service = len(down) == len(own.service.resources)
+    return Phrase(
+        "Why no node runs {service}", service=own.service.name if is_whole_service else abbreviated_list(down)
+    )

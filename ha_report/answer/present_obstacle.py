@@ -60,6 +60,8 @@ def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, f
         if stands_in_the_way(data, fault):
             return None
         candidates = [each for each in standing if _is_other_trouble(data, each, fault)]
+        if fault.claim.failures:  # what ended the last run says more than a suspicion about another node
+            candidates = [each for each in candidates if not each.claim.scope.lacks_obstacle]
     else:
         candidates = standing or candidates
     if not candidates or _follows_from_setup(candidates[0], fault):

@@ -16,13 +16,13 @@ from ha_report.facts.specifics import Operation
 from ha_report.history.last_state import is_node_up
 from ha_report.history.model import BanCause
 from ha_report.history.operations.folded_failures import failures_at
-from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
 from ha_report.history.run_intervals import next_start
 from ha_report.incidents.claim_subjects import affected_resources, explained_failures
 from ha_report.incidents.present_state import present_state
 from ha_report.plan.procedures import clean_ups_of, distinct, repairs_of, resumes, without_searches
 from ha_report.results.finding import Finding, Topic
-from ha_report.results.step import StepKind
+from ha_report.results.step import Purpose, Step, StepKind
 
 _DATA_AGENTS = lazy_compile(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
     r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
@@ -160,6 +160,22 @@ def is_given_up(data: ClusterData, finding: Finding) -> bool:
     offline = {node.name for node in data.nodes if node.is_offline and not node.is_unclean}
     nodes = lost_nodes_of(finding)
     return bool(nodes) and offline.issuperset(nodes)
+
+
+def steps_against_failed_stop(data: ClusterData, finding: Finding) -> Iterator[Step]:
+    """Yield a reminder for a failed stop that was only cleaned up: its own steps are gone, but its cause may not be."""
+    if finding.claim.over_us is None or any(step.purpose is Purpose.PREVENT for step in finding.steps):
+        return
+    for failure in explained_failures(data, finding)[:1]:
+        if failure.operation == "stop" and is_cleaned_up(data, failure) and not was_reconfigured(data, failure):
+            yield Step(
+                Phrase(
+                    "Make sure that {resource} can stop on {node}. By default, a failed stop gets the node fenced or,"
+                    " without fencing, blocks the resource until a clean-up.",
+                    resource=failure.resource,
+                    node=failure.node or Phrase("its node"),
+                )
+            )
 
 
 def damaged_data_warnings(data: ClusterData, bypassed: Collection[Finding]) -> list[str]:

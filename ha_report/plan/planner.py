@@ -15,7 +15,13 @@ from ha_report.incidents.survived_troubles import was_survived
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.plan.before_starts import with_faults_repaired, with_settings_corrected
-from ha_report.plan.lasting_causes import is_given_up, lost_nodes_of, needs_no_repair, with_shared_causes
+from ha_report.plan.lasting_causes import (
+    is_given_up,
+    lost_nodes_of,
+    needs_no_repair,
+    steps_against_failed_stop,
+    with_shared_causes,
+)
 from ha_report.plan.leftover_moves import with_preferences_removed
 from ha_report.plan.lock_files import (
     steps_to_end_locked_standbys,
@@ -216,6 +222,10 @@ class _Planner:
                 steps += for_service(reopening, self._down[0])
             else:
                 steps += for_spares(reopening, Purpose.REPAIR, [node])
+        for finding in self._shown:
+            if finding.claim.scope.lacks_obstacle and finding.number not in self._repaired:
+                self._reopened[finding.number] = finding
+                steps += for_spares(finding.steps, Purpose.REPAIR, [str(finding.node)])
         if steps and len(bans) > _MAX_FINDINGS_TO_REPAIR:
             steps.append(step_for_other_bans(bans[_MAX_FINDINGS_TO_REPAIR:]))
         return tuple(steps)
@@ -256,9 +266,11 @@ class _Planner:
 
     def preventions(self) -> Iterator[Step]:
         """Yield the advice against a repeat, also for an earlier failure that the plan can only clean up."""
-        earlier = [each for each in self._reopened.values() if needs_no_repair(self._data, each)]
+        cleaned_up = (*self._ways.repaired.values(), *self._reopened.values())
+        earlier = [each for each in cleaned_up if needs_no_repair(self._data, each)]
         for finding in distinct([*self._own[:_MAX_FINDINGS_TO_REPAIR], *earlier]):
             yield from (step for step in finding.steps if step.purpose is Purpose.PREVENT)
+            yield from steps_against_failed_stop(self._data, finding)
 
 
 def _fenced_nodes(steps: Iterable[Step]) -> set[str]:

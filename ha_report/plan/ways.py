@@ -103,7 +103,8 @@ class WayFinder:
             ways = (self._partial_way(repair, node) for node in nodes)
         else:
             if self._intact_node in nodes:  # the repair of any other node can wait
-                nodes = [node for node in nodes if node == self._intact_node or self._openings[node]]
+                is_sure = all(cause.basis.names_cause for cause in self._causes_on(str(self._intact_node)))
+                nodes = [node for node in nodes if node == self._intact_node or (self._openings[node] and not is_sure)]
             ways = (self._unrehearsed_way(node) for node in nodes)
         way = self._best(ways) or self._way_of([repair])
         if way.findings and not self._start and all(was_restarted_in_place(self._data, each) for each in way.findings):
@@ -200,6 +201,8 @@ class WayFinder:
                 continue
             if (has_openings or self._is_banned_from(node)) and self._needs_no_lost_node(cause):
                 continue
+            if node == self._intact_node and cause.claim.scope.lacks_obstacle and cause.node != node:
+                continue
             if node == self._intact_node and is_fault_of_other_nodes(self._data, cause, node):
                 continue
             causes.append(cause)
@@ -231,22 +234,24 @@ class WayFinder:
     @cached_property
     def _intact_node(self) -> str | None:
         """The node that needs no repair, only a clean-up or the end of a ban; of several, that which ran the service last."""
-        for cause in self._causes:
-            is_held_back = cause.claim.topic is Topic.HELD_BACK and cause.node in self._nearest
-            if is_held_back and self._openings[str(cause.node)] == []:
-                return cause.node
         failed_us = {}
         for node in self._nearest:
             if self._openings[node] == [] and self._is_banned_from(node) and self._needs_only_clean_up(node):
                 failed_us[node] = max(self._failure_times(self._causes, node), default=0)
-        return max(failed_us, key=failed_us.__getitem__, default=None)
+        if failed_us:
+            return max(failed_us, key=failed_us.__getitem__)
+        for cause in self._causes:
+            is_held_back = cause.claim.topic is Topic.HELD_BACK and cause.node in self._nearest
+            if is_held_back and self._openings[str(cause.node)] == []:
+                return cause.node
+        return None
 
     def _needs_only_clean_up(self, node: str) -> bool:
         local, elsewhere = [], []
         for cause in self._causes:
             if is_fault_of_other_nodes(self._data, cause, node):
                 elsewhere.append(cause)
-            elif not self._needs_no_lost_node(cause):
+            elif not (self._needs_no_lost_node(cause) or cause.claim.scope.lacks_obstacle):
                 local.append(cause)
         if not local or not all(needs_no_repair(self._data, cause) for cause in local):
             return False

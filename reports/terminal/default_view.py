@@ -148,7 +148,7 @@ def _note_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     for text in notes[:MAX_NOTES]:
         yield from terminal.wrapped(text, "! ", "  ")
     if (more := len(notes) - MAX_NOTES) > 0:
-        yield f"! {terminal.say.counted('{count} more note on the input', '{count} more notes on the input', more)}"
+        yield "! " + terminal.say.counted("{count} more note on the input", "{count} more notes on the input", more)
 
 
 def _footer(report: Report, terminal: Terminal, plan: Sequence[RemedyStep], shown: Sequence[RemedyStep]) -> str:

@@ -11,7 +11,11 @@ from tests.support.paths import ROOT, SHARED
 
 pytestmark = pytest.mark.bulk
 
-STORED = {folder.name[:2]: folder for folder in sorted((ROOT / "tests/data/stories").iterdir()) if folder.is_dir()}
+STORED = {
+    folder.name.partition("-")[0]: folder
+    for folder in sorted((ROOT / "tests/data/stories").iterdir())
+    if folder.is_dir()
+}
 OUTSIDE = [f"{number:02}" for number in range(1, 30)]
 KNOWN_FAULTS = {
     # Without a status, the logs do not show that the failed start and the failed stop are of one group.
@@ -22,6 +26,9 @@ KNOWN_FAULTS = {
     ("23", "card"): {"labels"},
     ("28", "card"): {"labels"},
     ("28", "dc-log"): {"labels"},
+    ("109", "card"): {"labels"},
+    ("109", "dc-log"): {"labels"},
+    ("113", "dc-log"): {"labels"},
     # Without the log of a node that nobody fenced, it may have run the service to the end.
     ("23", "full"): {"tight"},
     ("23", "dc-log"): {"labels", "tight"},
@@ -104,7 +111,7 @@ def test_what_a_status_only_counts_is_named_from_the_logs():
 
 
 def test_the_inactive_member_of_a_group_is_kept_off_the_node_of_its_partner():
-    assert "Why no node runs g_svc fs is banned from node02" in card("11").text
+    assert "Why no node runs vip fs is banned from node02" in card("11").text
 
 
 @pytest.mark.parametrize("number", ["01", "13", "14", "23", "27"])
@@ -173,3 +180,24 @@ def test_the_postmortem_dates_the_failure_that_bars_the_spare_and_leaves_its_rep
     text = card("25").files["postmortem.md"]
     assert "vip failed to start on node01" in text.partition("## Timeline")[2]
     assert "Then get node01 back as a spare" in form_row(text, "Repair")
+
+
+def test_a_failed_stop_that_was_only_cleaned_up_gets_a_reminder():
+    assert "Make sure that app can stop on node01" in card("102").text
+    assert "Make sure that app can stop" not in card("01").text  # it still has its own steps
+
+
+def test_a_stop_on_a_node_in_standby_says_so():
+    assert "The cluster stopped vip on node02, which is in standby" in card("107").text
+
+
+def test_a_clean_up_of_a_known_cause_is_preferred_to_the_end_of_a_standby():
+    assert commands(card("109"), "restore") == ["crm_resource --cleanup --resource vip --node node01"]
+
+
+def test_an_earlier_edit_is_suspected_of_barring_the_node_that_it_emptied():
+    assert "have been off node01 since root changed the configuration" in card("111").text
+    story = card("113")
+    assert story.text.index("app failed its monitor on node01") < story.text.index("has been off node02 since root")
+    assert "Why no node runs app" in story.text  # vip still runs
+    assert "crm_resource --resource g_svc --clear --node node02" in story.text

@@ -69,9 +69,9 @@ def hidden_resource_findings(data: ClusterData) -> Iterator[Finding]:
 def counted_as_disabled(data: ClusterData) -> dict[str, Source]:
     """Return the resources that are still stopped, and that only the count of the last status shows as disabled."""
     status = last_status(data)
-    counted = status.snapshot.counted_as_disabled if status else {}
-    stopped = [name for name in counted if present_state(data).is_down(name)]
-    return {name: counted[name] for name in stopped if manual_setting_of(data, name) is None}
+    sources = status.snapshot.counted_as_disabled if status else {}
+    stopped = [name for name in sources if present_state(data).is_down(name)]
+    return {name: sources[name] for name in stopped if manual_setting_of(data, name) is None}
 
 
 def counted_as_disabled_findings(data: ClusterData) -> Iterator[Finding]:

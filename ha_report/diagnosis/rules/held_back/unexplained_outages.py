@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.constraint_graph import outermost_resource
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.changes import Change
 from ha_report.common.translation import Phrase
@@ -12,18 +11,21 @@ from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.held_back.bans import finding_on_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
+from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of, is_unspecified_edit
 from ha_report.facts.specifics import StopCause
+from ha_report.history.changes.last_edits import edits_in_statuses
 from ha_report.history.waiting_resources import blocking_roots
+from ha_report.incidents.client_services import service_of
 from ha_report.incidents.planned_work import request_before
 from ha_report.incidents.present_state import present_state
-from ha_report.incidents.survived_troubles import was_survived
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.results.command import Blank
 from ha_report.results.finding import ClaimScope, Depth, Finding, Topic
 from ha_report.results.step import Step
+from ha_report.wording.times import time_formatter
 
 
 @rule("service-down", topic=Topic.HELD_BACK, after_others=True)
@@ -33,7 +35,7 @@ def service_down(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Fin
     Without a CIB, say so if the cluster stopped it upon the "Last change" of a status.
     """
     if not latest_evaluation(data):
-        yield from _stopped_by_edit_findings(data, findings)
+        yield from _stopped_by_edit_findings(data)
         return
     explained = {name for finding in findings for name in finding.claim.outages}
     present = present_state(data)
@@ -58,15 +60,10 @@ def _no_obstacle_finding(data: ClusterData, names: list[str]) -> Finding:
     return finding._replace(severity="warning", claim=finding.claim._replace(depth=Depth.STATE))
 
 
-def _stopped_by_edit_findings(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
-    """Report the services that an edit has stopped, where no obstacle on their node is on record."""
-    present = present_state(data)
-    explained: set[str] = set()
-    for finding in findings:
-        if not was_survived(data, finding):
-            explained.update(finding.claim.outages)
+def _stopped_by_edit_findings(data: ClusterData) -> Iterator[Finding]:
+    """Report the services that are down, and that an edit has taken off a node on which no obstacle is on record."""
     stops_by_edit: dict[tuple[Fact, str], list[Fact]] = {}
-    for name in sorted(present.unintended_outages - explained):
+    for name in sorted(present_state(data).unintended_outages):
         if found := stop_by_edit(data, name):
             stop, edit = found
             stops_by_edit.setdefault((edit, str(stop.node)), []).append(stop)
@@ -75,13 +72,13 @@ def _stopped_by_edit_findings(data: ClusterData, findings: Sequence[Finding]) ->
 
 
 def stop_by_edit(data: ClusterData, name: str) -> tuple[Fact, Fact] | None:
-    """Return the lasting stop of a resource and the edit behind it, if only that edit can explain the stop."""
-    present = present_state(data)
-    if latest_evaluation(data) or not present.is_stopped(name):
+    """Return a resource's last stop on a node and the edit behind it, if only that edit can keep it off the node."""
+    if not edits_in_statuses(data) or latest_evaluation(data) or not present_state(data).is_stopped(name):
         return None
-    for stop in present.facts_of_resource(name, FactKind.DOWN):
+    last_stops = {stop.node: stop for stop in facts_of_resource(data, name, FactKind.DOWN)}
+    for node, stop in last_stops.items():
         edit = _edit_behind(data, stop)
-        if edit and stop.node and not _has_known_obstacle(data, name, stop.node):
+        if edit and node and not _has_known_obstacle(data, name, node):
             return stop, edit
     return None
 
@@ -105,13 +102,26 @@ def _has_known_obstacle(data: ClusterData, resource: str, node: str) -> bool:
 
 def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: Sequence[Fact]) -> Finding:
     names = [str(stop.resource) for stop in sorted(stops, key=order_of, reverse=True)]  # in the order of their start
-    why = Phrase("the cluster stopped it on {node} when {change}", node=node, change=edit.what)
-    if len(names) > 1:
-        why = Phrase("the cluster stopped them on {node} when {change}", node=node, change=edit.what)
+    why = Phrase.counted(
+        "the cluster stopped it on {node} when {change}",
+        "the cluster stopped them on {node} when {change}",
+        len(names),
+        node=node,
+        change=edit.what,
+    )
+    if not stops[0].lasts:  # it ran elsewhere for a while
+        why = Phrase.counted(
+            "it has been off {node} since {change} at {time}",
+            "they have been off {node} since {change} at {time}",
+            len(names),
+            node=node,
+            change=edit.what,
+            time=time_formatter(data)(edit.time_us),
+        )
     details = Phrase(
         "The status does not say which change that was. A ban from {node} would have this effect.", node=node
     )
-    holders = {outermost_resource(data, name) for name in names}
+    holders = {service.name if (service := service_of(data, name)) else name for name in names}
     holder = holders.pop() if len(holders) == 1 else Blank("NAME")  # they may be in a group that no file names
     steps = (
         Step.search(Phrase("List the constraints of {resource}:", resource=names[0]), constraints_of(data, names[0])),
@@ -126,4 +136,5 @@ def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: 
     )
     proof = quotes(data, [*edit.sources, *stops[0].sources[:1]])
     finding = not_started_finding(data, names, why, details, proof, steps, node=node, confidence=LIKELY)
-    return finding._replace(claim=finding.claim._replace(scope=ClaimScope(lacks_obstacle=True)))
+    time = finding.time if stops[0].lasts else None  # something else began the outage
+    return finding._replace(time=time, claim=finding.claim._replace(scope=ClaimScope(lacks_obstacle=True)))
