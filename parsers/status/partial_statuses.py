@@ -7,7 +7,10 @@ from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot, bas
 from ha_report.cluster.model.transcript import TypedCommand
 from ha_report.common.command_effects import NODE_EFFECTS, Effect
 from parsers.status.excerpts import Excerpt
+from parsers.status.known_rows import KnownRows, names_in
 
+# With more resources, only the last excerpt is completed: the work would grow with excerpts times resources.
+MAX_COPIED_ROWS = 100
 _STOP_NOTHING = (Effect.MOVE, Effect.CLEAN_UP, Effect.ENABLE)
 
 
@@ -58,10 +61,10 @@ def without_answer(previous: Snapshot, stopped: set[str], line: int) -> Snapshot
     return replace(status, line=line, own_lines=range(line, line + 1), is_implied=True)
 
 
-def as_members(location: Snapshot, previous: Snapshot) -> Snapshot:
-    """Return where a resource, group or clone runs as the rows that the previous status has for it."""
+def as_members(location: Snapshot, known: KnownRows) -> Snapshot:
+    """Return where a resource, group or clone runs as the rows that earlier statuses have for it."""
     name = location.resources[0].id
-    members = {row.id: row for row in previous.resources if name in (row.id, row.parent)}
+    members = {row.id: row for row in known.rows_of(name)}
     rows = [
         member._replace(role=state.role, node=state.node, failed=False, blocked=None, disabled=None)
         for member in members.values()
@@ -70,10 +73,10 @@ def as_members(location: Snapshot, previous: Snapshot) -> Snapshot:
     return replace(location, resources=rows or location.resources)
 
 
-def is_known(location: Snapshot, previous: Snapshot) -> bool:
-    """Say whether a status has the resources of a location on the same nodes."""
+def is_known(location: Snapshot, known: KnownRows) -> bool:
+    """Say whether the last status has the resources of a location on the same nodes."""
     names = {row.id for row in location.resources}
-    before = [row for row in previous.resources if row.id in names]
+    before = [row for name in names for row in known.rows_of(name) if row.id == name]
     return bool(before) and running_places(before) == running_places(location.resources)
 
 
@@ -82,22 +85,23 @@ def running_places(rows: Sequence[ResourceState]) -> set[tuple[str, str | None, 
     return {(base_name(row.id), row.node, row.role in ("Promoted", "Master")) for row in rows if row.runs}
 
 
-def completed(part: Snapshot, previous: Snapshot, commands: Sequence[TypedCommand]) -> Snapshot:
-    """Return a status that lacks its nodes or resources with those of the one before the `commands`."""
-    if part.nodes and not part.lacks_resources:
+def completed(part: Snapshot, previous: Snapshot, commands: Sequence[TypedCommand], known: KnownRows) -> Snapshot:
+    """Return a status that lacks its nodes or resources with those from before the `commands`, and update `known`."""
+    is_whole = bool(part.nodes) and not part.lacks_resources
+    if is_whole or _may_change_others(commands, part):
+        known.clear()
+    known.add(part.resources)
+    if is_whole:
         return part
-    resources = [*part.resources, *_unlisted_resources(part, previous, commands)]
+    resources = known.all_rows() if len(known) <= MAX_COPIED_ROWS else part.resources
     nodes = part.nodes or [_node_after(node, part, commands) for node in previous.nodes]
     return replace(part, nodes=nodes, resources=resources, lacks_resources=not resources)
 
 
-def _unlisted_resources(part: Snapshot, previous: Snapshot, commands: Sequence[TypedCommand]) -> list[ResourceState]:
-    """Return the other resources, unless a command may have stopped or started them.  They may have moved along."""
-    listed = {name for row in part.resources for name in (row.id, row.parent) if name}
-    if not all(command.effect in _STOP_NOTHING and command.resource in listed for command in commands):
-        return []
-    unlisted = [row for row in previous.resources if row.id not in listed]
-    return [row._replace(node=None) if row.role == "Started" and not row.failed else row for row in unlisted]
+def _may_change_others(commands: Sequence[TypedCommand], part: Snapshot) -> bool:
+    """Say whether a command may have stopped or started a resource that the part of a status does not list."""
+    listed = names_in(part.resources)
+    return not all(command.effect in _STOP_NOTHING and command.resource in listed for command in commands)
 
 
 def _node_after(node: NodeState, part: Snapshot, commands: Sequence[TypedCommand]) -> NodeState:

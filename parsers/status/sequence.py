@@ -14,6 +14,7 @@ from ha_report.cluster.model.transcript import LostCluster, ShownStatus, TypedCo
 from ha_report.common.command_effects import TAKE_NODE_DOWN, Effect
 from parsers.status.earlier_views import EarlierViews
 from parsers.status.excerpts import is_apart, latest_status, offline_nodes, other_views
+from parsers.status.known_rows import KnownRows
 from parsers.status.partial_statuses import as_members, completed, is_known, stopped_nodes, without_answer
 from parsers.status.relatives import Relatives
 
@@ -70,6 +71,7 @@ class _SequenceBuilder:
         self._one_sided: set[int] = set()  # the lines of the statuses that show one side of a split
         self._changes: list[TypedCommand] = []  # the pending commands, and those that were only mentioned
         self._earlier_views = EarlierViews()
+        self._known = KnownRows()
         self._lost_cluster: LostCluster | None = None
 
     def add_command(self, command: TypedCommand, *, was_run: bool) -> None:
@@ -79,13 +81,15 @@ class _SequenceBuilder:
 
     def add_location(self, location: Snapshot) -> None:
         if self._moment:
-            location = as_members(location, self._moment[-1])
-            if not is_known(location, self._moment[-1]):
+            location = as_members(location, self._known)
+            if not is_known(location, self._known):
                 self.add_status(location)
 
     def add_status(self, status: Snapshot) -> None:
         if self._moment:
-            status = completed(status, self._moment[-1], self._pending)
+            status = completed(status, self._moment[-1], self._pending, self._known)
+        else:
+            self._known.add(status.resources)
         if self._changes:
             self._begin_moment()
         self._earlier_views.compare(status)
@@ -95,6 +99,7 @@ class _SequenceBuilder:
         """Replace the last status, unless it shows the host offline and so agrees."""
         if not self._moment:
             return
+        self._complete_last_status()
         previous = self._moment[-1]
         stopped = stopped_nodes(previous, self._pending)
         known_down = stopped | offline_nodes(previous)
@@ -105,13 +110,20 @@ class _SequenceBuilder:
         if stopped or not is_expected:
             self._begin_moment()
             self._moment.append(without_answer(previous, stopped, asked.source.line))
+            self._known.clear()
 
     def finished(self) -> StatusSequence:
+        self._complete_last_status()
         present = self._end_moment()
         if present:
             present = [*self._earlier_views.apart_from(present[-1]), *present]
         order = _with_time_bounds([*self._order, *self._pending])
         return StatusSequence(_steps(order, present, self._one_sided), present, self._lost_cluster)
+
+    def _complete_last_status(self) -> None:
+        """Give it the earlier rows, if they were too many to be copied into each excerpt."""
+        if self._moment and len(self._moment[-1].resources) < len(self._known):
+            self._moment[-1] = replace(self._moment[-1], resources=self._known.all_rows(), lacks_resources=False)
 
     def _begin_moment(self) -> None:
         self._earlier_views.add(self._end_moment())

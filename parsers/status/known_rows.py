@@ -1,0 +1,57 @@
+"""Remembers the resources that the statuses of a session have listed, so that an excerpt costs only its own length."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+
+from ha_report.cluster.model.core import ResourceState
+
+
+class KnownRows:
+    """The rows of the last status, and those of earlier ones that it has not replaced."""
+
+    def __init__(self) -> None:
+        self._rows: dict[int, ResourceState] = {}  # by a number that grows; the rows of a status are added backwards
+        self._numbers: dict[str, set[int]] = defaultdict(set)  # by the name of the resource, and of its parent
+        self._next_number = 0
+        self._first_of_last_status = 0
+
+    def __len__(self) -> int:
+        """Return the number of rows."""
+        return len(self._rows)
+
+    def clear(self) -> None:
+        """Forget all rows."""
+        self._rows.clear()
+        self._numbers.clear()
+
+    def add(self, rows: Sequence[ResourceState]) -> None:
+        """Take the rows of the next status in place of the earlier ones for the same resources."""
+        for name in names_in(rows):
+            for number in [number for number in self._numbers[name] if self._rows[number].id == name]:
+                for owner in names_in([self._rows.pop(number)]):
+                    self._numbers[owner].discard(number)
+        self._first_of_last_status = self._next_number
+        for row in reversed(rows):
+            self._rows[self._next_number] = row
+            for name in names_in([row]):
+                self._numbers[name].add(self._next_number)
+            self._next_number += 1
+
+    def all_rows(self) -> list[ResourceState]:
+        """Return the rows of the last status, followed by the earlier ones."""
+        return [self._row(number) for number in reversed(self._rows)]
+
+    def rows_of(self, name: str) -> list[ResourceState]:
+        """Return the rows of a resource, or of the members of a group or clone."""
+        return [self._row(number) for number in sorted(self._numbers[name], reverse=True)]
+
+    def _row(self, number: int) -> ResourceState:
+        """Return a row.  What the last status does not list may have moved along."""
+        row = self._rows[number]
+        is_unlisted = number < self._first_of_last_status
+        return row._replace(node=None) if is_unlisted and row.role == "Started" and not row.failed else row
+
+
+def names_in(rows: Iterable[ResourceState]) -> set[str]:
+    """Return the names of some resources and of their parents."""
+    return {name for row in rows for name in (row.id, row.parent) if name}
