@@ -14,7 +14,7 @@ from ha_report.facts.of_cluster import quorum_loss_facts
 from ha_report.facts.of_failures import last_failure
 from ha_report.facts.of_nodes import id_of_absence
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us
-from ha_report.facts.outages_in_sessions import outages_in_session
+from ha_report.facts.outages_in_sessions import outages_in_session, stopped_since_us
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import StopCause
 from ha_report.facts.unseen_before_loss import split_at_loss, trouble_after_doubt, unplanned_absences
@@ -93,6 +93,8 @@ def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: i
         is_unconfirmed = not are_unlogged_nodes_stopped(data)
     if fact.kind is FactKind.DOWN and stopped_us and end_us and stopped_us <= end_us:
         until_us = may_have_run_until(data, name, stopped_us, end_us)
+        if until_us and fact.lasts:
+            until_us = first_of(until_us, stopped_since_us(data).get(name))
     elif fact.kind is FactKind.DOWN and fact.begin.earliest_us and stopped_us is None:  # its last run has no known end
         until_us = end_us
     if until_us is None or (is_same_or_later(fact.begin.latest_us, until_us) and (fact.lasts or until_us != end_us)):

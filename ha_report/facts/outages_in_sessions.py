@@ -1,12 +1,15 @@
-"""The outages that only the statuses of a pasted session show, between two in which the service ran."""
+"""The outages that only the statuses of a pasted session show: those that are over, and since when the last has held."""
 
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
-from ha_report.cluster.model.core import ResourceState
+from ha_report.cluster.model.core import ResourceState, Snapshot, base_name
+from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import StopCause
+from ha_report.history.final_status import last_status
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import ClusterStatus, shown_resources, statuses
 from ha_report.history.time_bounds import Bounds
@@ -58,3 +61,33 @@ def _cause_of_stop(data: ClusterData, status: ClusterStatus, rows: list[Resource
     if snapshot.cluster.quorum is False and are_others_down:
         return StopCause.NO_QUORUM
     return None
+
+
+@per_cluster
+def stopped_since_us(data: ClusterData) -> dict[str, int]:
+    """Return for each resource that is stopped at the end of a session the time of the first status in a row that shows it so.
+
+    It may have run between two that are far apart, or between which somebody did what may stop a service.
+    """
+    last = last_status(data)
+    transcript = transcripts_of(data).get(last.snapshot.file) if last else None
+    if last is None or last.time_us is None or transcript is None:
+        return {}
+    since_us: dict[str, int] = {}
+    stopped, later_us = _stopped_resources(last.snapshot), last.time_us
+    for step in reversed([step for step in transcript.steps if step.source < last.source]):
+        if isinstance(step, TypedCommand) and step.interrupts:
+            break
+        if isinstance(step, ShownStatus):
+            time_us = step.snapshot.time_us
+            if time_us is None or step.is_one_sided or later_us - time_us > CAUSE_TO_EFFECT:
+                break
+            stopped &= _stopped_resources(step.snapshot)
+            since_us |= dict.fromkeys(stopped, time_us)
+            later_us = time_us
+    return since_us
+
+
+def _stopped_resources(status: Snapshot) -> set[str]:
+    stopped = {base_name(row.id) for row in status.resources if row.role == "Stopped"}
+    return stopped - {base_name(row.id) for row in status.resources if row.runs}
