@@ -182,7 +182,8 @@ def fence_again(data: ClusterData, node: str) -> Iterator[Step]:
     if _may_need_fencing(data, node) and not fencing_under_way(data, node) and accepts(data, Form.STONITH_ADMIN):
         yield Step.run(
             Phrase(
-                "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now. This powers {node} off:",
+                "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now."
+                " This powers {node} off, and normally on again:",
                 node=node,
             ),
             _fence(node),
@@ -215,7 +216,8 @@ def reset_hung_node(data: ClusterData, node: str) -> Iterator[Step]:
         return
     yield Step.run(
         Phrase(
-            "If {node} is still hung, have the cluster fence it from another node. This powers {node} off, and its resources start elsewhere:",
+            "If {node} is still hung, have the cluster fence it from another node."
+            " This powers {node} off, and normally on again. Its resources start elsewhere:",
             node=node,
         ),
         _fence(node).on(Place.ANOTHER_NODE),
