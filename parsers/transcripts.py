@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.canonical_names import short_host_name
 from ha_report.cluster.model.configuration import NetworkFacts, UnansweredStatus
-from ha_report.cluster.model.core import OperationRecord, Snapshot, Source, base_name
+from ha_report.cluster.model.core import Event, OperationRecord, Snapshot, Source, base_name
 from ha_report.cluster.model.transcript import (
     ShownAddresses,
     ShownStatus,
@@ -62,6 +62,7 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
     failures, foreign = _own_and_foreign_failures(pasted)
     if sequence.present:
         sequence.present[-1].operations, sequence.present[-1].undecoded = failures, [*pasted.undecoded, *foreign]
+        sequence.present[-1].fencings += _fencings_listed_earlier(statuses, sequence.present)
     in_order = _with_failures(sequence.steps, failures)
     with_mentioned = sorted([*in_order, *mentioned], key=lambda step: step.source.line)
     outdated = outdated_outputs(steps, with_mentioned, last_output, lines, has_failures=bool(failures))
@@ -149,6 +150,7 @@ def _typed(step: Step, file: str, nodes: dict[str, str]) -> TypedCommand:
         interrupts=meaning.interrupts,
         may_enable=meaning.may_enable,
         has_prompt=step.has_prompt,
+        has_fenced=meaning.effect is Effect.FENCE and step.reports_fencing,
     )
 
 
@@ -187,6 +189,19 @@ def _own_and_foreign_failures(pasted: PastedStatuses) -> tuple[list[OperationRec
         else:
             own.append(record)
     return own, foreign
+
+
+def _fencings_listed_earlier(statuses: Sequence[Snapshot], present: Sequence[Snapshot]) -> list[Event]:
+    """Return the successful fencings during a session that its last statuses do not list.  They remain facts."""
+    begin_us = min((status.time_us for status in statuses if status.time_us), default=None)
+    listed = {(event.node, event.time_us) for status in present for event in status.fencings}
+    earlier = []
+    for event in (event for status in statuses for event in status.fencings):
+        is_during_session = begin_us is not None and event.time_us is not None and event.time_us >= begin_us
+        if event.status == "OK" and is_during_session and (event.node, event.time_us) not in listed:
+            listed.add((event.node, event.time_us))
+            earlier.append(event)
+    return earlier
 
 
 def _with_failures(

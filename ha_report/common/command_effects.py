@@ -26,6 +26,7 @@ class Effect(Enum):
 
     STATUS = "status"
     CONFIGURATION = "configuration"  # of the cluster, or a part of it
+    FENCING_HISTORY = "fencing history"
     NETWORK_LISTING = "network listing"  # all addresses or routes
     NETWORK_EXCERPT = "network excerpt"  # what a filter or an argument leaves out would seem to be missing
     NODE_STATE = "node state"  # of the daemons, or of an application's roles
@@ -40,7 +41,7 @@ class Effect(Enum):
     @property
     def is_output(self) -> bool:
         """Whether it only shows something."""
-        return self in (Effect.STATUS, Effect.CONFIGURATION, *NODE_OUTPUTS, *NETWORK_OUTPUTS)
+        return self in (Effect.STATUS, Effect.CONFIGURATION, Effect.FENCING_HISTORY, *NODE_OUTPUTS, *NETWORK_OUTPUTS)
 
 
 NETWORK_OUTPUTS = (Effect.NETWORK_LISTING, Effect.NETWORK_EXCERPT)

@@ -3,7 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, TYPED, Change
-from ha_report.cluster.model.core import Snapshot, Source
+from ha_report.cluster.model.core import Event, Snapshot, Source
 from ha_report.cluster.model.transcript import LostCluster, ShownStatus, Transcript, TypedCommand
 from ha_report.common.command_effects import SHUTDOWNS, Effect
 from ha_report.history.nodes.own_views import has_not_joined
@@ -92,6 +92,12 @@ def ends_with_interruption(data: ClusterData) -> bool:
             if isinstance(step, TypedCommand) and step.interrupts:
                 return True
     return False
+
+
+def is_harmless_in_session(data: ClusterData, event: Event) -> bool:
+    """Say whether a message without a time is in an output that was to be expected, or that no longer holds."""
+    transcript = transcripts_of(data).get(event.file)
+    return transcript is not None and event.time_us is None and event.line in transcript.harmless_lines
 
 
 def lost_clusters(data: ClusterData) -> list[LostCluster]:

@@ -60,6 +60,7 @@ _IGNORED_LINES = {
     StatusSection.FENCING: lazy_compile(
         r"(?:reboot|off|on|list|status|monitor|'?\w+'?) of \S+ (?:failed|successful|pending|by |for |last |is ).*"
         r"|(?:last-failed|last-successful|completed)='.*|Node \S+ last fenced at: .*|.*\bfenced\b.*|(?:delegate|client|origin)=.*"
+        r"|\d+ events? found"
     ),
 }
 

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from datetime import tzinfo
 
 from ha_report.cluster.model.core import NodeState, OperationRecord, ResourceState, Snapshot, Source
+from ha_report.common.command_effects import Effect
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.lines.shell_prompt import name_in_caption
 from parsers.status import fencing, nodes, resources
@@ -161,6 +162,8 @@ class SnapshotReader:
         """End the output above a command.  Its prompt may name the host of the next."""
         if step.meaning or self._section is not StatusSection.FORECAST:  # a configuration has comments
             self._enter_section(None)
+        if step.effect is Effect.FENCING_HISTORY:  # its entries have no heading
+            self._enter_section(StatusSection.FENCING)
         self._begin_excerpt(is_forced=step.is_change)
         self.excerpts[-1].is_filtered = _FILTER.search(step.command) is not None
         if step.host or step.user:

@@ -16,6 +16,7 @@ from ha_report.common.command_effects import TAKE_NODE_DOWN, Effect
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.knowledge.typed_commands import Meaning, meaning_of
 from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, name_in_caption, parse_any_prompt, user_in_prompt
+from ha_report.logs.lines.tool_remarks import is_remark_of_sudo
 from parsers.text.plain_text import without_terminal_codes
 
 _MAIL_QUOTE = lazy_compile(r"(?:>\s*)+")
@@ -47,6 +48,7 @@ _NO_ACCESS = lazy_compile(r"Permission denied|not permitted")  # the cluster may
 _LOGIN = lazy_compile(r"ssh(?: +-[tqnAT]+| +-[oip] ?\S+)* +[\w@.-]+|exit|logout")
 # pcs has then made the change, and waited in vain for its result.
 _UNMET_WAIT = lazy_compile(r"Error: (?:waiting timeout|[Rr]esource '\S+' is (?:not )?running on )")
+_FENCED = lazy_compile(r"Node: \S+ fenced")  # pcs prints it once stonith_admin has succeeded
 
 
 class Step(NamedTuple):
@@ -65,6 +67,7 @@ class Step(NamedTuple):
     is_mistyped: bool = False  # that error is a usage, or says that there is no such command
     no_cluster_line: int = 0  # that of the error, if it says that no cluster runs on the host
     may_be_comment: bool = False  # its prompt is only a "#"
+    reports_fencing: bool = False  # its output says that a node has been fenced
 
     @property
     def effect(self) -> Effect | None:
@@ -97,7 +100,7 @@ def steps_in(lines: Sequence[str]) -> list[Step]:
                 refused = refused._replace(no_cluster_line=output[answer.index(error)])
             steps += _single_commands(refused._replace(output=output))
         else:
-            steps += _single_commands(step._replace(output=output))
+            steps += _single_commands(step._replace(output=output, reports_fencing=any(map(_FENCED.fullmatch, answer))))
     return steps
 
 
@@ -114,7 +117,8 @@ def _refusal_in(answer: Iterator[str]) -> str | None:
             return following if following.startswith("Usage: ") else None
         if not text or _UNMET_WAIT.match(text):
             break
-        if _REFUSAL.match(text) or _NO_CLUSTER.search(text):
+        is_remark = text.startswith("Warning: ") or is_remark_of_sudo(text)  # the command goes on
+        if (_REFUSAL.match(text) and not is_remark) or _NO_CLUSTER.search(text):
             return text
     return None
 

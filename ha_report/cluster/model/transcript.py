@@ -22,6 +22,7 @@ class TypedCommand(NamedTuple):
     interrupts: bool = False  # a service may be down afterwards
     may_enable: bool = False  # it may replace the target-role of its resources, or of any if it names none
     has_prompt: bool = True  # without one, it may be a mere suggestion
+    has_fenced: bool = False  # it is a fencing, and its output says that it succeeded
 
     @property
     def resources(self) -> tuple[str, ...]:

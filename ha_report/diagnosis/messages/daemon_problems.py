@@ -31,6 +31,7 @@ from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.ended_units import failed_unit_events
 from ha_report.history.nodes.fence_agent_messages import has_agent_messages
 from ha_report.history.nodes.fencing import fencings
+from ha_report.history.transcripts import is_harmless_in_session
 from ha_report.knowledge.base import active_site, cached_by_site, daemon_symptoms
 from ha_report.knowledge.model import DAEMON_DOWN, Symptom
 
@@ -120,6 +121,8 @@ def _reported_problems(data: ClusterData) -> list[DaemonProblem]:
     ):
         match = symptom_of(event.program, event.text[:MAX_TEXT_LENGTH])
         if match is None or _was_retried(data, event) or is_about_other_unit(data, event.program, event.text):
+            continue
+        if is_harmless_in_session(data, event):
             continue
         symptom, names = match
         if symptom.id == "fence-device-check-failed" and has_agent_messages(data, event) and not fencings(data):

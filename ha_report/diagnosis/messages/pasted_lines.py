@@ -32,6 +32,7 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER_DAEMONS
 from ha_report.logs.lines.message_form import is_complaint, without_varying_numbers
 from ha_report.logs.lines.shell_prompt import parse_any_prompt
 from ha_report.logs.lines.timestamps import DAY_S, PartialTimestamp, stamp_of
+from ha_report.logs.lines.tool_remarks import remark_lines
 from ha_report.logs.reader.pasted_text import pasted_text
 
 _WARNING_OR_AGENT = lazy_compile(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
@@ -245,6 +246,7 @@ def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
     is_stopped_status = entry.format == CLUSTER_STOPPED  # its error has a finding of its own
     command, shows_settings = None, False
     transcript = transcripts_of(data).get(entry.path)
+    remarks = remark_lines(pasted_text(data)[entry.path]) if is_document or transcript else set()
     for line, event, stamp, latest_us in _lines_with_times(data, entry):
         text = line.text
         if shows_settings and text.lstrip().startswith("#") and not _TYPED_BY_ROOT.match(text):
@@ -252,6 +254,8 @@ def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
         if (prompt := parse_any_prompt(text.strip())) and (typed := _PROGRAM.match(prompt.command)):
             command = _writer_of_output(typed["command"], typed["program"])
             shows_settings = typed["program"] in _FILE_VIEWERS and bool(_SETTINGS_FILE.search(typed["command"]))
+            continue
+        if line.line in remarks:
             continue
         if transcript and line.line in transcript.harmless_lines and not (event and event.time_us):
             continue

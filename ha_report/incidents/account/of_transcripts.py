@@ -1,9 +1,10 @@
 """The links for a pasted session: its commands and what its outputs showed, in the order of its lines."""
 
-from collections import defaultdict
+from collections import defaultdict, deque
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from heapq import merge
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
@@ -79,6 +80,7 @@ def _links(data: ClusterData, transcript: Transcript) -> Iterator[AccountLink]:
     shown = _LastShown()
     was_split = False
     seen_failures: set[Fact] = set()
+    fencings = _listed_fencings(data, transcript)
     moving = set() if transcript.statuses else _moving_addresses(transcript)
     holders: dict[str, str] = {}
     for step in transcript.steps:
@@ -93,7 +95,7 @@ def _links(data: ClusterData, transcript: Transcript) -> Iterator[AccountLink]:
             since_us = _earliest_news_us(previous, step.snapshot)
             failure_links = list(_failure_links(data, step, seen_failures, since_us, is_first=previous is None))
             yield from failure_links
-            yield from _fencing_links(data, step, since_us)
+            yield from _fencing_links(fencings, step, since_us)
             before = None if was_split or step.is_one_sided else previous
             if before and failure_links:  # where it runs after a failure is news, even if it is where it ran
                 before = _without_failed(data, before, failure_links)
@@ -123,15 +125,35 @@ def _without_failed(data: ClusterData, status: Snapshot, failure_links: Sequence
     return replace(status, resources=[row for row in status.resources if base_name(row.id) not in failed])
 
 
-def _fencing_links(data: ClusterData, status: ShownStatus, since_us: int) -> Iterator[AccountLink]:
-    """Yield the fencings that a status lists, unless they are from before `since_us`."""
+class _ListedFencing(NamedTuple):
+    fact: Fact
+    source: Source  # of its entry
+    status: Source  # that lists it
+
+
+def _listed_fencings(data: ClusterData, transcript: Transcript) -> deque[_ListedFencing]:
+    """Return the fencings that the statuses of a session list, in order of time."""
     facts_by_line = _facts_by_line(data, FactKind.FENCED, FactKind.FENCING_FAILED)
-    for event in status.snapshot.fencings:
-        source = Source(event.file, event.line)
-        for fact in facts_by_line.get(source, ()):
-            if order_of(fact) >= since_us:
-                statement = describe_start([fact], None)._replace(sources=(source,))
-                yield link_of(LinkRole.RESPONSE, fact.begin, statement, [fact])
+    listed = []
+    for status in transcript.statuses:
+        for event in status.snapshot.fencings:
+            source = Source(event.file, event.line)
+            listed += [_ListedFencing(fact, source, status.source) for fact in facts_by_line.get(source, ())]
+    first_entries = {each.fact: each for each in reversed(listed)}
+    return deque(sorted(first_entries.values(), key=lambda each: order_of(each.fact)))
+
+
+def _precedes(fencing: _ListedFencing, status: ShownStatus) -> bool:
+    return fencing.status <= status.source or order_of(fencing.fact) <= (status.snapshot.time_us or START_OF_TIME)
+
+
+def _fencing_links(untold: deque[_ListedFencing], status: ShownStatus, since_us: int) -> Iterator[AccountLink]:
+    """Take the fencings that precede a status, even if only a later one lists them.  Yield those since `since_us`."""
+    while untold and _precedes(untold[0], status):
+        fact, source, _ = untold.popleft()
+        if order_of(fact) >= since_us:
+            statement = describe_start([fact], None)._replace(sources=(source,))
+            yield link_of(LinkRole.RESPONSE, fact.begin, statement, [fact])
 
 
 class _LastShown:

@@ -54,6 +54,7 @@ from ha_report.history.operations.reported_failures import (
     errors_without_resource,
     is_plain_output,
 )
+from ha_report.history.transcripts import is_harmless_in_session
 from ha_report.incidents.claim_subjects import has_only_notices
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
@@ -152,6 +153,8 @@ def _cluster_errors(data: ClusterData, covered: set[str]) -> list[_ErrorGroup]:
     groups: dict[tuple[str | None, ...], list[Event]] = defaultdict(list)
     set_up_us = end_of_set_up(data)
     for event, normalized_text in _errors(data).items():
+        if is_harmless_in_session(data, event):
+            continue
         if normalized_text not in covered and not (
             is_during_set_up(event.time_us, set_up_us) or is_harmless(event.text) or is_cured_by_change(data, event)
         ):

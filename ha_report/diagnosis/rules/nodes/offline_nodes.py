@@ -236,8 +236,13 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
 
 def _commanded_finding(data: ClusterData, name: str, command: TypedCommand, status: Snapshot) -> Finding:
     """Return the finding that a node is offline after somebody took it down in a pasted session."""
+    is_fenced = _has_fenced(data, command, name)
     if command.effect is Effect.STOP:
         title = Phrase("The cluster was stopped on {name}", name=name)
+    elif is_fenced:
+        title = Phrase(
+            "{name} was fenced after {change}, and has not rejoined", name=name, change=change_by(command).what
+        )
     else:
         title = Phrase("{name} went offline after {change}", name=name, change=change_by(command).what)
     is_orderly, absence = command.effect in SHUTDOWNS, ids_of(lasting_absence(data, name))
@@ -248,15 +253,25 @@ def _commanded_finding(data: ClusterData, name: str, command: TypedCommand, stat
         evidence=(*quotes(data, [command.source]), *_offline_status_lines(data, name)),
         steps=_steps_after_command(data, name, command),
     )
-    confidence = CERTAIN if is_orderly and command.has_prompt else LIKELY
+    confidence = CERTAIN if (is_orderly or is_fenced) and command.has_prompt else LIKELY
     return decided_finding(data, trouble, draft, state_cause(title, confidence))
+
+
+def _has_fenced(data: ClusterData, command: TypedCommand, name: str) -> bool:
+    """Say whether a typed fencing succeeded, by its own output or by a result between the statuses around it."""
+    if command.effect is not Effect.FENCE or command.has_fenced:
+        return command.has_fenced
+    if command.earliest_us is None or command.latest_us is None:
+        return False
+    successes = (fencing for fencing in fencings(data) if fencing.node == name and fencing.succeeded)
+    return any(command.earliest_us <= fencing.begin_us <= command.latest_us for fencing in successes)
 
 
 def _steps_after_command(data: ClusterData, name: str, command: TypedCommand) -> Steps:
     if command.effect is Effect.STOP:
         sentence = Phrase("To bring {node} back, start the cluster there:", node=name)
     else:
-        sentence = Phrase("When {node} is up, start the cluster there, unless it starts at boot:", node=name)
+        sentence = Phrase("If {node} is up and has not rejoined, start the cluster there:", node=name)
     return (Step.run(sentence, start_cluster(data).on(name)),)
 
 
