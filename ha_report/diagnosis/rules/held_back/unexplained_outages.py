@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.changes import Change
+from ha_report.common.phrases import format_time
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import clear_bans, constraints_of, show_scores
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains
@@ -25,7 +26,6 @@ from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.results.command import Blank
 from ha_report.results.finding import ClaimScope, Depth, Finding, Topic
 from ha_report.results.step import Step
-from ha_report.wording.times import time_formatter
 
 
 @rule("service-down", topic=Topic.HELD_BACK, after_others=True)
@@ -116,7 +116,7 @@ def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: 
             len(names),
             node=node,
             change=edit.what,
-            time=time_formatter(data)(edit.time_us),
+            time=format_time(edit.time_us),
         )
     details = Phrase(
         "The status does not say which change that was. A ban from {node} would have this effect.", node=node
