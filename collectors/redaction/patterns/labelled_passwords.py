@@ -42,7 +42,11 @@ _EUROPEAN_WORDS = (
     "jelszó", "şifre", "slaptažodis", "κωδικός πρόσβασης",
 )  # fmt: skip
 _EUROPEAN_LABELS = tuple(
-    spelling.encode() for word in _EUROPEAN_WORDS for spelling in (word, word.capitalize(), word.upper())
+    spelling.encode()
+    for word in _EUROPEAN_WORDS
+    for spelling in dict.fromkeys(
+        (word, word.capitalize(), word.title(), word.title().replace(" De ", " de "), word.upper())
+    )
 )
 _BLANKS = _any_of(" ", "\t", "\N{NO-BREAK SPACE}", "\N{NARROW NO-BREAK SPACE}") + b"{0,8}"
 _EUROPEAN_LABEL = b"(?:%b)" % b"|".join(map(re.escape, _EUROPEAN_LABELS)) + rb"""(?:\\?["'])?""" + _BLANKS
@@ -78,7 +82,7 @@ LABELLED_PASSWORDS = (
         "connexion refusée, mot de passe : «cerisebleue»", masks_everywhere=False, narrow=_unless_message,
     ),
     SecretPattern(
-        "auth_pass", (b"auth_pass ",), rb"auth_pass {1,8}(?![=:({\[])(?P<a>%b)" % _BARE_WORD,
+        "auth_pass", (b"auth_pass",), rb"auth_pass(?:[ \t]|#011){1,32}(?![=:({\[]|#011)(?P<a>%b)" % _BARE_WORD,
         "(VI_1) Truncating auth_pass «heronmoss» to 8 characters", masks_everywhere=False, narrow=_unless_word,
     ),
     SecretPattern(
