@@ -9,8 +9,21 @@ from dataclasses import replace
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import agent_of, fencing_option, known_nodes, parameters_of, properties_of
-from ha_report.cluster.nodes.fence_devices import fence_devices, fencing_is_off, host_map
+from ha_report.cluster.config.lookups import (
+    agent_of,
+    agent_type,
+    fencing_option,
+    known_nodes,
+    parameters_of,
+    properties_of,
+)
+from ha_report.cluster.nodes.fence_devices import (
+    STORAGE_AGENTS,
+    fence_devices,
+    fences_by_watchdog,
+    fencing_is_off,
+    host_map,
+)
 from ha_report.cluster.nodes.membership_changes import name_if_known
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_template import blanks_of
@@ -23,9 +36,10 @@ from ha_report.history.last_state import (
     current_away_periods,
 )
 from ha_report.history.model import Membership
+from ha_report.history.nodes.fencing import fencings
 from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.nodes.pending_fencing import fencing_under_way
-from ha_report.knowledge.actions import Action, Place, Verb
+from ha_report.knowledge.actions import Action, Effect, Place, Verb
 from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.command import Blank, Command
@@ -180,24 +194,39 @@ def _arguments(program: str, parameters: Mapping[str, str], target: str | None) 
 def fence_again(data: ClusterData, node: str) -> Iterator[Step]:
     """Yield the steps to fence a lost node now; nothing if it is back, fenced, being fenced, or up and idle."""
     if _may_need_fencing(data, node) and not fencing_under_way(data, node) and accepts(data, Form.STONITH_ADMIN):
-        yield Step.run(
-            Phrase(
-                "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now."
-                " This powers {node} off, and normally on again:",
-                node=node,
-            ),
-            _fence(node),
+        sentence = Phrase(
+            "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now."
+            " This powers {node} off, and normally on again:",
+            node=node,
         )
+        if _is_fenced_by_disks(data, node):
+            sentence = Phrase(
+                "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now."
+                " This cuts {node} off from the shared disks. It keeps running, unless a watchdog resets it:",
+                node=node,
+            )
+        yield Step.run(sentence, _fence(data, node))
 
 
-def _fence(node: str) -> Command:
-    return cluster_command(f"stonith_admin --reboot {quote(node)}", Action(Verb.FENCE, node=node), "powers off")
+def _is_fenced_by_disks(data: ClusterData, node: str) -> bool:
+    """Say whether all devices only take the disks away.  If the files list none, go by the agents that have tried."""
+    agents = [agent_type(agent_of(data, device)) for device in fence_devices(data)]
+    if not agents:
+        agents = [line.program for fencing in fencings(data) if fencing.node == node for line in fencing.agent_lines]
+        agents = [agent for agent in agents if agent and agent.startswith("fence_")]
+    return bool(agents) and all(agent in STORAGE_AGENTS for agent in agents) and not fences_by_watchdog(data)
+
+
+def _fence(data: ClusterData, node: str) -> Command:
+    effect: Effect = "interrupts" if _is_fenced_by_disks(data, node) else "powers off"
+    return cluster_command(f"stonith_admin --reboot {quote(node)}", Action(Verb.FENCE, node=node), effect)
 
 
 def reset_hung_node(data: ClusterData, node: str) -> Iterator[Step]:
     """Yield the steps to reset a hung node, on which resources can neither work nor stop.
 
-    There is no command for a node that a status output shows online: it may have recovered.
+    There is no command for a node that a status output shows online: it may have recovered.  Nor is there one if
+    fencing would only take its disks away.
     """
     yield Step.run(
         Phrase(
@@ -206,7 +235,7 @@ def reset_hung_node(data: ClusterData, node: str) -> Iterator[Step]:
         ),
         watch(data).on(Place.ANOTHER_NODE),
     )
-    if is_online(data, node) or not accepts(data, Form.STONITH_ADMIN):
+    if is_online(data, node) or not accepts(data, Form.STONITH_ADMIN) or _is_fenced_by_disks(data, node):
         yield Step(
             Phrase(
                 "If {node} is still hung, reset the machine through its BMC or hypervisor. Its resources then start elsewhere.",
@@ -220,7 +249,7 @@ def reset_hung_node(data: ClusterData, node: str) -> Iterator[Step]:
             " This powers {node} off, and normally on again. Its resources start elsewhere:",
             node=node,
         ),
-        _fence(node).on(Place.ANOTHER_NODE),
+        _fence(data, node).on(Place.ANOTHER_NODE),
     )
 
 

@@ -25,9 +25,27 @@ def where_mounted(data: ClusterData, step: Step, resource: str | None) -> Step:
             continue
         mounted = _mounted_now(data, directory)
         holders = [node for node, is_mounted in mounted.items() if is_mounted]
-        if any(mounted.get(node) is False for node in command.nodes):
-            return _moved(data, step, directory, holders[0]) if holders else _postponed(data, step, directory)
+        if not any(mounted.get(node) is False for node in command.nodes):
+            continue
+        if not holders:
+            return _postponed(data, step, directory)
+        if resource and _changes_files_in_use(data, step, resource, directory, holders[0]):
+            sentence = Phrase(
+                "Leave the files in {directory} as they are: {resource} now runs with them on {node}.",
+                directory=directory,
+                resource=resource,
+                node=holders[0],
+            )
+            return Step.caution(sentence)
+        return _moved(data, step, directory, holders[0])
     return step
+
+
+def _changes_files_in_use(data: ClusterData, step: Step, resource: str, directory: str, holder: str) -> bool:
+    """Say whether a repair that was meant for another node would change the files of the running service."""
+    if holder not in present_state(data).location(resource).running:
+        return False
+    return any(_volume_reached(data, each) == directory and not each.action.only_reads for each in step.commands)
 
 
 def _mounted_now(data: ClusterData, directory: str) -> dict[str, bool]:

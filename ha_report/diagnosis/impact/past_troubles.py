@@ -82,4 +82,4 @@ def _harmless_steps(data: ClusterData, finding: Finding) -> Steps:
 
 
 def _is_drastic(command: Command) -> bool:
-    return command.effect in ("destroys", "powers off") or command.action.stops
+    return command.effect in ("destroys", "powers off") or command.action.stops or command.action.settles_fencing

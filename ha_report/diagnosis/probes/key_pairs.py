@@ -18,8 +18,6 @@ def step_for_key_pair(inquiry: Inquiry, path: str, peer: str) -> Step | None:
     if path not in files:
         return None
     partners = [other for other in files if other != path and files[other].checksum == files[path].checksum]
-    if any(_missing_parts(inquiry, partner) for partner in partners):
-        return _step_to_copy(inquiry, [each for each in files if _missing_parts(inquiry, each)], peer)
     own = needs_of(inquiry.data, inquiry.node, inquiry.resource)
     own_files = own.public_keys("certified") | own.public_keys("key")
     for partner in partners:
@@ -32,6 +30,8 @@ def step_for_key_pair(inquiry: Inquiry, path: str, peer: str) -> Step | None:
                 partner=partner,
             )
             return Step(sentence)
+    if any(_missing_parts(inquiry, partner) for partner in partners):
+        return _step_to_copy(inquiry, [each for each in files if _missing_parts(inquiry, each)], peer)
     return None
 
 

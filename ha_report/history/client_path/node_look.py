@@ -1,5 +1,7 @@
 """What the nodes showed when the last status was taken: their networks, and the sockets of their resources."""
 
+from posixpath import dirname
+
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.grouping import grouped
@@ -43,8 +45,31 @@ def network_now(data: ClusterData, node: str) -> NodeNetwork | None:
 
 def was_started_after(data: ClusterData, resource: str, node: str, network: NodeNetwork) -> bool:
     """Say whether a resource came to a node after a network was seen.  The nodes' outputs can be many seconds apart."""
+    if (resource, node) in _started_during_collection(data):
+        return True
     run = history_of(data).last(resource).get(node)
     return bool(run and run.is_exact and network.time_us and is_later(run.begin_us, network.time_us + SECOND))
+
+
+@per_cluster
+def _started_during_collection(data: ClusterData) -> set[tuple[str, str | None]]:
+    """Return each resource and node that the last status shows as started, unlike one that its node took moments before."""
+    last = sampled_status(data)
+    if last is None or last.format == "cib" or last.time_us is None:
+        return set()
+    started, arrived = _started_in(last), set()
+    for earlier in data.snapshots:
+        if earlier.format == "cib" or earlier.time_us is None or earlier.time_us >= last.time_us:
+            continue
+        is_other_output = earlier.file != last.file and dirname(earlier.file) == dirname(last.file)
+        if is_other_output and are_collected_together([earlier.time_us, last.time_us]):
+            listed = {base_name(row.id) for row in earlier.resources}
+            arrived |= {(name, node) for name, node in started - _started_in(earlier) if name in listed}
+    return arrived
+
+
+def _started_in(status: Snapshot) -> set[tuple[str, str | None]]:
+    return {(base_name(row.id), row.node) for row in status.resources if row.role == "Started"}
 
 
 @per_cluster

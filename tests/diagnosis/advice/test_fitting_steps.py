@@ -132,6 +132,40 @@ def test_without_tables_of_mounts_the_status_tells_where_a_volume_is():
         assert where_mounted(data, give_away("red"), "cache") == give_away("blue")
 
 
+@pytest.mark.parametrize(("state", "is_removed"), [("Started blue", False), ("Stopped", True)])
+def test_a_repair_does_not_follow_a_volume_to_the_running_service(state, is_removed):
+    resources = (
+        "primitive fs Filesystem params directory=/srv/pg\n"
+        "primitive db pgsql params pgdata=/srv/pg/data tmpdir=/srv/pg/tmp\ngroup g fs db"
+    )
+    refusal = "ERROR: My data may be inconsistent. You have to remove /srv/pg/tmp/PGSQL.lock file to force start."
+    rows = row("fs", "Started blue", "ocf::heartbeat:Filesystem"), row("db", state, "ocf::heartbeat:pgsql")
+    files = {
+        "red/crm_mon.txt": status(*rows),
+        "red/messages": agent(0, refusal, "db", program="pgsql") + result(0, "start", 1, "db"),
+    }
+    with cluster_of(files, resources) as data:
+        steps = [step for finding in findings_of(data) for step in finding.steps]
+    assert ("rm /srv/pg/tmp/PGSQL.lock" in texts(steps)) is is_removed
+    assert ("Leave the files in /srv/pg as they are" in sentences(steps)) is not is_removed
+
+
+@pytest.mark.parametrize(("own_key", "is_copied"), [("4711", False), ("1707944768", True)])
+def test_two_missing_certificates_are_copied_only_to_their_key(own_key, is_copied):
+    key, chain = "/etc/ssl/private/shop.key", "/etc/ssl/certs/chain.crt"
+    finding = first_error(
+        PAIR,
+        ("node01/needs.txt", "^(certified\tweb\t\\d+) .*", rf"\g<0>\n\1 {chain}"),
+        (
+            "node02/paths.txt",
+            f"^missing\t{key}",
+            f"missing\t{chain}\n-rw-------\tuid=0(root)\tgid=0(root)\t1\t1\t9\t-\t{key}",
+        ),
+        ("node02/needs.txt", f"{key} root -$", f"{key} root esrw\nkey\tweb\t{own_key} {key}"),
+    )
+    assert any("tar" in text for text in texts(finding.steps)) is is_copied
+
+
 def test_a_certificate_is_not_copied_to_a_node_that_has_another_key():
     key = "/etc/ssl/private/shop.key"
     finding = first_error(
@@ -208,6 +242,37 @@ def test_each_form_of_a_pending_fencing_is_awaited(entry):
 )
 def test_no_other_entry_is_a_reason_to_wait(entry):
     assert "stonith_admin --confirm elm" in texts(first_error(FENCING, ("status.txt", "reboot of elm .*", entry)).steps)
+
+
+@pytest.mark.parametrize(
+    ("agents", "effect", "words"),
+    [
+        (["fence_scsi"], "interrupts", "cuts blue off from the shared disks"),
+        (["fence_ipmilan"], "powers off", "powers blue off"),
+        (["fence_scsi", "fence_ipmilan"], "powers off", "powers blue off"),
+    ],
+)
+def test_the_step_to_fence_says_what_the_devices_do(agents, effect, words):
+    devices = "\n".join(f"primitive by-{name} stonith:{name}" for name in agents)
+    files = {"crm_mon.txt": status(nodes="Node blue: UNCLEAN (offline)\nOnline: [ red ]")}
+    with cluster_of(files, devices) as data:
+        (step,) = advice.fence_again(data, "blue")
+        reset = texts(advice.reset_hung_node(data, "blue"))
+    assert words in step.sentence
+    assert [command.effect for command in step.commands] == [effect]
+    assert ("stonith_admin --reboot blue" in reset) is (effect == "powers off")
+
+
+@pytest.mark.parametrize(("before", "is_missing"), [("Started blue", False), ("Started red", True)])
+def test_an_address_that_arrives_during_the_collection_is_not_missing(before, is_missing):
+    files = {
+        "red/crm_mon.txt": status(row("vip", before, "ocf::heartbeat:IPaddr2")),
+        "red/pcs_status.txt": status(row("vip", "Started red", "ocf::heartbeat:IPaddr2"), second=3608),
+        "red/ip_addr.txt": interface("lo", "127.0.0.1/8") + interface("eth1", "10.0.0.1/24"),
+    }
+    with cluster_of(files, "primitive vip IPaddr2 params ip=10.0.0.2 cidr_netmask=24") as data:
+        titles = [finding.title for finding in findings_of(data)]
+    assert any("red does not have 10.0.0.2" in title for title in titles) is is_missing
 
 
 def test_a_pending_fencing_is_read_from_xml():

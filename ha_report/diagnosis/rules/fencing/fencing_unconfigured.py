@@ -54,6 +54,7 @@ from ha_report.history.nodes.fencing import Fencing, fencings
 from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.operations.folded_failures import failures
 from ha_report.incidents.present_state import present_state
+from ha_report.knowledge.actions import Verb
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import (
     pcs_no_device_warning,
@@ -244,7 +245,7 @@ def _with_fencing(data: ClusterData, node: str, repairs: list[Step]) -> list[Ste
 
 
 def _check_after(data: ClusterData, remedy: list[Step]) -> Step:
-    if any(command.effect == "powers off" for command in commands_in(remedy)):
+    if any(command.effect == "powers off" or command.action.verb is Verb.FENCE for command in commands_in(remedy)):
         return Step.run(Phrase("Check that the last fencing succeeded:"), fencing_history(data))
     return Step.run(Phrase("Check that the cluster lists each device:"), fence_devices_now(data))
 
