@@ -37,6 +37,8 @@ def dead_link_fault(inquiry: Inquiry) -> Fault | None:
         return _fault_by_state(inquiry, network, interface, loss)
     if loss is None:
         return None
+    if network and interface:  # a bond has its carrier back with any one of its ports
+        interface = interface_named(network, str(loss.reason)) or interface
     return _fault_by_line(inquiry, loss, is_own=nic is not None, is_back=bool(interface and interface.carrier))
 
 
@@ -129,7 +131,7 @@ def _logged_loss(inquiry: Inquiry, network: NodeNetwork | None, nic: str | None)
 
 
 def _fault_by_line(inquiry: Inquiry, loss: Event, *, is_own: bool, is_back: bool) -> Fault:
-    """`is_own`: the address is known to depend on that link.  `is_back`: its interface has a carrier again."""
+    """`is_own`: the address is known to depend on that link.  `is_back`: it has a carrier again."""
     nic, node = str(loss.reason), inquiry.node
     changes = logged_by(inquiry.data, node, loss.time_us or 0, END_OF_TIME, "nic-link")
     states = [event.value_text.lower() for event in changes if event.reason == nic]

@@ -102,6 +102,14 @@ def test_a_link_that_is_back_is_not_to_be_restored():
     assert "Restore the link" not in advice
 
 
+@pytest.mark.parametrize(("flags", "is_back"), [(NO_CARRIER, False), (UP, True)])
+def test_a_port_is_not_back_merely_because_its_bond_is(flags, is_back):
+    links = link("eth1", flags, "bond0") + link("eth2", UP, "bond0") + link("bond0", UP)
+    advice = sentences(finding_on("bond0", links, kernel(595, "eth1", "Down") + kernel(596, "eth2", "Down")).steps)
+    assert ("The link of eth1 on red is back" in advice) is is_back
+    assert ("Restore the link of eth1" in advice) is not is_back
+
+
 @pytest.mark.parametrize(
     ("version", "links", "rule"),
     [
