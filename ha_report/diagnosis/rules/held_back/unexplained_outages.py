@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.changes import Change
-from ha_report.common.phrases import format_time
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import clear_bans, constraints_of, show_scores
+from ha_report.diagnosis.causes.triggers.wording import triggering_change_part
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.held_back.bans import finding_on_obstacles
@@ -111,12 +111,11 @@ def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: 
     )
     if not stops[0].lasts:  # it ran elsewhere for a while
         why = Phrase.counted(
-            "it has been off {node} since {change} at {time}",
-            "they have been off {node} since {change} at {time}",
+            "it has been off {node} since {change}",
+            "they have been off {node} since {change}",
             len(names),
             node=node,
             change=edit.what,
-            time=format_time(edit.time_us),
         )
     details = Phrase(
         "The status does not say which change that was. A ban from {node} would have this effect.", node=node
@@ -136,5 +135,8 @@ def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: 
     )
     proof = quotes(data, [*edit.sources, *stops[0].sources[:1]])
     finding = not_started_finding(data, names, why, details, proof, steps, node=node, confidence=LIKELY)
-    time = finding.time if stops[0].lasts else None  # something else began the outage
-    return finding._replace(time=time, claim=finding.claim._replace(scope=ClaimScope(lacks_obstacle=True)))
+    finding = finding._replace(claim=finding.claim._replace(scope=ClaimScope(lacks_obstacle=True)))
+    if stops[0].lasts:
+        return finding
+    # Something else began the outage, so the edit has a time of its own.
+    return finding._replace(time=None, parts=(*finding.parts, triggering_change_part(data, edit)))
