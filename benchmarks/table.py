@@ -3,6 +3,7 @@
 python benchmarks/table.py 545354531
 python benchmarks/table.py HEAD --quick
 python benchmarks/table.py HEAD --only small,debug
+python benchmarks/table.py 9e9783c3 --only plans  against the last release without rehearsed plans
 python benchmarks/table.py --only packages        what each package of the extra `fast` saves
 python benchmarks/table.py HEAD --scale 0.005 --seconds 0    tiny inputs and one round, to see that it works
 python benchmarks/table.py HEAD --inputs /var/tmp/bench --seconds 10     reuses its inputs, and repeats only short rows

@@ -28,7 +28,7 @@ def _proofread(case: Path) -> dict[str, str]:
 def main(parts: tuple[str, ...]) -> None:
     """Proofread the bundles whose names contain one of PARTS, such as live/ or var-full; by default, all.
 
-    The exit status is 1 if more than one report in twenty has a flaw.  tests/README.md lists the kinds.
+    The exit status is 1 if more than one report in twenty has a flaw.  flaws.py lists the kinds.
     """
     bundles = {name: case for name, case in all_cases().items() if any(case.glob("in/bundle.tar.*"))}
     chosen = [name for name in bundles if not parts or any(part in name for part in parts)]

@@ -1,4 +1,17 @@
-"""Runs all checks on a report."""
+"""Runs all checks on a report.
+
+raw      escapes, an agent's markers or a syslog header outside a cited line
+cut      a headline leaves words out
+long     a headline has more than 160 characters
+twice    eight words in a row appear on two lines, apart from commands
+clash    something is down while all resources run, or since after the time of the report
+chore    a step sends the reader to a log, although `collect` looked for the services' logs
+tangle   a step begins with two conditions
+since    the state and `list` differ on when a current outage began
+length   they differ on the time or length of a past one
+chart    only one of the timeline and `list` has a service down, for more than 2 s
+total    the availability chart does not add up to the certain downtime
+"""
 
 from benchmarks.proofread.times import time_flaws
 from benchmarks.proofread.wording import wording_flaws

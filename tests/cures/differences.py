@@ -1,4 +1,17 @@
-"""Takes an inventory of the sandbox's node, and says what a cure has changed or left broken."""
+"""Takes an inventory of the sandbox's node, and says what a cure has changed or left broken.
+
+Owners and modes are not compared for files that are new or gone.  Differences read like these:
+
+    rights of /root: 1001:0 drwx------ instead of 0:0 drwx------
+    account app is new: 999:994 /home/app
+    mount /srv/logs is gone
+    route default gateway 192.0.2.1 dev eth0 is gone
+    listener tcp 127.0.0.1:5432 is gone
+    firewall for 198.18.0.9 at port 22: open instead of closed
+
+The firewall is called at ports 22, 80, 443, 2224, 3306 and 5432, from both IPv4 addresses of the other machine, and
+from 198.18.0.9 behind it.
+"""
 
 import ctypes
 import json

@@ -1,4 +1,8 @@
-"""The archive of `share` has the same state, incidents, causes and warnings on data as its source, up to pseudonyms."""
+"""The archive of `share` has the same state, incidents, causes and warnings on data as its source, up to pseudonyms.
+
+Only a mistyped address may become less certain.  With --incident, the archive must keep the state, and add no outage or
+warning on data.
+"""
 
 import json
 import re

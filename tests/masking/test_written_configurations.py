@@ -1,4 +1,13 @@
-"""No secret that pcs, crm or cibadmin has written into a configuration is in any output.  CI takes one tool and a tenth of the agents."""
+"""No secret that pcs, crm or cibadmin has written into a configuration is in any output.  CI takes one tool and a tenth of the agents.
+
+Each secret parameter is written alone, first and last in its set, and with awkward characters.  The agents' meta-data
+says which parameters are secret, so the test shares no list with the masking.
+
+Each configuration is read as the tool prints it, and as a CIB in nine forms, such as compressed, cut off, mailed or
+logged.  Neither end of a planted value may be in anything that `redact`, `share`, `analyze`, `show` or `diff` prints or
+writes.  `audit`, `list` and `lines` get two of the forms; `why`, `fleet`, `mcp` and `collect` get one small CIB.
+The release check has each agent with one tool.
+"""
 
 import json
 import tarfile

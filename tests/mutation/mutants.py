@@ -7,7 +7,8 @@ python -m tests.mutation.mutants --runs runs.json                 keeps which te
 
 A mistake is a lost sort, a swapped condition, a wrong default, a missing case, or a limit that is off by one.  First, all
 quick tests run once, to learn which lines each of them runs; then, for each mistake, those that run its lines.  The
-checkout is never changed.
+checkout is never changed.  Three slow files that check all cases are left out, as are the tests that need a cluster or
+a browser.
 
 Some mistakes change nothing that anybody could notice, such as a lost sort of what is in order already.  No program can
 tell them from the others: they are listed as missed, and the reader leaves them out.

@@ -8,6 +8,8 @@ python tests/safety/faults.py analyze --only 17  the 17th call of one command, w
 The calls are made to fail by faults.c, which a C compiler makes a library of.  One process loads the program and then
 forks for each run, so that a run takes what the work takes.  "lasts" says that all calls behind the failed one fail,
 too, as on a disk that stays full.
+
+Each time, the error message must be a single line, no result may be left half-written, and the next run must work.
 """
 
 import argparse

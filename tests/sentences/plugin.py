@@ -1,4 +1,8 @@
-"""A plugin that fails a complete run if the product has a sentence template that no test emits."""
+"""A plugin that fails a complete run if the product has a sentence template that no test emits.
+
+A template is emitted when it is built during a test, also in a subprocess that inherits PYTHONPATH; a constant is
+emitted when its text is read.  A resumed run is judged together with the runs before it.
+"""
 
 import ast
 import os

@@ -1,4 +1,26 @@
-"""Reads tests/data/exceptions.txt, and holds each check to it: a case must have the listed differences, and no other."""
+"""Reads tests/data/exceptions.txt, and holds each check to it: a case must have the listed differences, and no other.
+
+check           the case
+label, text     does not match its expect.json or expect.txt
+fault           is an outside script whose fault still exists
+proofreading    has a flaw that the proofreader finds
+segments        has a "yes" or "no" that turns into its opposite without some files (tests/incidents/segments/)
+views           has views that disagree on a time, with or without --from (there too)
+INVARIANTS      violates that invariant
+laws            breaks a law of accounts (tests/incidents/account/test_laws.py)
+present         states a ban, a running service, a headline or a cause that its current CIB, crm_simulate or the order
+                of events contradicts (tests/incidents/present_laws.py)
+no-symptoms     gets no finding without the symptoms
+noise, blemishes    gives another answer in that form
+DISTRIBUTIONS   gives other conclusions as that distribution would have written it
+fewer-files     gives other incidents, or much vaguer ones, from a part of its files
+hindsight       is a series that is told differently in hindsight
+together        is a series whose bundles give other causes when they are read together
+share           tells another story after `share`
+silencing       loses its trouble beside another paste
+no-cibs         gets a command that interrupts a service only if its CIBs are missing
+scheduler       is one of Pacemaker's test CIBs, for which a plan does not do what it promises
+"""
 
 import re
 from typing import NamedTuple

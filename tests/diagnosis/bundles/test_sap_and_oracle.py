@@ -1,4 +1,11 @@
-"""Incidents on the kinds `ascs` and `oracle` of tests/lab/kinds.  tests/lab/README.md says what was done in each."""
+"""Incidents on the kinds `ascs` and `oracle` of tests/lab/kinds, on Debian 12.
+
+ascs-disk-full         the `data` of the ASCS was filled on node02
+ascs-stopped-by-hand   that was repaired, and sapmsHA1 removed from node02's /etc/services; then ha1adm stopped the ASCS
+                       on node01
+oracle-file-owner      system01.dbf was given to root on node02; collected after the repair and a clean-up
+oracle-archive-full    after that, /u03/arch was filled on node01, and the log writer killed
+"""
 
 import re
 

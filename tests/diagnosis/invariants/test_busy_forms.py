@@ -1,4 +1,10 @@
-"""A bundle from the labs gives the same answer with the noise and the old blemishes of a cluster in production."""
+"""A bundle from the labs gives the same answer with the noise and the old blemishes of a cluster in production.
+
+Both forms are seeded by the bundle's name.  The noise (benchmarks/census/noise.py) must not change the default screen,
+except for line numbers and the period covered.  The blemishes must not change the headline, its evidence, the steps
+that protect and restore, or the gaps in the files.  They need an undamaged status, and a node that has a system log and
+could run resources throughout; other bundles are expected failures.
+"""
 
 import re
 from collections import defaultdict

@@ -1,4 +1,8 @@
-"""A bundle from the labs gives the same conclusions, or less exact ones, as RHEL and SLES would have written it."""
+"""A bundle from the labs gives the same conclusions, or less exact ones, as RHEL and SLES would have written it.
+
+The zone is east and west of UTC in turn.  No error may be lost, new or more certain, no job may drop out of a title,
+and the incidents must agree.
+"""
 
 import re
 from datetime import timedelta

@@ -1,4 +1,8 @@
-"""What must hold for every case, whatever its cause."""
+"""What must hold for every case, whatever its cause.
+
+`heal` needs a time and a node to continue from.  Of `earlier`, `file` and `routine`, one adds blocks of 480 lines to a
+case, and the others shorter ones.  These three are applied together, and one by one only if that changes a conclusion.
+"""
 
 from collections.abc import Callable
 from functools import partial

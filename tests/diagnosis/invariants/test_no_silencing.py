@@ -1,4 +1,7 @@
-"""The law of no silencing, on pairs of stored pastes."""
+"""The law of no silencing, on pairs of stored pastes.
+
+Each paste gets four others, seeded by their names.  A status is not added where it may be the later one.
+"""
 
 import pytest
 

@@ -1,4 +1,14 @@
-"""Looks at the incidents of a series of bundles later, and in parts of its longest bundle."""
+"""Looks at the incidents of a series of bundles later, and in parts of its longest bundle.
+
+later        in the last bundle that covers it
+without      without the files of one node
+head, tail   in logs that end or begin in the middle of an outage
+share        in the archive of `share --incident`, read through its map
+
+A view fails if a row has a false service, beginning, downtime or node of recovery, joins two incidents, or calls one
+planned; or if an incident that it covers is lost, or gets another fault or cause.  A view may give each service of an
+incident its own row.
+"""
 
 import tempfile
 from pathlib import Path

@@ -1,4 +1,9 @@
-"""Runs `status` on a broken lab, follows its plan to the letter, and lists what was wrong with it."""
+"""Runs `status` on a broken lab, follows its plan to the letter, and lists what was wrong with it.
+
+The scenario's own repair stands in at the first step that is left to the reader: one that has no command, or a
+placeholder, or only reads while the plan has no fix.  A caution is no such step.  If a node is back after the repair,
+the driver skips its fencing, as the step says.
+"""
 
 import json
 import re

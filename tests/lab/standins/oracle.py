@@ -2,6 +2,20 @@
 """Stands in for an Oracle instance, its listener and their tools; it is installed under each of their names.
 
 It has the calls that the agents oracle and oralsnr make, and the layout of the logs. Its wording is no authority.
+
+account     oracle, in oinstall and dba
+programs    bin of the home in /etc/oratab
+processes   ora_{pmon,dbw0,lgwr,smon}_ORCL, tnslsnr
+settings    dbs/initORCL.ora and network/admin of the home, read at each start
+ports       orcl-vip: 1521
+files       /u02/oradata/ORCL and /u03/arch (8 MB) every few seconds;
+            /u01/app/oracle/admin/ORCL/adump and /dev/shm at the start
+logs        the alert log and the listener's log, below /u01/app/oracle/diag
+
+While the database cannot archive, it stays open for sysdba, so its monitor passes; it cannot be opened again.
+
+    tests/lab/kinds exec node01 su - oracle -c sqlplus    # select status from v$instance; startup; shutdown immediate
+    tests/lab/kinds exec node01 su - oracle -c 'lsnrctl status'    # or start, stop
 """
 
 import contextlib

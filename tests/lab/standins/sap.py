@@ -2,6 +2,16 @@
 """Stands in for the programs of SAP's central services; it is installed under each of their names.
 
 It has the calls that the agent SAPInstance makes, and the layout of the traces. The messages are our own.
+
+account     ha1adm, in sapsys
+programs    /usr/sap/HA1/{ASCS00,ERS10}/exe
+processes   sapstartsrv, ms.sapHA1_ASCS00, enq.sapHA1_ASCS00, enqr.sapHA1_ERS10
+settings    /sapmnt/HA1/profile, read at each start
+ports       sapha1as: sapmsHA1 of /etc/services, and 3200; sapha1er: 3210
+files       /usr/sap/HA1/ASCS00/data (8 MB) every few seconds; the instance's work and /tmp at the start
+logs        dev_*, sapstart.log and sapstartsrv.log in work
+
+    tests/lab/kinds exec node01 su - ha1adm -c 'sapcontrol -nr 00 -function GetProcessList'    # or Start, Stop
 """
 
 import contextlib

@@ -1,4 +1,9 @@
-"""A history: several incidents, each repaired before the next, as a bundle from the morning after holds them."""
+"""A history: several incidents, each repaired before the next, as a bundle from the morning after holds them.
+
+In an incident, a service crashes, its recovery hangs, a leftover ban keeps it down, it starts nowhere until it is
+repaired, or a node freezes or loses power; a stop fails, a start fails during a failover, or a node boots before its
+fencing is confirmed.
+"""
 
 import json
 from collections.abc import Callable

@@ -1,4 +1,13 @@
-"""Judges the accounts of a history: each link must tell a recorded step, in its role and in its place."""
+"""Judges the accounts of a history: each link must tell a recorded step, in its role and in its place.
+
+Links that only give a finding or the scheduler's reasons are undecided.  What an account must have depends on the form
+of the bundle (tests/incidents/bundle_forms.py):
+
+- The whole bundle: each trigger, fault, failed start, fencing and exit after a late confirmation; a ban that kept a
+  service down, and the repair.
+- Logs alone, no detail logs, whole seconds, or a clock that is 8 s behind: each fault.
+- Rotated logs, or one node alone: nothing; the first trouble in the files may pass for the fault.
+"""
 
 import math
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,4 +1,17 @@
-"""Judges the verdict that `status` gave in the middle of a history: its incident, what it calls down, and since when."""
+"""Judges the verdict that `status` gave in the middle of a history: its incident, what it calls down, and since when.
+
+occasion           `status` is asked                                  its cause must be
+hanging            while a crashed service's stop or start hangs      about that service
+restarted          right after a crashed service runs again           about it, while the failure is on record
+fencing, booting   while the fence agent runs; when Pacemaker has     about that node, while it is away
+                   started on the fenced node
+maintenance        in maintenance mode, after the collection          no error, and no earlier incident
+rebooting, alone   on another node and on the node itself, after a    about no service, and no earlier incident
+                   clean reboot that leaves it unable to join
+
+Each service and node that it calls down must be so, and since the time that it gives, within the time that the cluster
+needs to notice a loss.  One that was down throughout must be named.
+"""
 
 import math
 from collections.abc import Iterator

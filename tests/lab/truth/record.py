@@ -1,4 +1,14 @@
-"""One run: a lab comes up, the events of a seed happen while the recorders look on, and a bundle is collected."""
+"""One run: a lab comes up, the events of a seed happen while the recorders look on, and a bundle is collected.
+
+actions.txt                      what was done, when, and its status
+recording/samples.jsonl          what was really up, from /proc five times a second (recorder.py)
+recording/agent.log, fence.log   the calls of the agents, except for good monitors and the systemd unit
+recording/views.jsonl            what each node believed (views.py)
+recording/crm_mon.xml, cib.xml   the status at the end
+recording/chosen.json            what the seed drew
+recording/truth.txt              the whole recording, for people
+in/bundle.tar.xz                 what `ha-report collect --quick` collected
+"""
 
 import json
 import os

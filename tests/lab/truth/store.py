@@ -1,4 +1,8 @@
-"""Makes a run small enough to be kept with the project."""
+"""Makes a run small enough to be kept with the project.
+
+It keeps the logs without the CIB manager's copies of results, the status, the CIB and the latest scheduler input.
+Without a pacemaker.log, it also keeps the first input of each configuration.
+"""
 
 import bz2
 import hashlib

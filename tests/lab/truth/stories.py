@@ -1,4 +1,14 @@
-"""The story that a seed must tell, and the random events before and after it."""
+"""The story that a seed must tell, and the random events before and after it.
+
+resources                    an action fails, and a service is killed
+fencing-fails, confirmed     a node loses power while the fence agent fails or hangs; in the second, somebody confirms
+one-link, both-links, cut-off    a node loses one of two links, one after the other, or all at once
+remote-lost, promoted-lost   the remote node or the promoted instance goes away
+twice                        one node goes away twice
+log-missing                  the node that went away is left out of the collection
+mid-recovery                 the collection begins before the cluster has recovered
+absent-at-start              the cluster starts without one node, and fences it
+"""
 
 import time
 from collections.abc import Callable

@@ -3,6 +3,9 @@
     python -m tests.lab.unnoticed.healthy_addresses FOLDER [--looks 100]
 
 FOLDER gets each screen.  The exit status is 1 after a false alarm.
+
+The look-alikes are workers without a port, a backend on loopback, a firewall that admits only the client, a cloned
+address, and that of a load balancer.
 """
 
 import argparse

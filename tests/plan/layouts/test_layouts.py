@@ -1,4 +1,7 @@
-"""In every layout and after every interruption, the standby is right, or the script has stopped and the old data is whole."""
+"""In every layout and after every interruption, the standby is right, or the script has stopped and the old data is whole.
+
+Statements between which no file changes count as one interruption.
+"""
 
 import re
 from contextlib import ExitStack, closing
