@@ -11,7 +11,6 @@ MAX_PREFIX_BYTES = 4096  # of a line, before the place of interest
 _CONTINUATION = lazy_compile(rb"\\\r?\n(?:>+(?: >+)*(?=\s))?")
 _CONTINUED_LINES = lazy_compile(rb"\\\r?\n(?:[^\n]*\\\r?\n)*[^\n]*")
 _TERMINAL_CODE = lazy_compile(rb"\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b]*\x07|\x1b\(B")
-_QUOTATION_MARKS = lazy_compile(rb"(?:[ \t]*>)*[ \t]*")
 _PROMPT = lazy_compile(
     rb"(?:(?:\[[\d:. T/-]{5,26}\]|\d\d:\d\d(?::\d\d)?|\([\w.-]{1,40}\)) ?){0,2}"  # the time, or an environment
     rb"(?:\[[^\]]{1,300}\][#$%> ]"  # [root@node01 ~]#
@@ -31,7 +30,7 @@ def line_before(text: bytes, offset: int) -> bytes:
 
 def begins_with_prompt(line: bytes) -> bool:
     """Return whether a line begins with a shell's prompt, which may be indented or quoted in a mail."""
-    line = _QUOTATION_MARKS.sub(b"", line, count=1)
+    line = line.lstrip(b" \t>")
     return _PROMPT.match(line) is not None and not _TIME_IN_BRACKETS.match(line)
 
 

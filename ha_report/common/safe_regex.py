@@ -75,6 +75,14 @@ def requirement_of(regex: str) -> Requirement:
     ]
 
 
+def meets(text: str, requirement: Requirement) -> bool:
+    """Say whether a text has all the literals that one alternative of a regex requires."""
+    for literals, groups in requirement:
+        if all(literal in text for literal in literals) and all(meets(text, group) for group in groups):
+            return True
+    return False
+
+
 def _required_groups(regex: str) -> Iterator[str]:
     """Yield the content of each top-level group that is not optional."""
     depth = begin = 0

@@ -4,7 +4,6 @@ A password among the arguments of an unknown program has no label, so it cannot 
 """
 
 from collections.abc import Container, Iterator, Sequence
-from fnmatch import fnmatchcase
 from functools import lru_cache
 
 from ha_report.common.safe_regex import lazy_compile
@@ -49,7 +48,7 @@ _WRAPPER = lazy_compile(
 _VALUE = lazy_compile(
     r"""://[^\s?]{1,400}\?(?P<query>[^\s"']+)|\bvalue=\\?["'](?P<xml>[^"'\\]+)|=(?P<any>[A-Za-z0-9+/]{8,})(?!\S)"""
 )
-# Shell patterns for the base names of programs whose arguments are kept.
+# The base names of programs whose arguments are kept.  A final "*" stands for any ending, as in the shell.
 PROGRAMS_WITH_SAFE_ARGUMENTS = tuple(
     (
         "crm crm_* crmadmin cibadmin pcs attrd_updater stonith_admin corosync* pacemaker* sbd booth geostore hb_* dlm_tool"
@@ -158,7 +157,9 @@ def _is_private_value(value: str | None) -> bool:
 
 @lru_cache(maxsize=256)
 def _is_safe_program(program: str) -> bool:
-    return program in FILE_UTILITIES or any(fnmatchcase(program, pattern) for pattern in PROGRAMS_WITH_SAFE_ARGUMENTS)
+    if program in FILE_UTILITIES or program in PROGRAMS_WITH_SAFE_ARGUMENTS:
+        return True
+    return any(program.startswith(name[:-1]) for name in PROGRAMS_WITH_SAFE_ARGUMENTS if name.endswith("*"))
 
 
 def _private_spans(command: str, first: int, *, keeps_targets: bool) -> Iterator[Span]:

@@ -232,6 +232,8 @@ def _has_halted_with_node(data: ClusterData, last: ResourcePeriod) -> bool:
     for status in data.snapshots[-1:]:
         if any(base_name(row.id) == last.resource and row.node == last.node for row in status.resources):
             return False  # the cluster waits for a fencing, and so do we
+        if any(node.name == last.node and node.is_unclean for node in status.nodes):
+            return False
     absence = absence_at(data, last.node, last.begin_us)
     if absence is None or absence.end is not None or is_node_up(data, last.node):
         return False

@@ -27,7 +27,7 @@ from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status, members_of
 from ha_report.history.last_state import current_away_periods, has_stopped_cluster, is_node_up
-from ha_report.history.model import Membership, NodePeriod
+from ha_report.history.model import Membership, NodePeriod, PeriodCause
 from ha_report.history.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
@@ -36,7 +36,7 @@ from ha_report.history.operations.model import Failure
 from ha_report.history.operations.repeats import recovery_after
 from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.periods import history_of
-from ha_report.history.run_intervals import next_start
+from ha_report.history.run_intervals import next_start, run_intervals_of
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import first_of, is_later, last_of
 from ha_report.history.transcripts import cleared_failure_lines
@@ -147,7 +147,8 @@ def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
     recovered_us = recovery_after(data, failure.resource, failed_us)
     runs_now = final_resources(data).location(failure.resource).runs and not may_still_run(data, failure)
     latest_us = failures_of_resource(data, failure.resource)[-1].time_us
-    if not (runs_now or (recovered_us and latest_us and recovered_us < latest_us)):
+    has_failed_again = bool(recovered_us and latest_us and recovered_us < latest_us)
+    if not (runs_now or has_failed_again or _was_lost_with_node(data, failure.resource, failed_us)):
         return None
     start = next_start(data, failure.resource, failure.node, failed_us)
     started_us = start.begin_us if start else None
@@ -163,6 +164,13 @@ def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
         cures = _starts_after_corrections(data, failure.resource).get(_circumstances(data, failure), ())
         return first_of(*(cured_us for cured_us in cures if cured_us > failed_us))
     return started_us
+
+
+def _was_lost_with_node(data: ClusterData, resource: str, failed_us: int) -> bool:
+    """Say whether a resource started again after a failure, and ran until its node was lost."""
+    for run in run_intervals_of(data, resource)[-1:]:
+        return run.begin_us > failed_us and run.after is not None and run.after.cause is PeriodCause.LOST_NODE
+    return False
 
 
 @per_cluster

@@ -10,7 +10,7 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from ha_report.common.safe_regex import anchor_leading_runs, lazy_compile, required_literals
+from ha_report.common.safe_regex import anchor_leading_runs, lazy_compile, meets, required_literals, requirement_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.knowledge.row_steps import Advice, RowStep, parse_steps
 from ha_report.knowledge.toml_files import Table, built_in_rows, shared_candidates, with_class_texts
@@ -69,6 +69,11 @@ class Pattern:
     def match(self, text: str) -> dict[str, str] | None:
         """Return the named groups of `text` that are not empty; None if this is another message."""
         if self.anchor not in text or not any(map(text.__contains__, self.required_literals)):
+            return None
+        is_compiled = "compiled" in vars(self)
+        if not is_compiled and not meets(
+            text, requirement_of(self.regex)
+        ):  # cheaper than compiling, but not than a search
             return None
         match = self.compiled.search(text)
         if not match:

@@ -58,6 +58,11 @@ def _rows_by_program() -> dict[str, list[_Row]]:
     return dict(by_program)
 
 
+def may_be_known_program(path: str) -> bool:
+    """Say quickly whether the table may have a command that begins with this word."""
+    return path.rpartition("/")[2] in _rows_by_program() or path.startswith(("/etc/", "rc"))
+
+
 @lru_cache(maxsize=256)  # people repeat their commands
 def meaning_of(command: str) -> Meaning | None:
     """Return what one command does; None if it is not in the table, or only rehearses something."""

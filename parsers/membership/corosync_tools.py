@@ -38,7 +38,7 @@ _MEMBER = lazy_compile(
 QUORUMTOOL_SIGNATURE = lazy_compile(
     r"(?:Quorum provider|Quorum type|Highest expected|Total votes):.*|(?:Quorum|Votequorum|Qdevice-net) information"
 )
-_DEVICE_HEADING = lazy_compile(r"(?:Qdevice|Qdevice-net|QNetd) information")
+_DEVICE_HEADINGS = ("Qdevice information", "Qdevice-net information", "QNetd information")
 _DEVICE_STATE = lazy_compile(r"State:\s+(?P<state>Connect\w*(?: \w+)?)")
 _IGNORED_FIELDS = frozenset(
     {
@@ -101,9 +101,9 @@ def read_quorumtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     members: list[Member] = []
     is_about_device = False
     for source, text in lines:
-        if _DEVICE_HEADING.fullmatch(text) or QUORUMTOOL_SIGNATURE.fullmatch(text):
-            is_about_device = _DEVICE_HEADING.fullmatch(text) is not None
-        if match := _DEVICE_STATE.fullmatch(text):
+        if text in _DEVICE_HEADINGS or QUORUMTOOL_SIGNATURE.fullmatch(text):
+            is_about_device = text in _DEVICE_HEADINGS
+        if text.startswith("State:") and (match := _DEVICE_STATE.fullmatch(text)):
             facts.set("device_connected", match["state"] == "Connected", source)
         elif is_about_device:
             continue

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from ha_report.common.command_effects import TAKE_NODE_DOWN, Effect
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.knowledge.typed_commands import Meaning, meaning_of
+from ha_report.knowledge.typed_commands import Meaning, may_be_known_program, meaning_of
 from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, name_in_caption, parse_any_prompt, user_in_prompt
 from ha_report.logs.lines.tool_remarks import is_remark_of_sudo
 from parsers.text.plain_text import without_terminal_codes
@@ -24,12 +24,14 @@ _CRM_PROMPT = lazy_compile(r"crm\((?P<cib>[\w-]+)(?:/(?P<host>[\w.-]+))?\)(?P<le
 _OTHER_PROMPT = lazy_compile(
     r"\[?(?:(?P<user>[\w.-]{1,64})@)?(?P<host>[A-Za-z][\w.-]{0,254})(?:[ :][~/]\S{0,255})?\]? ?[#$%>] (?P<command>\S.*)"
 )
+_SIGNS_OF_PROMPT = frozenset("#$%>@")
 _REMARK = lazy_compile(r"\w[\w.-]*: ")  # "Online: [ a b ]  # both" resembles the prompt "node01:~ # both"
 _QUOTED = lazy_compile(r"`([^`]+)`")
 _WRAPPER = lazy_compile(
     r"(?:(?:sudo(?: +-[inE])*|time|timeout +\d+s?|nohup|setsid|LC_ALL=\S+|LANG=\S+"
     r"|watch(?: +(?:-[cdt]*n|--interval)[ =]?[\d.]+| +-[cdt]+| +--[a-z-]+)*) +)+"
 )
+_RUN_OTHER_COMMANDS = ("sudo", "time", "timeout", "nohup", "setsid", "LC_ALL", "LANG", "watch", "ssh")
 _SSH = lazy_compile(r"ssh(?: +-[tqnAT]+| +-[oip] ?\S+)* +(?:(?P<user>[\w.-]+)@)?(?P<host>\w[\w.-]*) +(?P<command>.+)")
 # Quoted text, or else the end of a command: a separator or a comment.
 _QUOTE_OR_END = lazy_compile(r"""'[^']*'|"[^"]*"|(?P<end>;|&&|\s&(?:\s|$)|\s#.*|\s//.*)""")
@@ -155,7 +157,7 @@ def _typed_lines(texts: Sequence[str]) -> list[Step]:
 
 def _in_crm_shell(text: str, number: int, previous: Step | None) -> Step | None:
     """Read a line of the interactive crm shell, which runs where the step before it did."""
-    prompt = _CRM_PROMPT.fullmatch(text)
+    prompt = _CRM_PROMPT.fullmatch(text) if text.startswith("crm(") else None
     if prompt is None:
         return None
     host, user = prompt["host"], None
@@ -168,6 +170,12 @@ def _in_crm_shell(text: str, number: int, previous: Step | None) -> Step | None:
 
 
 def _in_shell(text: str, number: int, text_above: str) -> Step | None:
+    return _after_prompt(text, number, text_above) or _without_prompt(text, number, text_above)
+
+
+def _after_prompt(text: str, number: int, text_above: str) -> Step | None:
+    if _SIGNS_OF_PROMPT.isdisjoint(text):
+        return None
     prompt = None if _REMARK.match(text) else parse_any_prompt(text)
     if prompt:
         step = Step(number, prompt.command, None, prompt.host, user_in_prompt(text), name_in_caption(text_above))
@@ -175,11 +183,26 @@ def _in_shell(text: str, number: int, text_above: str) -> Step | None:
     other = _OTHER_PROMPT.fullmatch(text)
     if other and any(map(_is_known, _commands_in(other["command"]))):
         return Step(number, other["command"], None, other["host"], other["user"])
+    return None
+
+
+def _without_prompt(text: str, number: int, text_above: str) -> Step | None:
+    """Read a known command that stands alone on its line, or is quoted in a sentence."""
     candidates = _QUOTED.findall(text) if "`" in text and text.endswith((":", "：", "`")) else [text]
-    known = [command for command in candidates if _is_known(next(_commands_in(command), ""))]
+    known = [each for each in candidates if _begins_with_known_command(each)]
     if not known:
         return None
     return Step(number, "; ".join(known), None, caption=name_in_caption(text_above), has_prompt=False)
+
+
+def _begins_with_known_command(text: str) -> bool:
+    words = text.replace(";", " ").replace("&", " ").split(maxsplit=1)
+    if not words:
+        return False
+    is_wrapped = words[0].partition("=")[0] in _RUN_OTHER_COMMANDS
+    if not (is_wrapped or may_be_known_program(words[0])):  # a quick test, as most lines are output
+        return False
+    return _is_known(next(_commands_in(text), ""))
 
 
 def _is_known(command: str) -> bool:

@@ -49,7 +49,8 @@ def first_screen_items(step: RemedyStep, absent_nodes: Collection[str]) -> list[
     if can_wait or has_open_choices(step):
         worst = max(step.all_commands, key=lambda each: (_MILDEST_FIRST.index(each.effect), bool(each.interruption)))
         run = CommandRun(worst.effect_label or "", worst.effect, ())
-        lead_in = StepItem("", Phrase("Do one of these. --all has the commands"), (run,))
+        labels = () if worst.effect == "reads" else (run,)  # the work that follows the reading may well make changes
+        lead_in = StepItem("", Phrase("Do one of these. --all has the commands"), labels)
         return [lead_in, *(StepItem(letter, with_full_stop(each.sentence)) for letter, each in _lettered(step))]
     choices = (
         StepChoice(choice.sentence, _on_one_node(_with_one_tool(choice.commands), absent_nodes))

@@ -41,10 +41,10 @@ def test_it_was_down_from_the_failed_monitor_to_the_start_elsewhere():
     assert (gaps["r_ip"].end_us - gaps["r_ip"].begin_us) / SECOND == pytest.approx(0.22, abs=0.01)
 
 
-def test_what_ran_on_an_unfenced_node_is_down_once_the_log_of_that_node_has_fallen_silent():
+def test_what_ran_on_a_node_that_is_lost_and_not_fenced_is_not_known_to_run():
     periods = answer_of("fencing-failed/positive", outage_periods)
     last = {name: (own[-1].fact.kind, own[-1].end_us) for name, own in periods.items()}
-    assert last == dict.fromkeys(["r_ip", "r_app"], (FactKind.DOWN, None))
+    assert last == dict.fromkeys(["r_ip", "r_app"], (FactKind.UNSEEN, None))
 
 
 def test_resources_run_by_both_partitions_are_reported_with_their_time():

@@ -81,7 +81,12 @@ from ha_report.diagnosis.advice.nodes import (
     watch_operations,
 )
 from ha_report.diagnosis.advice.operations import add_monitor, move_monitor, set_timeout
-from ha_report.diagnosis.advice.packages_and_files import install_package, install_program, move_aside
+from ha_report.diagnosis.advice.packages_and_files import (
+    install_package,
+    install_program,
+    make_room_for_link,
+    move_aside,
+)
 from ha_report.diagnosis.advice.repair_by_hand import (
     force_drbd_primary,
     keep_newest_data,

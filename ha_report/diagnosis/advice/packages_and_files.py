@@ -72,11 +72,30 @@ def move_aside(data: ClusterData, path: str) -> tuple[Command, ...]:
     return (command_to_move_aside(path),) if path.startswith("/") and may_clear_place(data, path) else ()
 
 
+def make_room_for_link(data: ClusterData, path: str, wanted: str = "") -> tuple[Command, ...]:
+    """Return the command that frees the place of a resource's link, and that leaves the link itself alone.
+
+    Without `wanted`, any link counts as the resource's own.
+    """
+    path = posixpath.normpath(path)
+    if not (path.startswith("/") and may_clear_place(data, path)):
+        return ()
+    if wanted.startswith("/"):
+        return (repairs.MOVE_ASIDE_UNLESS_LINK_TO.fill(path=path, wanted=wanted, target=_place_aside(path)),)
+    if wanted:  # a relative target cannot be tested from another directory
+        return (command_to_move_aside(path),)
+    return (repairs.MOVE_ASIDE_UNLESS_LINK.fill(path=path, target=_place_aside(path)),)
+
+
 def command_to_move_aside(path: str) -> Command:
-    """Return the command that frees a path and keeps what is there.
+    """Return the command that frees a path and keeps what is there."""
+    return repairs.MOVE_ASIDE.fill(path=path, target=_place_aside(path))
+
+
+def _place_aside(path: str) -> str:
+    """Return where to keep what is at a path.
 
     Configuration leaves /etc, where a wildcard could still include it, for a private place: its folder may have been
     all that protected it.  Data stays on its file system.
     """
-    target = f"/root/{posixpath.basename(path)}.aside" if is_below(path, "/etc") else f"{path}.aside"
-    return repairs.MOVE_ASIDE.fill(path=path, target=target)
+    return f"/root/{posixpath.basename(path)}.aside" if is_below(path, "/etc") else f"{path}.aside"

@@ -81,8 +81,8 @@ def replace_redis_data(data: ClusterData, resource: str, node: str) -> Iterator[
         yield from recipe
         return
     restore = Phrase(
-        "Save the data files of {resource} on all nodes. If a newer Redis wrote them, upgrade {node}. Otherwise restore them"
-        " from a backup or a sound replica. Do not just remove them, as an empty primary empties its replicas. To list them:",
+        "List and save the data files of {resource} on all nodes. If a newer Redis wrote them, upgrade {node}. Otherwise restore them"
+        " from a backup or a sound replica. Do not just remove them, as an empty primary empties its replicas:",
         resource=resource,
         node=node,
     )

@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import has_name
 from ha_report.common.reasons import with_reason
 from ha_report.common.sentence_case import begins_with_pronoun, capitalised, with_subject
-from ha_report.common.translation import Phrase
+from ha_report.common.translation import Phrase, without_wording
 from ha_report.diagnosis.cause import Cause, CauseKind, Decision
 from ha_report.diagnosis.causes.triggers.model import Trigger
 from ha_report.diagnosis.causes.triggers.wording import trigger_clause
@@ -73,7 +73,7 @@ def _unnamed_faulty_node(cause: Cause, failures: list[Failure], headline: str) -
     if not cause.needs_node or cause.also_on or len(nodes) != 1:
         return None
     node = nodes.pop()
-    return None if node is None or has_name(headline, node) else node
+    return None if node is None or has_name(without_wording(headline), node) else node
 
 
 def _standing_alone(clause: str, subject: str) -> str:

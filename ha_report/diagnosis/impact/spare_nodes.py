@@ -12,6 +12,7 @@ from ha_report.history.last_state import is_node_up
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.incidents.client_services import service_of
 from ha_report.incidents.present_state import present_state
 from ha_report.results.finding import Aspect, Part
 
@@ -49,6 +50,9 @@ def no_spare_warning(data: ClusterData, failure: Failure) -> Iterator[str]:
     expires = failure_timeout_of(data, name) or properties_of(data).get("start-failure-is-fatal") == "false"
     if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_cleaned_up(data, failure):
         return
+    service = service_of(data, name)
+    if service and not present_state(data).unintended_outages.isdisjoint(service.resources):
+        return  # that one member runs would read as if the service did
     spares = (failures_at(data, name, node) for node in active_nodes(data) if node not in running)
     have_failed = all(any(other.operation == "start" for other in node_failures) for node_failures in spares)
     if len(data.nodes) > 1 and failure.node not in running and have_failed:

@@ -31,7 +31,9 @@ _MAX_COUNT = 250  # of one movement or repetition, so that a few bytes cannot be
 
 
 def _is_recording(head: str) -> bool:
-    return _HEADER.fullmatch(head.partition("\n")[0]) is not None or _SIGN_OF_TYPING.search(head) is not None
+    if head.startswith("Script ") and _HEADER.fullmatch(head.partition("\n")[0]):
+        return True
+    return "\x1b" in head and _SIGN_OF_TYPING.search(head) is not None
 
 
 def _played(lines: Lines) -> Iterator[NumberedLine]:

@@ -59,8 +59,22 @@ def test_what_is_moved_aside_twice_is_kept_twice(tmp_path):
 @each_case(["busy_night/13-cron-file-in-way"])
 def test_a_file_in_the_way_is_also_moved_where_no_start_was_tried(case):
     command = next(commands_in(case.report.answer.plan))
-    assert command.text == "mv -T --backup=numbered /etc/cron.d/cache /root/cache.aside"
+    assert command.text == "test -L /etc/cron.d/cache || mv -T --backup=numbered /etc/cron.d/cache /root/cache.aside"
     assert sorted(command.nodes) == ["node01", "node02"]
+
+
+@pytest.mark.parametrize("knows_target", [False, True])
+def test_a_link_that_the_resource_has_made_since_is_not_moved_aside(tmp_path, knows_target):
+    place, wanted = tmp_path / "jobs", tmp_path / "shared"
+    wanted.touch()
+    place.write_text("in the way")
+    [command] = advice.make_room_for_link(data_with(DEBIAN, None), str(place), str(wanted) if knows_target else "")
+    subprocess.run(["sh", "-c", command.text], check=True)
+    assert not place.exists()
+    place.symlink_to(wanted)
+    subprocess.run(["sh", "-c", command.text], check=True)
+    assert place.is_symlink()
+    assert (tmp_path / "jobs.aside").read_text() == "in the way"
 
 
 @pytest.mark.parametrize(("checksum", "nodes"), [("1-1", "node02 and node01"), ("1-2", "node02:")])

@@ -16,8 +16,13 @@ pytestmark = pytest.mark.bulk
 CORPUS = SHARED / "corpus" / "dev"
 SEED = SHARED / "seed"
 # No result of a failed operation, and yet an incident: Heartbeat of 2001 takes over from a node that it calls dead, and an agent
-# reports that its container cannot be made; a resource ran on two nodes.
-INCIDENTS = {"syslog-heartbeat-2001", "syslog-2.0-wrapped-at-column-155", "halog-hb3-pm1.0-multiple-active"}
+# reports that its container cannot be made; a resource ran on two nodes; an agent calls a function that is not installed.
+INCIDENTS = {
+    "corosynclog-1.1-plugin-ra-output",
+    "syslog-heartbeat-2001",
+    "syslog-2.0-wrapped-at-column-155",
+    "halog-hb3-pm1.0-multiple-active",
+}
 
 
 def quiet_cases():

@@ -18,7 +18,7 @@ from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 
-@rule("agent-not-promotable")
+@rule("needless-promotion")
 def agent_not_promotable(data: ClusterData) -> Iterator[Finding]:
     """Say that a clone is promotable, although its agent has no promote action."""
     clones = {base_name(row.id): row.parent for row in data.resources if row.role in UNPROMOTED}
