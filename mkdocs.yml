@@ -58,6 +58,7 @@ nav:
           - reference/logins.md
           - reference/lines.md
           - reference/sharing.md
+          - reference/masking.md
           - reference/audit.md
           - reference/watch.md
           - reference/recorder.md

@@ -3,6 +3,14 @@
 # Prints what was changed in the window: packages, and commands by sudo.  Part of the node program; see node.sh.  It
 # uses log_places.sh, rotated.sh, resources.sh, paths.sh and safe_reading.sh.
 #
+# Of a command by sudo, sudo.txt keeps:
+#   tools of the cluster and the system    options, names from the CIB, paths, numbers, addresses and plain words
+#   agents and the services' programs      the action, the names of options, and known paths
+#   chmod, rm, mv and the like             all arguments, if one is a known path
+#   others                                 the leading subcommands and names from the CIB, and known paths
+# Known paths are those in /etc, and in the directories of the cluster and of resources.  For timeout, nice, nohup, setsid
+# and sh -c, these rules apply to the first command that they run.
+#
 # Inputs: the patterns of ha_report/files/sudo_arguments.py.
 #
 # Sources: "Log format" of sudoers(5); syslog.conf(5); those of parsers/system/package_logs.py.

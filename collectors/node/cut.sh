@@ -6,7 +6,8 @@
 # "all" for a compressed file of which nothing is left out, since its length is unknown.  A large plain file is searched by
 # seeking, so 5 GB cost a few dozen small reads; a compressed one is unpacked up to the end of the last period.
 #
-# Times in a log can be wrong.  Where they disagree with each other or with the file's mtime, more is kept.
+# Times in a log can be wrong.  Where they disagree with each other or with the file's mtime, more is kept.  A file with no
+# time in its last 256 kB is not cut, nor is one whose last lines have times only in a few messages or banners.
 
 : "${periods=}" "${memory=}" "${reached=}" "${at=}" "${changed=}" "${has_zone=}" "${zone_change:=0}" "${reads_vendor_times=}"
 

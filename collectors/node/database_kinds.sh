@@ -1,6 +1,6 @@
 #!/bin/sh
 # Takes one sample of each kind of database.  Part of the node program; see databases.sh.  The argument of each
-# `sample_of_KIND` is the result of the sample before it.  SECURITY.md and docs/reference/bundle.md list the queries.
+# `sample_of_KIND` is the result of the sample before it.  docs/reference/bundle.md lists the queries.
 #
 # Sources: the defaults and logins of heartbeat/pgsql, redis and galera in resource-agents, and of PAF's pgsqlms;
 # src/include/utils/pidfile.h and "Monitoring Database Activity" of PostgreSQL; INFO of Redis; Galera's status variables.

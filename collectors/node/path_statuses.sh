@@ -3,7 +3,7 @@
 # paths.sh, status_batches.sh and safe_reading.sh.
 #
 # Input: checksum_key, which is the same on all nodes of one collection.  No program gets it as an argument or in its
-# environment: printf is built into the shell.
+# environment: printf is built into the shell.  It arrives on standard input, and never reaches the bundle.
 #
 # Source: stat(1).
 

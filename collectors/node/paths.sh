@@ -2,6 +2,10 @@
 # Finds the paths that services need.  Part of the node program; see node.sh.  It uses resources.sh, failures.sh,
 # service_config.sh, path_statuses.sh and safe_reading.sh.
 #
+# They come from the resources' parameters; the output of failed operations and the services' errors; agents, their
+# defaults and units; the services' directories in /etc, three levels deep; and what a failed service has open or names
+# in its configuration.  For the paths that only other nodes have listed, `collect` logs in a second time.
+#
 # Sources: where Debian, Red Hat and SUSE have the configurations of services.
 
 : "${work=}" "${link=}" "${agent_file=}" "${services=}" "${scale:=1}" "${remote_folders=}" "${automatic_folders=}"

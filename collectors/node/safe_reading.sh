@@ -5,6 +5,10 @@
 # Whoever can write a directory can put a link there, also between a check and the read.  So `reach` enters one
 # directory after the other and stays in the last, and `opened` checks the file that is open, not its name.
 #
+# Below another account's directory, files are read with its rights, by setpriv or `chroot --userspec`; so are gdb and
+# configuration tests run.  In a directory of root that others can write, no file with a second hard link is read, and a
+# symbolic link is followed with its owner's rights, unless it changed in the last two seconds.
+#
 # Sources: setpriv(1), chroot(1), /proc/PID/fd of proc(5).
 
 : "${work=}"

@@ -1,4 +1,4 @@
-"""Tells the final check what the original had: its secrets and names, without those that SECURITY.md lets stay."""
+"""Tells the final check what the original had: its secrets and names, without those that masking.md lets stay."""
 
 import re
 from collections.abc import Iterable

@@ -1,6 +1,11 @@
 """Finds the arguments of a logged sudo command that may be private: all that the diagnosis does not need.
 
 A password among the arguments of an unknown program has no label, so it cannot be found; it can only be left out.
+
+Tools of the cluster, and those that manage units, packages, storage and the network, keep their arguments, except for
+the query of a URL, values in XML, keys, and values that look generated.  Other programs keep only paths, the names of
+options, common subcommands, and the CIB's nodes and resources unless they follow an unknown option or a masked word.
+What a shell or su runs with -c is read as a command line.
 """
 
 from collections.abc import Container, Iterator, Sequence

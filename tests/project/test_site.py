@@ -21,7 +21,8 @@ def test_the_site_has_the_readme_and_searches_guides_and_reference(tmp_path):
     done = build(ROOT / "mkdocs.yml", tmp_path)
     assert done.returncode == 0, done.stderr
     assert 'src="page.png"' in (tmp_path / "index.html").read_text()
-    assert 'href="../security.html#pseudonyms"' in (tmp_path / "reference/sharing.html").read_text()
+    assert 'href="security.html#what-earlier-versions-left"' in (tmp_path / "install.html").read_text()
+    assert 'href="reference/masking.html"' in (tmp_path / "security.html").read_text()
     sections = json.loads((tmp_path / "search/search_index.json").read_text())["docs"]
     found = {section["location"].partition("#")[0] for section in sections if "--try-fencing" in section["text"]}
     assert {"prepare.html", "reference/commands.html"} <= found

@@ -1,4 +1,10 @@
-"""The shapes of values that are known to be harmless: numbers, switches, paths, addresses, known names and keywords."""
+"""The shapes of values that are known to be harmless: numbers, switches, paths, addresses, known names and keywords.
+
+A number is harmless if it has a unit, is round or at most 65535, or stands under a name such as max_size.  A URL stays
+without its login, its query and any generated part.  A path stays if it has a usual directory or ending, or stands under a
+name such as data_directory, unless a part of it looks generated.  The bundle's nodes, resources, hosts and accounts are
+harmless in configurations, but not in command lines.
+"""
 
 import ipaddress
 from collections.abc import Iterator

@@ -1,4 +1,8 @@
-"""Masks a document so that it still parses, with the same elements and keys, and checks that it does."""
+"""Masks a document so that it still parses, with the same elements and keys, and checks that it does.
+
+A bare value such as a number becomes a quoted mask.  Except in XML, a key that looks generated, as in a table of tokens,
+is masked like a value.  XML and JSON are recognised by their content, and YAML and TOML by the file's name.
+"""
 
 import re
 from bisect import bisect_right

@@ -1,4 +1,8 @@
-"""Finds what may be secret in the value of a parameter whose purpose is not known."""
+"""Finds what may be secret in the value of a parameter whose purpose is not known.
+
+An agent's parameters come from the meta-data in the bundle or, for the provider heartbeat, from a built-in list.  Without
+meta-data, only a value that is shaped like a key or password is suspected.
+"""
 
 import re
 from collections.abc import Iterator

@@ -1,4 +1,8 @@
-"""Masks the suspects in the anonymised copy, except those without which the files would tell another story."""
+"""Masks the suspects in the anonymised copy, except those without which the files would tell another story.
+
+The copy is diagnosed with and without the masks to find these.  After _MAX_TRIALS the rest is masked, and the user is
+warned if the diagnosis still differs.
+"""
 
 from collections.abc import Callable, Sequence
 from datetime import tzinfo

@@ -111,11 +111,11 @@ def test_nothing_is_asked_if_that_is_turned_off(node):
     assert node.ask("redis", "true", switch="") == ("", [])
 
 
-@pytest.mark.parametrize("page", ["SECURITY.md", "docs/reference/bundle.md"])
-def test_the_exact_queries_are_documented(page):
+def test_the_exact_queries_are_documented():
+    page = (ROOT / "docs/reference/bundle.md").read_text()
     postgresql, galera = re.findall(r'_query="([^"]+)"', (ROOT / "collectors/node/database_kinds.sh").read_text())
-    assert postgresql in (ROOT / page).read_text()
-    assert galera in (ROOT / page).read_text()
+    assert postgresql in page
+    assert galera in page
 
 
 def test_psql_cannot_prompt_and_runs_under_a_time_limit(node):
