@@ -27,6 +27,7 @@ from ha_report.logs.reader.message import UNIT, LogMessage, Shape, is_outside_cl
 from ha_report.logs.reader.node_messages import node_messages
 from ha_report.logs.reader.sessions import is_login
 
+# The number of windows in the healthy periods, and how many lines are read and messages kept in each.
 _SAMPLES, _SAMPLE_LINES, _SAMPLE_MESSAGES = 6, 1500, 250
 _REPEATED = 3  # times that the sample must have a complaint, or a notice of the cluster
 # What Pacemaker says at the level notice about each transition, whatever is in it.

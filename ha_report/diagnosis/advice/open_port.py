@@ -34,7 +34,7 @@ _PLAIN_INTERFACE = lazy_compile(r"\w[\w.-]*")
 _ZONE_DISPATCH = lazy_compile(r"(?:filter_)?INPUT_(?:ZONES(?:_SOURCE)?|POLICIES)")
 _ZONE_CHAIN = lazy_compile(r"(?:filter_)?IN_(?!policy_)(\S+)")
 _IPV6 = 6
-_MAX_HOSTS = 12
+_MAX_HOSTS = 12  # networks of clients; if they need more, the step has no command
 
 
 class Opening(NamedTuple):

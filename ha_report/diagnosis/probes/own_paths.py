@@ -26,7 +26,7 @@ from ha_report.diagnosis.probes.parameters import PROGRAM_PARAMETER, defaults_of
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.incidents.present_state import present_state
 
-_MAX_COPIED_BYTES = 10 * 2**20
+_MAX_COPIED_BYTES = 10 * 2**20  # no step copies a larger file from a peer
 _KEY_SUFFIXES = ("key", "keytab", ".pem", ".crt", ".cer", ".p12", ".pfx", ".jks")
 
 

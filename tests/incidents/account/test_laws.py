@@ -1,4 +1,7 @@
-"""The laws of accounts but the last (docs/reference/incidents.md), on every stored case.  They need no labels."""
+"""The laws of accounts, on every stored case.  They need no labels.
+
+One more law is tested elsewhere: removing files can make an account shorter or vaguer, but not different.
+"""
 
 import math
 import re
