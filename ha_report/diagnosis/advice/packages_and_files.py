@@ -73,18 +73,19 @@ def move_aside(data: ClusterData, path: str) -> tuple[Command, ...]:
 
 
 def make_room_for_link(data: ClusterData, path: str, wanted: str = "") -> tuple[Command, ...]:
-    """Return the command that frees the place of a resource's link, and that leaves the link itself alone.
-
-    Without `wanted`, any link counts as the resource's own.
-    """
+    """Return the command that frees the place of a resource's link, if what is there is the service's alone."""
     path = posixpath.normpath(path)
-    if not (path.startswith("/") and may_clear_place(data, path)):
-        return ()
-    if wanted.startswith("/"):
-        return (repairs.MOVE_ASIDE_UNLESS_LINK_TO.fill(path=path, wanted=wanted, target=_place_aside(path)),)
-    if wanted:  # a relative target cannot be tested from another directory
-        return (command_to_move_aside(path),)
-    return (repairs.MOVE_ASIDE_UNLESS_LINK.fill(path=path, target=_place_aside(path)),)
+    if path.startswith("/") and may_clear_place(data, path):
+        return (command_to_make_room_for_link(path, wanted),)
+    return ()
+
+
+def command_to_make_room_for_link(path: str, wanted: str) -> Command:
+    """Return the command that frees a path, unless it is a link to `wanted` by then, or any link if that is empty."""
+    if not wanted:
+        return repairs.MOVE_ASIDE_UNLESS_LINK.fill(path=path, target=_place_aside(path))
+    wanted = posixpath.join(posixpath.dirname(path), wanted)  # a link's target may be relative
+    return repairs.MOVE_ASIDE_UNLESS_LINK_TO.fill(path=path, wanted=wanted, target=_place_aside(path))
 
 
 def command_to_move_aside(path: str) -> Command:
