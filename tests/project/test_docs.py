@@ -69,10 +69,13 @@ def test_the_readme_or_the_index_of_the_reference_lists_every_page_of_the_manual
     assert set((ROOT / "docs").rglob("*.md")) - {page.resolve() for page in listed} == set()
 
 
-def test_the_readme_opens_with_the_picture_the_four_jobs_and_how_to_install_and_test():
+def test_the_readme_opens_with_the_picture_what_people_have_at_hand_and_how_to_install_and_test():
     """A screen is 30 lines."""
     screen = "\n".join((ROOT / "README.md").read_text().splitlines()[:30])
-    commands = (f"ha-report {name}" for name in ("status", "collect -f", "share", "audit", "show", "analyze"))
+    commands = (
+        f"ha-report {name}"
+        for name in ("show paste", "show ha-log", "analyze", "collect -f", "status", "share", "audit")
+    )
     places = [screen.index(part) for part in ("docs/page.png", *commands, "git clone", "pipx install", "make test")]
     assert places == sorted(places)
 
