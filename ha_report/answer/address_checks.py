@@ -1,4 +1,4 @@
-"""Builds the lines of an all-clear that say what was checked of the addresses, and what could not be."""
+"""Builds the lines of an all-clear that say which checks the IP addresses passed, and which could not be made."""
 
 from collections.abc import Iterator, Sequence
 
@@ -25,17 +25,18 @@ _PASSED = {
 
 
 def address_lines(data: ClusterData, runs: tuple[str, ...]) -> Iterator[StateLine]:
-    """Yield the checks that the addresses have passed, if the nodes' sockets were read for that; then the gaps.
+    """Yield the checks that the addresses passed, if the nodes' sockets were collected; then what was not checked.
 
     `runs` are the ids of the facts that show where the resources run.
     """
-    has_sockets = any(entry.path.endswith(_LISTENERS_FILE) for entry in data.inputs)
-    if has_sockets and (passed := list(_passed_checks(data, present_paths(data)))):
-        count = len(present_paths(data))
-        label = Phrase.counted("Checked for {count} address", "Checked for {count} addresses", count)
-        brief = _checks_in_brief(data, present_paths(data))
-        yield StateLine("plain", label, Phrase.joined(passed, ", "), runs, lists_checks=True, brief_text=brief)
-    if notes := _notes(present_paths(data)):
+    paths = present_paths(data)
+    if any(entry.path.endswith(_LISTENERS_FILE) for entry in data.inputs):
+        passed = list(_passed_checks(data, paths))
+        if passed:
+            label = Phrase.counted("Checked for {count} address", "Checked for {count} addresses", len(paths))
+            brief = _checks_in_brief(data, paths)
+            yield StateLine("plain", label, Phrase.joined(passed, ", "), runs, lists_checks=True, brief_text=brief)
+    if notes := _notes(paths):
         yield StateLine("plain", Phrase("Seen, and may be intended"), notes, runs, lists_checks=True)
     if nodes := unreached_nodes(data):
         text = Phrase("the addresses on {nodes} (that needs ssh)", nodes=list_text(nodes))
@@ -46,22 +47,25 @@ def address_lines(data: ClusterData, runs: tuple[str, ...]) -> Iterator[StateLin
 
 
 def _notes(paths: Sequence[Path]) -> str:
-    """Return the ports that are closed or elsewhere without being a fault, once for all addresses of a service."""
-    clauses = list({check: port_clause(path, check) for path in paths for check in path.notes}.values())
-    if more := clauses[_MAX_NOTES:]:
-        clauses[_MAX_NOTES:] = [Phrase("`ha-report audit` lists {count} more", count=len(more))]
+    """Describe the ports that are closed or bound elsewhere, where that is no fault.  Each is named only once."""
+    clause_by_check = {}
+    for path in paths:
+        for check in path.notes:
+            clause_by_check[check] = port_clause(path, check)
+    clauses = list(clause_by_check.values())
+    omitted = len(clauses) - _MAX_NOTES
+    if omitted > 0:
+        clauses[_MAX_NOTES:] = [Phrase("`ha-report audit` lists {count} more", count=omitted)]
     return Phrase.joined(clauses, "; ")
 
 
 def _passed_checks(data: ClusterData, paths: Sequence[Path]) -> Iterator[str]:
     """Yield each check that an address has passed, with a count unless all have."""
-    counts = {words: sum(_has_passed(data, path, question) for path in paths) for question, words in _PASSED.items()}
-    if probed := sum(other_holders(data, path.address) == [] for path in paths):
-        counts[Phrase("no other machine answers ARP")] = probed
-    if connected := sum(_accepts_peer(data, path) for path in paths):
-        counts[Phrase("another node can connect")] = connected
+    counts = {words: _count_passed(data, paths, question) for question, words in _PASSED.items()}
+    counts[Phrase("no other machine answers ARP")] = sum(other_holders(data, path.address) == [] for path in paths)
+    counts[Phrase("another node can connect")] = sum(_accepts_peer(data, path) for path in paths)
     for words, count in counts.items():
-        if count == len(paths):
+        if count and count == len(paths):
             yield words
         elif count:
             yield Phrase("{check} (checked for {count})", check=words, count=count)
@@ -69,10 +73,9 @@ def _passed_checks(data: ClusterData, paths: Sequence[Path]) -> Iterator[str]:
 
 def _checks_in_brief(data: ClusterData, paths: Sequence[Path]) -> str | None:
     """Return the main checks in a sentence or two; None if an address is not known to be up, or was tried on request."""
-    held, listening, open_count = (
-        sum(_has_passed(data, path, question) for path in paths)
-        for question in (Question.HELD, Question.LISTENER, Question.FIREWALL)
-    )
+    held = _count_passed(data, paths, Question.HELD)
+    listening = _count_passed(data, paths, Question.LISTENER)
+    open_count = _count_passed(data, paths, Question.FIREWALL)
     was_tried = any(other_holders(data, path.address) == [] or _accepts_peer(data, path) for path in paths)
     if held < len(paths) or was_tried:
         return None
@@ -86,9 +89,11 @@ def _checks_in_brief(data: ClusterData, paths: Sequence[Path]) -> str | None:
     return Phrase("{state}. The firewall could be checked for only {count}", state=state, count=open_count)
 
 
-def _has_passed(data: ClusterData, path: Path, question: Question) -> bool:
-    is_partly_seen = question is Question.ALONE and bool(unreached_nodes(data))
-    return path.check(question).verdict is Verdict.HOLDS and not is_partly_seen
+def _count_passed(data: ClusterData, paths: Sequence[Path], question: Question) -> int:
+    """Return how many addresses passed a check."""
+    if question is Question.ALONE and unreached_nodes(data):
+        return 0  # a node that was not reached may hold any of them
+    return sum(path.check(question).verdict is Verdict.HOLDS for path in paths)
 
 
 def _accepts_peer(data: ClusterData, path: Path) -> bool:

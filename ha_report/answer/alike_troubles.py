@@ -1,4 +1,4 @@
-"""Finds the troubles of an answer that have one cause, so that it is told once."""
+"""Groups the findings of an answer that share a cause, so that the cause is reported once."""
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 
@@ -13,22 +13,30 @@ _MAX_TOLD_APART = 5  # failures with the same ending may still have different ca
 
 def alike_troubles(findings: Sequence[Finding], other_troubles: Sequence[Finding]) -> Iterator[AlikeTroubles]:
     """Yield the other troubles that repeat an earlier finding for other resources."""
-    besides = {finding.number for finding in other_troubles}
+    other_numbers = {finding.number for finding in other_troubles}
     for first, *later in by_cause(findings):
-        if others := tuple(each for each in later if each.number in besides and each.resource != first.resource):
-            names = listed([str(each.resource) for each in others], len(others))
+        repeats = []
+        for finding in later:
+            if finding.number in other_numbers and finding.resource != first.resource:
+                repeats.append(finding)
+        if repeats:
+            names = listed([str(finding.resource) for finding in repeats], len(repeats))
             sentence = Phrase("{names} failed in the same way as {resource}", names=names, resource=first.resource)
-            yield AlikeTroubles(first, others, sentence)
+            yield AlikeTroubles(first, tuple(repeats), sentence)
 
 
 def by_cause(findings: Iterable[Finding]) -> list[list[Finding]]:
-    """Group the findings that name the same cause on the same nodes, or that end alike in great numbers."""
-    groups = grouped(filter(_is_comparable, findings), _cause_key).values()
-    return [group for group in groups if group[0].basis.names_cause or len(group) > _MAX_TOLD_APART]
+    """Group the findings that name the same cause on the same nodes, and large sets that failed in the same way."""
+    comparable = filter(_is_comparable, findings)
+    groups = []
+    for group in grouped(comparable, _cause_key).values():
+        if group[0].basis.names_cause or len(group) > _MAX_TOLD_APART:
+            groups.append(group)
+    return groups
 
 
 def _is_comparable(finding: Finding) -> bool:
-    """Return whether a resource's trouble has a cause, or else nothing but its ending, to compare with others."""
+    """Return whether a finding on a resource names a cause, or says nothing but how the operation ended."""
     has_only_ending = finding.basis is Basis.NONE and all(part.aspect is not Aspect.SAID for part in finding.parts)
     return bool(finding.resource and _clauses(finding)) and (finding.basis.names_cause or has_only_ending)
 

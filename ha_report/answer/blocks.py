@@ -2,7 +2,6 @@
 
 from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, field
-from itertools import islice
 from typing import NamedTuple
 
 from ha_report.answer.alike_troubles import alike_troubles, by_cause
@@ -54,9 +53,15 @@ class _Draft:
     steps: list[Step] = field(default_factory=list)
 
     def advised_work(self) -> set[Hashable]:
-        """Return what its findings ask for."""
-        findings = filter(None, [self.headline.finding, *(related.finding for related in self.related_troubles)])
-        return {work for finding in findings for step in finding.steps for work in _work_in(step)}
+        """Return the work that the steps of its findings call for."""
+        findings = [related.finding for related in self.related_troubles]
+        if self.headline.finding:
+            findings.append(self.headline.finding)
+        work: set[Hashable] = set()
+        for finding in findings:
+            for step in finding.steps:
+                work.update(_work_in(step))
+        return work
 
 
 def _work_in(step: Step) -> Sequence[Hashable]:
@@ -68,11 +73,14 @@ def blocks_of(
 ) -> tuple[tuple[Block, ...], bool]:
     """Return the blocks, and whether they leave out a service that is down.
 
-    That of the headline comes first, and then the others in the order in which the plan restores them.
+    The headline's block comes first.  The others follow in the order in which the plan restores their services.
     """
-    division, own = _Division(data, choice, causes, plan), choice.subject.down_resources
+    division = _Division(data, choice, causes, plan)
     down = _down_services(data, state)
-    wanted = [service for service in down if service.resources & own] if choice.is_chosen else down
+    wanted = down
+    if choice.is_chosen:
+        own_resources = choice.subject.down_resources
+        wanted = [service for service in down if service.resources & own_resources]
     for service in wanted:
         division.add(service)
     division.share_out_troubles()
@@ -82,31 +90,37 @@ def blocks_of(
 
 
 def findings_that_need_clues(data: ClusterData, choice: Choice) -> list[Finding]:
-    """Return the finding of the headline, and the first few on other outages whose cause is open."""
+    """Return the finding of the headline, and the first few findings on other outages whose cause is unknown."""
     leading = present_obstacle(data, choice) or finding_on_fault(data, choice.subject)
-    findings = (finding for subject in (choice.subject, *choice.others) for finding in subject.findings)
     explained = set(leading.claim.outages if leading else ())
-    unexplained = (
-        each for each in findings if not (explained.issuperset(each.claim.outages) or each.basis.names_cause)
-    )
-    return [*filter(None, [leading]), *islice(unexplained, _MAX_WITH_CLUES)]
+    unexplained = []
+    for subject in (choice.subject, *choice.others):
+        for finding in subject.findings:
+            if not explained.issuperset(finding.claim.outages) and not finding.basis.names_cause:
+                unexplained.append(finding)
+    findings = unexplained[:_MAX_WITH_CLUES]
+    if leading:
+        findings.insert(0, leading)
+    return findings
 
 
 def _down_services(data: ClusterData, state: ServiceState) -> list[_DownService]:
-    outages = (outage for outage in state.outages if outage.trouble in (*_OUT_OF_SERVICE, "unsure"))
+    outages = [outage for outage in state.outages if outage.trouble in (*_OUT_OF_SERVICE, "unsure")]
+    by_service = grouped(outages, lambda outage: service_name(data, outage.name))
     services = []
-    for name, own in grouped(outages, lambda outage: service_name(data, outage.name)).items():
-        resources = frozenset(each for outage in own for each in _resources(data, outage))
-        services.append(_DownService(name, own, resources))
+    for name, own_outages in by_service.items():
+        resources: set[str] = set()
+        for outage in own_outages:
+            resources.add(outage.name)
+            resources.update(primitives_in(data, outage.name))
+        services.append(_DownService(name, own_outages, frozenset(resources)))
     return services
 
 
-def _resources(data: ClusterData, outage: Outage) -> set[str]:
-    return {outage.name, *primitives_in(data, outage.name)}
-
-
 def _key_of(cause: Finding | Subject) -> Hashable:
-    return cause.number if isinstance(cause, Finding) else ("incident", cause.incident and cause.incident.number)
+    if isinstance(cause, Finding):
+        return cause.number
+    return "incident", cause.incident.number if cause.incident else None
 
 
 class _Division:
@@ -123,13 +137,19 @@ class _Division:
         for position, finding in enumerate(self._findings):
             for name in finding.claim.outages:
                 self._positions.setdefault(name, position)
-        self._first_alike = {other.number: first for first, *others in by_cause(causes.findings) for other in others}
+        self._first_alike: dict[int | None, Finding] = {}  # the first finding with the same cause, by number
+        for first, *others in by_cause(causes.findings):
+            for other in others:
+                self._first_alike[other.number] = first
 
     def add(self, service: _DownService) -> None:
         """Put a service into the block of its cause."""
         positions = [self._positions[name] for name in service.resources if name in self._positions]
-        finding = self._findings[min(positions)] if positions else None
-        if draft := self._draft_on(finding) if finding else self._draft_of_incident(service):
+        if positions:
+            draft = self._draft_on(self._findings[min(positions)])
+        else:
+            draft = self._draft_of_incident(service)
+        if draft:
             draft.services.append(service)
             self._by_resource |= dict.fromkeys(service.resources, draft)
 
@@ -137,22 +157,29 @@ class _Division:
         finding = self._first_alike.get(finding.number, finding)
         if self._follows_from_headline(finding):
             return self._leading
-        numbers = [incident.number for incident in incidents_about(self._data, finding)]
-        number = self._leading.incident if self._choice.is_chosen else next(reversed(numbers), None)
+        number = None
+        if self._choice.is_chosen:
+            number = self._leading.incident
+        elif incidents := incidents_about(self._data, finding):
+            number = incidents[-1].number
         return self._draft_for(finding, _Draft(headline_on(finding), number))
 
     def _follows_from_headline(self, finding: Finding) -> bool:
-        """Say whether the headline caused a trouble, or has no outage but those of the later troubles of its incident."""
-        leading, cause = self._causes.headline.finding, finding.claim.links.caused_by
-        if cause is not None and cause == (leading.number if leading else None):
+        """Say whether a finding belongs in the headline's block.
+
+        It does if the headline's finding caused it, or if it is a related trouble and the headline explains no outage.
+        """
+        leading = self._causes.headline.finding
+        cause = finding.claim.links.caused_by
+        if leading and cause is not None and cause == leading.number:
             return True
-        has_own_outage = leading and leading.claim.outages
-        return not has_own_outage and any(finding is each.finding for each in self._causes.related_troubles)
+        if leading and leading.claim.outages:
+            return False
+        return any(finding is related.finding for related in self._causes.related_troubles)
 
     def _draft_of_incident(self, service: _DownService) -> _Draft | None:
-        """Return the block for a service that no finding claims to keep down."""
-        subjects = self._choice.subject, *self._choice.others
-        subject = next((each for each in subjects if service.resources & each.down_resources), Subject())
+        """Return the block for a service whose outage no finding explains."""
+        subject = self._subject_with_outage_of(service)
         if subject is self._choice.subject:
             return self._leading
         if not service.is_surely_down:
@@ -164,22 +191,29 @@ class _Division:
             return None
         return self._draft_for(headline.finding or subject, _Draft(headline, subject.incident.number))
 
+    def _subject_with_outage_of(self, service: _DownService) -> Subject:
+        for subject in (self._choice.subject, *self._choice.others):
+            if service.resources & subject.down_resources:
+                return subject
+        return Subject()
+
     def _draft_for(self, cause: Finding | Subject, new: _Draft) -> _Draft | None:
         if len(self._by_cause) < MAX_BLOCKS:
             self._by_cause.setdefault(_key_of(cause), new)
         return self._by_cause.get(_key_of(cause))
 
     def share_out_troubles(self) -> None:
-        """Put each trouble that heads no block beside the cause of the service that it also keeps down."""
+        """Add each trouble without a block of its own to the block of a service that it also keeps down."""
         explained = {finding.number for finding in self._causes.findings if finding.basis.names_cause} - {None}
         for related in self._causes.related_troubles:
             if _is_bare_node_trouble(related.finding) and related.finding.claim.links.caused_by in explained:
-                continue  # it would call unknown the cause that stands beside it
+                continue  # it would say "cause unknown" right next to its cause
             if related.finding.number not in self._by_cause:
                 drafts = self._drafts_of(related.finding.claim.outages) or [self._leading]
                 drafts[0].related_troubles.append(related)
-        alike = alike_troubles(self._causes.findings, self._causes.other_troubles)
-        told = {finding.number for group in alike for finding in group.others}
+        told: set[int | None] = set()
+        for group in alike_troubles(self._causes.findings, self._causes.other_troubles):
+            told.update(finding.number for finding in group.others)
         for finding in self._causes.other_troubles:
             drafts = self._drafts_of(finding.claim.outages)
             is_told = finding.number in self._by_cause or finding.number in told
@@ -189,7 +223,7 @@ class _Division:
     def share_out_steps(self) -> None:
         """Give each block the steps that protect data, restore its services and repair its faults."""
         advised = {draft: draft.advised_work() for draft in self._by_cause.values()}
-        # A recipe holds its copy back during the repairs, so they stay together.
+        # The steps that rejoin a replica keep it stopped during the repairs, so all repairs stay in one block.
         has_recipe = any(step.rejoin for step in self._plan)
         for step in self._plan:
             if step.purpose is Purpose.PROTECT:
@@ -205,11 +239,15 @@ class _Division:
 
     def in_order(self) -> list[_Draft]:
         """Return the leading block, those with steps, and the rest."""
-        restored = (draft for step in self._plan for draft in self._drafts_of(step.restores))
-        return list(dict.fromkeys((self._leading, *restored, *self._by_cause.values())))
+        drafts = [self._leading]
+        for step in self._plan:
+            drafts += self._drafts_of(step.restores)
+        drafts += self._by_cause.values()
+        return list(dict.fromkeys(drafts))
 
     def _drafts_of(self, resources: Sequence[str]) -> list[_Draft]:
-        return list(dict.fromkeys(self._by_resource[name] for name in resources if name in self._by_resource))
+        drafts = [self._by_resource[name] for name in resources if name in self._by_resource]
+        return list(dict.fromkeys(drafts))
 
 
 def _is_bare_node_trouble(finding: Finding) -> bool:
@@ -219,7 +257,12 @@ def _is_bare_node_trouble(finding: Finding) -> bool:
 
 
 def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceState, draft: _Draft) -> Block:
-    states = outage_lines(data, [outage for service in draft.services for outage in service.outages])
+    outages: list[Outage] = []
+    resources: list[str] = []
+    for service in draft.services:
+        outages += service.outages
+        resources += service.resources
+    states = outage_lines(data, outages)
     is_later_trouble = causes.first_fault is not None and causes.data_loss is None  # it did not cause that outage
     has_own_subject = draft.services or is_later_trouble
     if not has_own_subject and choice.subject.incident:
@@ -231,7 +274,7 @@ def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceStat
         headline=draft.headline,
         related_troubles=tuple(draft.related_troubles),
         steps=tuple(draft.steps),
-        resources=tuple(sorted(name for service in draft.services for name in service.resources)),
+        resources=tuple(sorted(resources)),
         node_lines=_node_lines(data, causes, state, draft),
         is_past=_is_past_beside_absence(data, state, draft),
     )

@@ -106,7 +106,8 @@ def _state_lines(data: ClusterData, choice: Choice, causes: Causes, state: Servi
         headline_incident=incident,
         is_about_present=choice.is_about_present,
     )
-    return *lines, *(StateLine("caveat", None, caveat) for caveat in data.caveats)
+    caveats = [StateLine("caveat", None, caveat) for caveat in data.caveats]
+    return *lines, *caveats
 
 
 def _risk_lines(data: ClusterData, choice: Choice, causes: Causes, state: ServiceState) -> tuple[StateLine, ...]:
@@ -115,7 +116,7 @@ def _risk_lines(data: ClusterData, choice: Choice, causes: Causes, state: Servic
 
 
 def _may_not_serve(data: ClusterData, finding: Finding | None) -> bool:
-    """Say whether a service runs although it complains, or on the node where it has an error that is not over."""
+    """Say whether a running service keeps logging errors, or runs on a node where it has an error that is not over."""
     if finding is None:
         return False
     if finding.claim.at_end.is_live_warning:
@@ -137,9 +138,12 @@ def _findings_with_steps(causes: Causes, subject: Subject) -> list[Finding]:
     if causes.data_loss is None:
         findings.append(causes.headline.finding)
     # The node of a trouble that the service has survived is repaired as a spare.
-    findings += [each.finding for each in causes.related_troubles if each.finding.number not in causes.survived]
+    for related in causes.related_troubles:
+        if related.finding.number not in causes.survived:
+            findings.append(related.finding)
     findings += [causes.headline.finding, *explanatory_findings(subject.findings)]
-    return list({finding.number: finding for finding in findings if finding}.values())
+    by_number = {finding.number: finding for finding in findings if finding}
+    return list(by_number.values())
 
 
 def _notes(

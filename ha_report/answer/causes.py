@@ -47,12 +47,12 @@ class Causes(NamedTuple):
 
     @property
     def of_outages(self) -> list[Finding]:
-        """The findings that say why something is down, and not just why one of its nodes is out."""
+        """The findings that say why a service is down, rather than why one node cannot run it."""
         return [each for each in self.findings if each.claim.outages and each.number not in self.survived]
 
 
 class _Lead(NamedTuple):
-    """What stands before the first fault, and the label with which that follows."""
+    """A headline that takes precedence over the first fault, and the label under which that fault is then shown."""
 
     headline: Headline
     fault_label: str
@@ -66,7 +66,7 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
     services = obstacles_of_services(data, _services_of(data, choice), findings)
     related = list(related_troubles_of(data, choice.subject, fault.finding))
     others = _other_troubles(data, choice, fault, related)
-    behind_obstacles = {each.finding.number for own in services for each in own.obstacles if each.finding}
+    behind_obstacles = _numbers_of_findings_behind(services)
     down = choice.subject.down_resources
     for finding in _earlier_obstacles(data, choice, services, others):
         if down.isdisjoint(finding.claim.outages):
@@ -82,8 +82,11 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
             related.insert(0, RelatedTrouble(lead.fault_label, fault.finding))
     headline = lead.headline if lead else fault
     placed = {finding.number for finding in _findings_in(headline, related, ())}
-    others = list({each.number: each for each in others if each.number not in placed}.values())
-    survived = [each for each in _findings_in(headline, related, others) if was_survived(data, each)]
+    others = _without_duplicates(others, excluded=placed)
+    survived = set()
+    for finding in _findings_in(headline, related, others):
+        if finding is not headline.finding and was_survived(data, finding):
+            survived.add(finding.number)
     return Causes(
         headline=headline,
         fault=fault,
@@ -91,8 +94,27 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
         other_troubles=tuple(others),
         data_loss=lead.data_loss if lead else None,
         services=services,
-        survived=frozenset(each.number for each in survived if each is not headline.finding),
+        survived=frozenset(survived),
     )
+
+
+def _numbers_of_findings_behind(services: Sequence[ServiceObstacles]) -> set[int | None]:
+    """Return the numbers of the findings that explain an obstacle of any of the services."""
+    numbers = set()
+    for service in services:
+        for obstacle in service.obstacles:
+            if obstacle.finding:
+                numbers.add(obstacle.finding.number)
+    return numbers
+
+
+def _without_duplicates(findings: Sequence[Finding], excluded: set[int | None]) -> list[Finding]:
+    """Return each finding once, except those whose numbers are `excluded`."""
+    by_number = {}
+    for finding in findings:
+        if finding.number not in excluded:
+            by_number[finding.number] = finding
+    return list(by_number.values())
 
 
 def _findings_in(
@@ -112,7 +134,9 @@ def _services_of(data: ClusterData, choice: Choice) -> list[ClientService]:
     if choice.is_chosen:
         resources = sorted(choice.subject.down_resources)
     else:
-        resources = [fact.resource for fact in incident.facts if fact.resource] if incident else []
+        resources = []
+        if incident:
+            resources = [fact.resource for fact in incident.facts if fact.resource]
         resources += sorted(present_state(data).unintended_outages)
     services: dict[str, ClientService] = {}
     for name in dict.fromkeys(resources):
@@ -130,8 +154,11 @@ def _lead(
         return None
     if obstacle := present_obstacle(data, choice):
         if is_fault_over(data, incident, obstacle):
-            passed = tuple(each.finding for each in related if has_passed(data, each.finding, obstacle))
-            return _Lead(headline_on(obstacle), Phrase("Earlier"), passed=passed)
+            passed = []
+            for trouble in related:
+                if has_passed(data, trouble.finding, obstacle):
+                    passed.append(trouble.finding)
+            return _Lead(headline_on(obstacle), Phrase("Earlier"), passed=tuple(passed))
         if not is_the_news(fault.finding, obstacle, related):
             return _Lead(headline_on(obstacle), Phrase("How it began"))
     elif disabling := _later_disabling(data, choice, incident, others):
@@ -145,7 +172,7 @@ def _lead(
 def _later_disabling(
     data: ClusterData, choice: Choice, incident: Incident, others: Sequence[Finding]
 ) -> Finding | None:
-    """Return the finding that a service is disabled, if it had got over an incident before somebody stopped it."""
+    """Return the finding that a service is disabled, if somebody disabled it after it recovered from the incident."""
     if incident.lasts or choice.is_chosen:
         return None
     disabled = set()
@@ -167,8 +194,10 @@ def _earlier_obstacles(
     own = {finding.number for finding in choice.subject.findings}
     found = [each for each in others if was_survived(data, each)]
     for service in services:
-        bans = [each for each in service.obstacles if service.is_down and each.kind is ObstacleKind.FAILURES]
-        found += [ban.finding for ban in bans if ban.finding and ban.finding.claim.outages]
+        for obstacle in service.obstacles:
+            is_blocking_ban = service.is_down and obstacle.kind is ObstacleKind.FAILURES
+            if is_blocking_ban and obstacle.finding and obstacle.finding.claim.outages:
+                found.append(obstacle.finding)
     restored: set[str] = set()
     for finding in (*choice.subject.findings, *others):
         if finding.restores_service and not was_survived(data, finding):
@@ -180,7 +209,7 @@ def _earlier_obstacles(
         if not restored.issuperset(finding.claim.outages):
             restored.update(finding.claim.outages)
             found.append(finding)
-    return list({each.number: each for each in found if each.number not in own}.values())
+    return _without_duplicates(found, excluded=own)
 
 
 def _other_troubles(
@@ -227,4 +256,5 @@ def _main_causes(data: ClusterData, subject: Subject) -> list[Finding]:
     if not with_outages:
         return unresolved[:1]
     obstacle = present_obstacle(data, Choice(subject))
-    return sorted(with_outages, key=lambda finding: finding is not obstacle)
+    with_outages.sort(key=lambda finding: finding is not obstacle)  # the obstacle first
+    return with_outages

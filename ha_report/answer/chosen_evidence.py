@@ -1,10 +1,11 @@
 """Chooses the clues that stand under a finding's title, once for all outputs.
 
-The parts of the evidence take turns, so that none pushes out another.  Beside a known cause, a clue that shares no
-object with it is a bystander.
+The parts of the evidence (`_TURNS`) take turns, so that none crowds out the others.  If the cause is known, a clue
+that mentions none of its objects is marked as a bystander: it is probably unrelated.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.safe_regex import lazy_compile
@@ -33,12 +34,16 @@ def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Findin
         if finding.observed:
             continue
         trouble = shown_trouble(data, finding)
-        if trouble and (evidence := evidence_on(*as_decided(data, finding, trouble)).clues):
-            judged = _with_bystanders(finding, evidence, objects_of_cause(data, finding))
-            observed = _with_places(finding, data.series.citing_kept_files(judged))
-            if _has_found_nothing(finding, evidence):
-                observed = observed._replace(empty_search=empty_search_for(data, trouble))
-            completed[index] = finding._replace(observed=observed)
+        if trouble is None:
+            continue
+        evidence = evidence_on(*as_decided(data, finding, trouble)).clues
+        if not evidence:
+            continue
+        judged = _with_bystanders(finding, evidence, objects_of_cause(data, finding))
+        observed = _with_places(finding, data.series.citing_kept_files(judged))
+        if _has_found_nothing(finding, evidence):
+            observed = observed._replace(empty_search=empty_search_for(data, trouble))
+        completed[index] = finding._replace(observed=observed)
     return completed
 
 
@@ -62,42 +67,66 @@ def _with_bystanders(finding: Finding, evidence: TroubleEvidence, objects: Cause
     """Mark the clues that a first screen leaves out."""
     if objects is None:
         quoted = {part.speaker for part in finding.parts if part.words}  # such a program is no bystander
-        unusual = (clue._replace(is_bystander=False) if clue.program in quoted else clue for clue in evidence.unusual)
+        unusual = []
+        for clue in evidence.unusual:
+            unusual.append(clue._replace(is_bystander=False) if clue.program in quoted else clue)
         return evidence._replace(unusual=tuple(unusual))
 
-    def judged(name: str, clue: Clue) -> Clue:
-        return clue if objects.shares_clue(name, clue) else clue._replace(is_bystander=True)
+    def judged(name: str, clues: Sequence[Clue]) -> Iterable[Clue]:
+        for clue in clues:
+            yield clue if objects.shares_clue(name, clue) else clue._replace(is_bystander=True)
 
-    return _with_parts(evidence, lambda name, clues: (judged(name, clue) for clue in clues))
+    return _with_parts(evidence, judged)
 
 
 def _with_places(finding: Finding, evidence: TroubleEvidence) -> TroubleEvidence:
-    """Give the chosen clues their places.  Those of bystanders take no other's, and come last."""
-    tied = _with_parts(evidence, lambda _, clues: (clue for clue in clues if not clue.is_bystander))
-    best = _chosen_clues(finding, tied)[: _CLUES_FOR_KNOWN_CAUSE if finding.basis.names_cause else None]
-    of_bystanders = (clue for clue in _chosen_clues(finding, evidence) if clue.is_bystander)
-    places = {clue: place for place, clue in enumerate((*best, *of_bystanders))}
-    return _with_parts(evidence, lambda _, clues: (clue._replace(place=places.get(clue)) for clue in clues))
+    """Number the chosen clues in the order of display.  Bystanders come last, and displace no other clue."""
+
+    def without_bystanders(_name: str, clues: Sequence[Clue]) -> list[Clue]:
+        return [clue for clue in clues if not clue.is_bystander]
+
+    chosen = _chosen_clues(finding, _with_parts(evidence, without_bystanders))
+    if finding.basis.names_cause:
+        chosen = chosen[:_CLUES_FOR_KNOWN_CAUSE]
+    chosen += [clue for clue in _chosen_clues(finding, evidence) if clue.is_bystander]
+    places = {clue: place for place, clue in enumerate(chosen)}
+
+    def numbered(_name: str, clues: Sequence[Clue]) -> list[Clue]:
+        return [clue._replace(place=places.get(clue)) for clue in clues]
+
+    return _with_parts(evidence, numbered)
 
 
 def _with_parts(evidence: TroubleEvidence, new: Callable[[str, Sequence[Clue]], Iterable[Clue]]) -> TroubleEvidence:
+    """Return the evidence with the clues of each part replaced by `new(name of the part, its clues)`."""
     parts = {name: tuple(new(name, clues)) for name, clues in evidence.parts.items()}
     return TroubleEvidence(evidence.time, evidence.has_logs, empty_search=None, as_of=evidence.as_of, **parts)
 
 
+class _ClueOrder(NamedTuple):
+    """The sort key of a chosen clue."""
+
+    round: int
+    is_minor: bool
+    rank_in_part: int
+    turn_of_part: int
+
+
 def _chosen_clues(finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
-    """Return the clues that are worth their room, the most revealing first."""
-    places = {}
+    """Return the clues that are worth showing, the most revealing first."""
+    order: dict[Clue, _ClueOrder] = {}
     for turn, name in enumerate(_TURNS):
-        new = [
-            clue for clue in _worthwhile(name, finding, evidence) if not _is_in_explanation(name, clue, finding.parts)
-        ]
-        new = _without_repeats(new, finding)
-        for number, clue in enumerate(new):
-            position = number // 2 if name == "said" else number
-            # The service's own words get two turns for each of the others, and minor clues miss one.
-            places[clue] = position + clue.is_minor, clue.is_minor, number, turn
-    return sorted(places, key=places.__getitem__)
+        clues = []
+        for clue in _worthwhile(name, finding, evidence):
+            if not _is_in_explanation(name, clue, finding.parts):
+                clues.append(clue)
+        clues_per_round = 2 if name == "said" else 1  # the service's own messages get two turns
+        for rank, clue in enumerate(_without_repeats(clues, finding)):
+            round_number = rank // clues_per_round
+            if clue.is_minor:
+                round_number += 1
+            order[clue] = _ClueOrder(round_number, clue.is_minor, rank, turn)
+    return sorted(order, key=order.__getitem__)
 
 
 def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
@@ -112,11 +141,12 @@ def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[
 
 
 def _minor_clues(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
-    """Return the best minor clues of a part: what people did and, if the cause is open, remarks where nothing complains."""
+    """Return the best minor clues of a part: what people did and, if the cause is unknown, messages that are no errors."""
     is_remark_beside_cause = finding.basis.names_cause and name != "done"
     if name == "differs" or is_remark_beside_cause:
         return []
-    minor = sorted((clue for clue in evidence.parts[name] if clue.is_minor), key=lambda clue: clue.rank)
+    minor = [clue for clue in evidence.parts[name] if clue.is_minor]
+    minor.sort(key=lambda clue: clue.rank)
     if name == "done":
         return [clue for clue in minor if clue.is_by_person][:_MINOR_CLUES]
     has_complaint = any(not clue.is_minor and clue.program != "systemd" for clue in evidence.said)
@@ -132,10 +162,16 @@ def _without_repeats(clues: Sequence[Clue], finding: Finding) -> list[Clue]:
     for clue in clues:
         if clue.program is None:
             kept.append(clue)
-        elif not (_is_in_cause(clue, finding) or any(map(_gist(clue.text).startswith, filter(None, gists)))):
-            kept.append(clue)
-            gists.add(_gist(clue.text))
+        elif not _is_in_cause(clue, finding):
+            gist = _gist(clue.text)
+            if not _starts_with_any(gist, gists):
+                kept.append(clue)
+                gists.add(gist)
     return kept
+
+
+def _starts_with_any(gist: str, known_gists: Collection[str]) -> bool:
+    return any(known and gist.startswith(known) for known in known_gists)
 
 
 def _gist(message: str) -> str:
@@ -157,22 +193,28 @@ def _is_in_cause(clue: Clue, finding: Finding) -> bool:
 
 
 def _is_in_explanation(name: str, clue: Clue, parts: Sequence[Part]) -> bool:
+    """Say whether the `parts` of a finding's explanation already say what a clue says."""
     if clue.program is None:
         return any(_covers(part, name, clue) for part in parts)
     words = " ".join(clue.text.split()).rstrip(".! ")
     ending = words[min(_PREFIX_LENGTH, len(words) // 3) :]
-    passage = " ".join(part.words for part in parts if part.words)  # a message may be quoted line by line
-    texts = (passage, *(part.words or _taken_from_files(part) for part in parts))
-    unabridged = (part for part in parts if part.words and "…" not in part.words)
-    is_quoted = any(clue.proof[-1] in part.proof for part in unabridged)
-    return is_quoted or any(ending in " ".join(text.split()) for text in texts)
+    quotations, texts = [], []
+    for part in parts:
+        if part.words:
+            if "…" not in part.words and clue.proof[-1] in part.proof:
+                return True  # the part quotes this very line in full
+            quotations.append(part.words)
+        texts.append(part.words or _taken_from_files(part))
+    texts.append(" ".join(quotations))  # a message may be quoted line by line
+    return any(ending in " ".join(text.split()) for text in texts)
 
 
 def _covers(part: Part, name: str, clue: Clue) -> bool:
     """Say whether a part rests on the same lines as a clue.  That a file changed or differs does not say how."""
     if set(part.proof).isdisjoint(clue.proof):
         return False
-    if (setting := clue.proof[0].text.strip()) in clue.text:
+    setting = clue.proof[0].text.strip()
+    if setting in clue.text:
         return setting in _taken_from_files(part)
     is_comparison = name == "differs" and len(clue.proof) > 1
     return not (is_comparison and part.aspect is Aspect.CHANGED)

@@ -17,8 +17,11 @@ def warnings_for(data: ClusterData, incident: Incident | None) -> list[DataWarni
 
 def final_loss_warnings(data: ClusterData) -> list[str]:
     """Return the warnings on the writes lost in the period asked for, if no node is known to have them any more."""
-    final = (warning for warning in data_warnings(data) if not warning.lasts)
-    return [each.text for each in final if each.time_us and data.asked.meets(each.time_us, each.time_us)]
+    texts = []
+    for warning in data_warnings(data):
+        if not warning.lasts and warning.time_us and data.asked.meets(warning.time_us, warning.time_us):
+            texts.append(warning.text)
+    return texts
 
 
 def text_beside(headline: Finding | None, warning: DataWarning) -> str:

@@ -16,21 +16,25 @@ _LIMITS = ("promoted-max", "master-max", "masters")  # the last is that of old b
 
 def double_promotion_warnings(data: ClusterData) -> tuple[str, ...]:
     """Return a sentence on the latest double promotion of each resource that may have only one promoted instance."""
-    latest = {
-        name: overlap
-        for name, runs in runs_of(data, FactKind.PROMOTED).items()
-        if allows_one_promotion(data, name)
-        for overlap in overlap_facts(runs)
-        if overlap.lasts or data.asked.meets(*overlap.span)
-    }
+    latest = {}
+    for name, runs in runs_of(data, FactKind.PROMOTED).items():
+        if not allows_one_promotion(data, name):
+            continue
+        for overlap in overlap_facts(runs):
+            if overlap.lasts or data.asked.meets(*overlap.span):
+                latest[name] = overlap
     return tuple(_warning(data, overlap) for overlap in latest.values())
 
 
 def allows_one_promotion(data: ClusterData, resource: str) -> bool:
-    """Say whether the configuration allows one promoted instance, which is the default; without it, the agent."""
-    if parents := parents_of(data, resource):
-        settings = [values for parent in parents for values in (parent.meta, parent.parameters)]
-        return all(values.get(name, "1") == "1" for values in settings for name in _LIMITS)
+    """Say whether only one instance may be promoted, as is the default.  Without a configuration, the agent decides."""
+    parents = parents_of(data, resource)
+    for parent in parents:
+        for settings in (parent.meta, parent.parameters):
+            if any(settings.get(name, "1") != "1" for name in _LIMITS):
+                return False
+    if parents:
+        return True
     table = replicated_resources(data).get(resource)
     if table is DRBD:  # which may have two primaries
         return False

@@ -23,13 +23,8 @@ WARNING_KINDS = (
 IMPORTANT_KINDS = (
     "operation-result", "action-planned", "failed", "fail-count", "timeout", "quorum", "membership", "dc-", "node-", "stack-",
 )  # fmt: skip
-ROUTINE_KINDS = (
-    "setup-",
-    "fencer-answer",
-    "cib-unsigned",
-    "cib-empty",
-    "action-confirmed",
-)  # logged at every start or transition, whatever happened
+# Logged at every start or transition, whatever happened.
+ROUTINE_KINDS = ("setup-", "fencer-answer", "cib-unsigned", "cib-empty", "action-confirmed")
 RESULT_KINDS = ("operation-", "action-")  # kinds that report a result; a fail count or an agent only mentions one
 
 QUOTED, CHANGE = "quoted", "change"  # the kinds of rows that are not events
@@ -149,9 +144,8 @@ def weight_of(kind: str, level: str | None, severity: str, *, is_probe: bool) ->
     """Return how much an event that is not an error matters to a reader: 2 much, 1 little, 0 routine."""
     if _contains_any(kind, ROUTINE_KINDS):
         return 0
-    is_important = not is_probe and _contains_any(
-        kind, IMPORTANT_KINDS
-    )  # every node probes every resource at its start
+    # Probes are routine: every node probes every resource when it starts.
+    is_important = not is_probe and _contains_any(kind, IMPORTANT_KINDS)
     if severity == "warning" or is_important:
         return 2
     return 0 if level in ROUTINE_LEVELS else 1

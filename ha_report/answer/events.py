@@ -1,4 +1,4 @@
-"""Puts the events of an answer together: those of its incident, the failures on record, and what stands on the nodes."""
+"""Builds the event table of an answer: its incident, the recorded failures, and the obstacles on the nodes."""
 
 from collections.abc import Iterable, Sequence
 from enum import IntEnum
@@ -86,7 +86,8 @@ def events_of_answer(
         _add_surroundings(data, table, incident, causes.services, failures)
         table.restate_bans(causes.services, blocks)
     table.join_arrivals()
-    undated = [fact for fact in (*(incident.troubles if incident else ()), *failures) if _is_undated_failure(fact)]
+    troubles = incident.troubles if incident else ()
+    undated = [fact for fact in (*troubles, *failures) if _is_undated_failure(fact)]
     return Events(table.shortened(), _undated_failures(data, causes, undated, undated_links))
 
 
@@ -98,18 +99,28 @@ def _is_told_by_transcript(data: ClusterData, choice: Choice, own: Sequence[Acco
         return False
     if not (own and has_dated_messages(data)):
         return True
-    told = {fact for step in steps for fact in step.statement.facts}
-    faults = [link for link in own if link.role is LinkRole.FAULT or link.kind is FactKind.FAILED]
-    has_sequence = sum(step.time.time_us is not None for step in steps) > 1
-    return has_sequence and all(not told.isdisjoint(link.statement.facts) for link in faults)
+    dated_steps = sum(step.time.time_us is not None for step in steps)
+    if dated_steps <= 1:
+        return False
+    in_transcript: set[str] = set()
+    for step in steps:
+        in_transcript.update(step.statement.facts)
+    for link in own:
+        is_fault = link.role is LinkRole.FAULT or link.kind is FactKind.FAILED
+        if is_fault and in_transcript.isdisjoint(link.statement.facts):
+            return False
+    return True
 
 
 def _events_of_transcript(data: ClusterData, own: Sequence[AccountLink]) -> Events:
     """Return its main steps, and then the obstacles that stand at its end."""
     steps = session_links(data)
     shown = main_session_links(steps, MAX_STEPS)
-    states = [link for link in own if link.holds and link.time.time_us is None]
-    obstacles = [link for link in states if link.role is LinkRole.OBSTACLE]
+    obstacles = []
+    for link in own:
+        is_present_state = link.holds and link.time.time_us is None
+        if is_present_state and link.role is LinkRole.OBSTACLE:
+            obstacles.append(link)
     if len(shown) == len(steps):
         return Events((*shown, *obstacles), ())
     omitted = Phrase.counted("{count} step of the paste", "{count} steps of the paste", len(steps) - len(shown))
@@ -151,7 +162,8 @@ def _add_surroundings(
     services: Sequence[ServiceObstacles],
     failures: dict[Fact, _Need],
 ) -> None:
-    troubles = sorted((fact for fact in failures if fact.time_us is not None), key=order_of)
+    troubles = [fact for fact in failures if fact.time_us is not None]
+    troubles.sort(key=order_of)
     table.add_failures(troubles, failures)
     for own in services:
         for obstacle in own.obstacles:
@@ -173,18 +185,30 @@ def _add_surroundings(
 
 
 def _resources_of(services: Sequence[ServiceObstacles]) -> set[str]:
-    return {resource for own in services for resource in own.service.resources}
+    resources: set[str] = set()
+    for own in services:
+        resources.update(own.service.resources)
+    return resources
+
+
+def _facts_in_node_lines(blocks: Sequence[Block]) -> set[str]:
+    fact_ids: set[str] = set()
+    for block in blocks:
+        if block.node_lines:
+            for line in block.node_lines.lines:
+                fact_ids.update(line.facts)
+    return fact_ids
 
 
 def _is_made_by(standby: AccountLink, change: AccountLink) -> bool:
-    """Say whether a link is about the standby that the change in another has made."""
+    """Say whether the first link is a standby, and the second is the configuration change that set it."""
     if (standby.kind, change.kind) != (FactKind.STANDBY, FactKind.CHANGED):
         return False
     return standby.role is change.role is LinkRole.TRIGGER and change.time.is_near(standby.time, SLOW_COMMAND)
 
 
 def _follows_fencing(data: ClusterData, absence: AccountLink, fencing: AccountLink) -> bool:
-    """Say whether a link is about a node that left only because of the fencing in another."""
+    """Say whether the first link is a node's absence, and the second is the fencing that caused it."""
     if (absence.kind, fencing.kind) != (FactKind.ABSENT, FactKind.FENCED) or absence.node != fencing.node:
         return False
     onset = fact_with_id(data, absence.statement.facts[0]).onset
@@ -199,7 +223,7 @@ def _is_undated_failure(fact: Fact) -> bool:
 def _undated_failures(
     data: ClusterData, causes: Causes, failures: Sequence[Fact], titled: Sequence[AccountLink]
 ) -> tuple[AccountLink, ...]:
-    """Return rows for all failures without a time, unless the findings above them tell each."""
+    """Return rows for all failures without a time, unless the findings shown above cover every one of them."""
     explained: set[str] = set()
     for finding in causes.findings:
         explained.update(finding.claim.facts, finding.claim.failures)
@@ -211,19 +235,20 @@ def _undated_failures(
 
 
 class _Table:
-    """The rows, each fact once."""
+    """The rows of the event table.  Each fact appears only once."""
 
     def __init__(self, data: ClusterData, own: Sequence[AccountLink]) -> None:
         self._data = data
         self.rows = []
-        first_fault = next((link for link in own if link.role is LinkRole.FAULT), None)
+        faults = [link for link in own if link.role is LinkRole.FAULT]
+        first_fault = faults[0] if faults else None
         for link in own:
             # How it began, how it ended, what ended it, and what is still wrong.
             is_essential = link is first_fault or link.brief or link.holds or link.is_decisive
             self.rows.append(_Row(link, _Need.ESSENTIAL if is_essential else _Need.OF_INCIDENT))
 
     def add(self, links: Iterable[AccountLink], need: _Need) -> None:
-        """Put dated links in their places.  If a row tells one already, that row is needed as much."""
+        """Insert dated links in order of time.  If a row already has the same event, only raise that row's need."""
         for link in links:
             position = self._position_of_same(link)
             if position is None:
@@ -232,7 +257,7 @@ class _Table:
                 self._raise_need(position, need)
 
     def add_failures(self, failures: Sequence[Fact], needs: dict[Fact, _Need]) -> None:
-        """Add the failures that no row tells."""
+        """Add the failures that have no row yet."""
         positions: dict[str, int] = {}
         for position, row in enumerate(self.rows):
             if row.link.kind is FactKind.FAILED:
@@ -243,10 +268,12 @@ class _Table:
                 self._raise_need(positions[fact.id], max(needs[fact], _Need.OF_INCIDENT))
             else:
                 untold[fact.id] = fact
-        links = links_for_failures(self._data, list(untold.values()))
-        weighed = [(max(needs[untold[each]] for each in link.statement.facts), link) for link in links]
-        weighed.sort(key=lambda pair: (pair[0], position_of(pair[1])))
-        for need, link in weighed[-MAX_ROWS:]:
+        new_rows = []
+        for link in links_for_failures(self._data, list(untold.values())):
+            need = max(needs[untold[fact_id]] for fact_id in link.statement.facts)
+            new_rows.append(_Row(link, need))
+        new_rows.sort(key=lambda row: (row.need, position_of(row.link)))
+        for link, need in new_rows[-MAX_ROWS:]:
             self._insert(link, need)
 
     def final_return_us(self, own: ServiceObstacles) -> int | None:
@@ -262,31 +289,28 @@ class _Table:
         return None
 
     def restate_bans(self, services: Sequence[ServiceObstacles], blocks: Sequence[Block]) -> None:
-        """Have one set of rows for the bans by failures, of whichever incident, and none for what a node's line says."""
-        on_nodes: set[str] = set()
-        for block in blocks:
-            for line in block.node_lines.lines if block.node_lines else ():
-                on_nodes.update(line.facts)
+        """Rebuild the rows on bans after failures, from all incidents.  Bans that the node lines explain get no row."""
+        on_nodes = _facts_in_node_lines(blocks)
         bans = {}
         for own in services:
             for obstacle in own.obstacles:
                 is_told = obstacle.fact.id in on_nodes or self._tells_block(obstacle.fact)
                 if obstacle.kind is ObstacleKind.FAILURES and not is_told:
                     bans[obstacle.fact.id] = obstacle.fact
-        kept = []
+        replaced = on_nodes | bans.keys()
+        dated, states = [], []
+        stated: set[str] = set()
         for row in self.rows:
-            facts = set(row.link.statement.facts)
-            is_replaced = row.link.time.time_us is None and facts <= on_nodes | bans.keys()
-            if not is_replaced:
-                kept.append(row)
-        stated = {fact for row in kept if row.link.time.time_us is None for fact in row.link.statement.facts}
-        dated = [row for row in kept if row.link.time.time_us is not None]
-        states = [row for row in kept if row.link.time.time_us is None]
+            if row.link.time.time_us is not None:
+                dated.append(row)
+            elif not replaced.issuperset(row.link.statement.facts):
+                states.append(row)
+                stated.update(row.link.statement.facts)
         untold = [ban for ban in bans.values() if ban.id not in stated]
         self.rows = [*dated, *self._ban_rows(untold, services), *states]
 
     def join_arrivals(self) -> None:
-        """Have one row for resources that came up together.  Without a configuration, each is a service of its own."""
+        """Merge the rows of resources that came up together.  Without a configuration, each is a service of its own."""
         rows: list[_Row] = []
         for row in self.rows:
             joined = joined_arrival(self._data, rows[-1].link, row.link) if rows else None
@@ -324,7 +348,7 @@ class _Table:
         return False
 
     def _position_of_same(self, link: AccountLink) -> int | None:
-        """Return the dated row that tells the same.  A request may be told as a command, or as the change that it made."""
+        """Return the index of the dated row on the same event.  A request may appear as a command, or as its effect."""
         for position, (other, _) in enumerate(self.rows):
             if other.time.time_us is None or other.is_about_end != link.is_about_end:
                 continue
@@ -339,7 +363,7 @@ class _Table:
         self.rows[position] = row._replace(need=max(row.need, need))
 
     def _insert(self, link: AccountLink, need: _Need) -> None:
-        """Put a link before the first row that is later.  A state of which it tells the beginning needs no row."""
+        """Insert a link before the first later row, and drop the undated rows whose facts it covers."""
         told = set(link.statement.facts)
         self.rows = [row for row in self.rows if row.link.time.time_us or not told.issuperset(row.link.statement.facts)]
         position = 0

@@ -1,4 +1,4 @@
-"""Chooses the failed operations that an answer owes a row: people look for them first."""
+"""Chooses the failed operations that must have a row in an answer, as people look for them first."""
 
 from collections.abc import Iterable
 

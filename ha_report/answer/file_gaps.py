@@ -21,11 +21,14 @@ def gaps_for(
     if causes.fault.is_healthy:
         return
     shown = {finding.number for finding in causes.findings}
-    for gap in (each for each in findings if each.claim.topic is Topic.MISSING_DATA):
+    incidents = [incident] if incident else []
+    for gap in findings:
+        if gap.claim.topic is not Topic.MISSING_DATA:
+            continue
         is_told = gap.number in shown or gap.claim.scope.repeats_caveat
         if is_told or _is_beside_the_point(gap, causes):
             continue
-        if bears_on(gap, filter(None, [incident]), causes.findings):
+        if bears_on(gap, incidents, causes.findings):
             yield gap.title
 
 
@@ -33,13 +36,22 @@ def _is_beside_the_point(gap: Finding, causes: Causes) -> bool:
     """Say whether the causes are certain, and a gap is in the files of a node that none of them is about."""
     if gap.node is None or causes.fault.finding is None:
         return False
-    return all(each.is_cause_certain and gap.node not in (each.node, *each.claim.nodes) for each in causes.findings)
+    for finding in causes.findings:
+        if not finding.is_cause_certain or gap.node in (finding.node, *finding.claim.nodes):
+            return False
+    return True
 
 
 def bears_on(gap: Finding, incidents: Iterable[Incident], findings: Iterable[Finding] = ()) -> bool:
     """Say whether the missing lines may be from the time of some incidents or findings."""
-    periods = [(each.begin.time_us or each.span[0], each.span[1]) for each in incidents]
-    periods += [(microseconds(each.time), microseconds(each.time)) for each in findings if each.time]
+    periods = []
+    for incident in incidents:
+        begin_us, end_us = incident.span
+        periods.append((incident.begin.time_us or begin_us, end_us))
+    for finding in findings:
+        if finding.time:
+            time_us = microseconds(finding.time)
+            periods.append((time_us, time_us))
     scope = gap.claim.scope
     if scope.unlogged_us:
         return _is_any_near(scope.unlogged_us, periods, APPROXIMATE_TIME)
@@ -49,8 +61,11 @@ def bears_on(gap: Finding, incidents: Iterable[Incident], findings: Iterable[Fin
 
 
 def _is_any_near(times_us: Iterable[int], periods: Iterable[tuple[int, int]], margin_us: int) -> bool:
+    """Say whether any of the times lies in one of the periods, give or take the margin."""
     ordered = sorted(times_us)
-    return any(
-        bisect_left(ordered, begin_us - margin_us) < bisect_right(ordered, end_us + margin_us)
-        for begin_us, end_us in periods
-    )
+    for begin_us, end_us in periods:
+        first_inside = bisect_left(ordered, begin_us - margin_us)
+        first_after = bisect_right(ordered, end_us + margin_us)
+        if first_inside < first_after:
+            return True
+    return False

@@ -1,4 +1,4 @@
-"""Words the headline on the chosen subject: the fault of its account, and the later troubles that are not over."""
+"""Builds the headline of the chosen subject from its first fault, and lists the later troubles that are not over."""
 
 from collections.abc import Iterator
 
@@ -39,7 +39,8 @@ def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
     account = account_of(data, subject.incident, (), course_of(data, subject.incident))
     opening = opening_statement(account, orderly_stop_text(data, account))
     is_bare_outage = account.fault.link.is_outage and not account.course.obstacles  # its source is a whole status
-    return Headline(opening.text, "error", None, None, None, () if is_bare_outage else quotes(data, opening.sources))
+    evidence = () if is_bare_outage else quotes(data, opening.sources)
+    return Headline(opening.text, "error", None, None, None, evidence)
 
 
 def headline_on(finding: Finding) -> Headline:
@@ -81,8 +82,10 @@ def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | N
         return None
     node, present = str(nodes.pop()), present_state(data)
     if stops[0].lasts:  # without a configuration, the members of a group are services of their own
-        alike = [each for each in present.facts(FactKind.DOWN) if each.node == node and each not in stops]
-        stops += [each for each in alike if each.begin.is_near(stops[0].begin, CLOCK_SKEW)]
+        for other in present.facts(FactKind.DOWN):
+            is_simultaneous = other.node == node and other.begin.is_near(stops[0].begin, CLOCK_SKEW)
+            if is_simultaneous and other not in stops:
+                stops.append(other)
     words = {"resources": abbreviated_list([str(stop.resource) for stop in stops]), "node": node}
     if stops[0].lasts and present.facts_of_nodes([node], FactKind.STANDBY):
         return Phrase("The cluster stopped {resources} on {node}, which is in standby", **words)
@@ -92,7 +95,10 @@ def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | N
 
 
 def _came_and_went_unexplained(account: IncidentAccount) -> bool:
-    """Say whether an outage began in a long gap of the logs and ended by itself, so that its obstacles are those of any start."""
+    """Say whether an outage began in a long gap of the logs and ended by itself.
+
+    Its obstacles are then only those that precede any start, and do not explain it.
+    """
     is_held_up = any(link.holds for link in account.links if link.role is LinkRole.OBSTACLE)
     has_begun_unseen = (account.fault.link.time.width_us or 0) > WIDEST_RANGE
     return has_begun_unseen and not (is_held_up or account.course.ended_by)
@@ -107,7 +113,8 @@ def related_troubles_of(data: ClusterData, subject: Subject, fault: Finding | No
         explains_more = not explained.issuperset(finding.claim.outages)
         explained.update(finding.claim.outages)
         if not is_about_fault(data, subject.incident, finding):
-            yield RelatedTrouble(Phrase("Also blocking") if finding.claim.outages else Phrase("Then"), finding)
+            label = Phrase("Also blocking") if finding.claim.outages else Phrase("Then")
+            yield RelatedTrouble(label, finding)
         elif explains_more and root_of(finding, subject.findings) is not fault:  # else it repeats the headline
-            is_obstacle = finding.claim.topic is Topic.HELD_BACK
-            yield RelatedTrouble(Phrase("Also blocking") if is_obstacle else Phrase("Also"), finding)
+            label = Phrase("Also blocking") if finding.claim.topic is Topic.HELD_BACK else Phrase("Also")
+            yield RelatedTrouble(label, finding)

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
-from itertools import chain
 
 from ha_report.answer.unread_failures import unread_failures
 from ha_report.cluster.cluster_data import ClusterData
@@ -53,7 +52,7 @@ def no_failure_headline(
         return _healthy_headline(data, findings, files_read, state)
     has_cluster_data = bool(data.event_rows) or any(each.nodes or each.resources for each in data.snapshots)
     has_only_advice = all(each.severity == "notice" or each.claim.is_about_future for each in findings)
-    # A transcript with nothing but its steps to tell.
+    # A pasted session in which nothing went wrong.
     is_plain_session = (
         session_links(data) and has_only_advice and not (problems or data.event_rows or state.has_trouble)
     )
@@ -85,11 +84,13 @@ def no_failure_headline(
 
 def _no_cluster_sentence(data: ClusterData, findings: Sequence[Finding], file_count: int) -> Phrase:
     """Return what the files show, if they have neither a cluster's messages nor its status."""
-    if not findings and (devices := devices_in_sync(data)):
-        return Phrase(
-            "DRBD is connected and up to date ({devices}); the files do not show the state of the cluster",
-            devices=list_text(devices),
-        )
+    if not findings:
+        devices = devices_in_sync(data)
+        if devices:
+            return Phrase(
+                "DRBD is connected and up to date ({devices}); the files do not show the state of the cluster",
+                devices=list_text(devices),
+            )
     if any(configuration.resources or configuration.nodes for configuration in configurations(data)):
         return Phrase("The files show the configuration, but not what runs; `ha-report audit` checks it")
     return Phrase.counted(*NO_CLUSTER, file_count)
@@ -123,25 +124,35 @@ def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
 def _healthy_headline(
     data: ClusterData, findings: Sequence[Finding], files_read: Sequence[InputFile], state: ServiceState
 ) -> Headline:
-    """Return that nothing failed, and what an administrator changed, such as a node in standby."""
-    changes = [
-        finding for finding in findings if not finding.claim.is_about_future and finding.claim.topic != Topic.OLD_RECORD
-    ]
-    coverage = [text for text in coverage_sentences(data, files_read) if text is not _NO_MESSAGES or has_logs(data)]
-    sentence = _nothing_failed_sentence(data, findings)
+    """Return the headline that nothing failed, with what an administrator has set, such as a node in standby."""
     if session_links(data) and not has_dated_messages(data):
-        sentence, coverage = _session_sentence(data), []
-    held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
-    standby_findings = (finding for finding in held if finding.node in state.members.standby)
-    service_findings = (
-        finding for finding in held if finding.resource and not history_of(data).disabled_or_removed(finding.resource)
-    )
-    reminder = next(chain(standby_findings, service_findings), None)
-    settings = [
-        text for each in held[:1] for text in (Phrase("{sentence}.", sentence=each.title), _short_explanation(each))
-    ]
+        sentence = _session_sentence(data)
+        coverage = []
+    else:
+        sentence = _nothing_failed_sentence(data, findings)
+        coverage = list(coverage_sentences(data, files_read))
+        if not has_logs(data):
+            coverage = [text for text in coverage if text is not _NO_MESSAGES]
+    held = []
+    for finding in findings:
+        if finding.claim.topic == Topic.HELD_BACK and not finding.claim.is_about_future:
+            held.append(finding)
+    settings = []
+    if held:
+        settings = [Phrase("{sentence}.", sentence=held[0].title), _short_explanation(held[0])]
     cause = Phrase.joined([*settings, *coverage])
-    return Headline(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
+    return Headline(sentence, "notice", None, cause, None, is_healthy=True, reminder=_reminder(data, held, state))
+
+
+def _reminder(data: ClusterData, held: Sequence[Finding], state: ServiceState) -> Finding | None:
+    """Return the setting that may have been forgotten: a standby, or else one on a resource that is not disabled."""
+    for finding in held:
+        if finding.node in state.members.standby:
+            return finding
+    for finding in held:
+        if finding.resource and not history_of(data).disabled_or_removed(finding.resource):
+            return finding
+    return None
 
 
 def _session_sentence(data: ClusterData) -> str:
@@ -163,21 +174,34 @@ def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> 
         return Phrase("The cluster reports no problem now")
     if has_logs(data):
         return Phrase("The cluster recorded no failure in this period")
-    harmless_skips = (None, EMPTY_FILE, NO_CONTENT, OUTSIDE_WINDOW)
-    files = (entry for entry in data.inputs if entry.lines or entry.skipped in harmless_skips)
-    formats = (name for entry in files for name in (entry.format or "").split(", "))
-    if all(name and not is_log_format(name) for name in formats):
+    if not _may_include_log(data):
         return Phrase("No failure is listed, but no cluster log was read")
     return Phrase("No failure is listed, but the files have no cluster messages from this period")
 
 
+def _may_include_log(data: ClusterData) -> bool:
+    """Return whether any file is a log or has an unknown format.  Files that could not be read do not count."""
+    harmless_skips = (None, EMPTY_FILE, NO_CONTENT, OUTSIDE_WINDOW)
+    for entry in data.inputs:
+        if not entry.lines and entry.skipped not in harmless_skips:
+            continue
+        for name in (entry.format or "").split(", "):
+            if not name or is_log_format(name):
+                return True
+    return False
+
+
 def _short_explanation(finding: Finding) -> str:
     """Return the cause of a finding and the last sentence on its impact."""
-    parts = [part for group in labelled_parts(finding) for part in group.parts]
-    causes = [part.sentence for part in parts if part.aspect is Aspect.CAUSE]
-    stated = {*finding.claim.facts[:1], *finding.claim.stated}
-    beyond_title = (part for part in parts if not (part.facts and stated.issuperset(part.facts)))
-    effects = [part.sentence for part in beyond_title if part.aspect in (Aspect.IMPACT, Aspect.MEANING)]
+    facts_in_title = {*finding.claim.facts[:1], *finding.claim.stated}
+    causes, effects = [], []
+    for group in labelled_parts(finding):
+        for part in group.parts:
+            repeats_title = part.facts and facts_in_title.issuperset(part.facts)
+            if part.aspect is Aspect.CAUSE:
+                causes.append(part.sentence)
+            elif part.aspect in (Aspect.IMPACT, Aspect.MEANING) and not repeats_title:
+                effects.append(part.sentence)
     return Phrase.joined([*causes, *effects[-1:]])
 
 
@@ -190,7 +214,8 @@ def coverage_sentences(data: ClusterData, files_read: Sequence[InputFile]) -> It
     """Yield which nodes and times the files cover, which shows how far "no failure" can be trusted."""
     begin, end = covered_period(data, data.asked) or data.window_us
     names = {entry.node for entry in files_read if entry.node}
-    nodes = sorted(names & {node.name for node in data.nodes} or names)  # not the name of an archive
+    known_nodes = names & {node.name for node in data.nodes}  # the other names may be those of archives
+    nodes = sorted(known_nodes or names)
     if not data.event_rows and any(entry.is_log and entry.first_time_us for entry in files_read):
         yield Phrase("The logs contain no message that ha-report knows.")
     elif not data.event_rows:
@@ -205,26 +230,30 @@ def coverage_sentences(data: ClusterData, files_read: Sequence[InputFile]) -> It
 
 def snapshot_problem_sentences(data: ClusterData) -> Iterator[str]:
     """Yield the nodes and resources that a snapshot shows in trouble, though it lists no failed operation."""
-    down = [Phrase("{node} was {state}", node=node.name, state=node.state) for node in data.nodes if node.is_offline]
-    stuck = []
+    states = []
+    for node in data.nodes:
+        if node.is_offline:
+            states.append(Phrase("{node} was {state}", node=node.name, state=node.state))
     for resource in data.resources:
         if resource.blocked:
-            stuck.append(Phrase("{resource} was blocked", resource=resource.id))
+            states.append(Phrase("{resource} was blocked", resource=resource.id))
         elif resource.failed:
-            stuck.append(Phrase("{resource} was marked as failed", resource=resource.id))
+            states.append(Phrase("{resource} was marked as failed", resource=resource.id))
     missing, _ = down_and_disabled_resources(data)
-    nowhere = [Phrase("{resource} was not running", resource=name) for name in missing]
-    if states := [*down, *stuck, *nowhere]:
+    for name in missing:
+        states.append(Phrase("{resource} was not running", resource=name))
+    if states:
         yield Phrase("In the snapshot, {states}.", states=list_text(states))
 
 
 def fail_count_sentences(data: ClusterData, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:
     """Yield a sentence on the fail counts, except those of the (resource, node) pairs in `explained`."""
-    counts = [
-        Phrase("{resource} {count} on {node}", resource=count.resource, count=count.value, node=count.node)
-        for count in data.fail_counts
-        if count.value != "0" and (count.resource, count.node) not in explained
-    ]
+    counts = []
+    for count in data.fail_counts:
+        if count.value != "0" and (count.resource, count.node) not in explained:
+            counts.append(
+                Phrase("{resource} {count} on {node}", resource=count.resource, count=count.value, node=count.node)
+            )
     if counts:
         yield Phrase("Fail counts show failures that are not in these files: {counts}.", counts=list_text(counts))
 
@@ -238,11 +267,10 @@ def disabled_sentences(data: ClusterData) -> Iterator[str]:
 
 def log_problem_sentences(severities: Counter[str]) -> Iterator[str]:
     """Yield the number of errors and warnings in the logs."""
-    lines = [
-        Phrase.counted(*SEVERITY_COUNT_TEXTS[severity], severities[severity])
-        for severity in SEVERITY_COUNT_TEXTS
-        if severities[severity]
-    ]
+    lines = []
+    for severity, texts in SEVERITY_COUNT_TEXTS.items():
+        if severities[severity]:
+            lines.append(Phrase.counted(*texts, severities[severity]))
     if lines:
         yield Phrase("The logs contain {lines}.", lines=list_text(lines))
 
@@ -250,6 +278,12 @@ def log_problem_sentences(severities: Counter[str]) -> Iterator[str]:
 def down_and_disabled_resources(data: ClusterData) -> tuple[list[str], list[str]]:
     """Return the resources that run nowhere: first those that should run, then those that are disabled."""
     present = present_state(data)
-    stopped = [name for name in present.stopped if name not in present.stopped_as_configured]
-    disabled = [name for name in stopped if history_of(data).disabled_or_removed(name)]
-    return [name for name in stopped if name not in disabled], disabled
+    down, disabled = [], []
+    for name in present.stopped:
+        if name in present.stopped_as_configured:
+            continue
+        if history_of(data).disabled_or_removed(name):
+            disabled.append(name)
+        else:
+            down.append(name)
+    return down, disabled

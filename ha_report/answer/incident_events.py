@@ -30,15 +30,20 @@ def incident_events(
     data: ClusterData, account: IncidentAccount, state_lines: Sequence[StateLine], shown: Sequence[Finding]
 ) -> tuple[AccountLink, ...]:
     """Return the main links, without what the state lines and the findings `shown` above them say."""
-    stated = {fact for line in state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
+    stated: set[str] = set()
+    for line in state_lines:
+        if line.kind in ("bad", "doubtful"):
+            stated.update(line.facts)
     stated.update(hold.id for hold in present_state(data).facts(FactKind.HELD) if hold.is_intended)  # "Disabled: ..."
     shown_numbers = {finding.number for finding in shown}
     links = []
-    for explained in _without_strangers(data, account):
+    for explained in _without_unrelated_repairs(data, account):
         if _is_said_above(explained, stated, shown_numbers):
             continue
         link, finding = explained
-        links.append(link if _adds_cause(link, finding, shown_numbers) else link._replace(title=None))
+        if not _adds_cause(link, finding, shown_numbers):
+            link = link._replace(title=None)
+        links.append(link)
     is_fault_alone = [link.role for link in links] == [LinkRole.FAULT]
     if is_fault_alone and is_vague(links[0].time):
         return ()  # it would repeat the headline, and not even date it
@@ -46,20 +51,25 @@ def incident_events(
     return tuple(events)
 
 
-def _without_strangers(data: ClusterData, account: IncidentAccount) -> list[ExplainedLink]:
-    """If all causes are known, leave out the supposed repairs that share an object with none of them, except commands."""
-    causes = [objects_of_cause(data, finding) for _, finding in account.explained_links if finding]
-    known = [objects for objects in causes if objects]
-    if account.fault.finding is None or len(known) < len(causes):
+def _without_unrelated_repairs(data: ClusterData, account: IncidentAccount) -> list[ExplainedLink]:
+    """If all causes are known, drop the supposed repairs that touch no object of any cause.  Commands are kept."""
+    if account.fault.finding is None:
         return list(account.explained_links)
+    causes = []
+    for _, finding in account.explained_links:
+        if finding:
+            objects = objects_of_cause(data, finding)
+            if not objects:
+                return list(account.explained_links)
+            causes.append(objects)
 
-    def is_stranger(link: AccountLink) -> bool:
+    def is_unrelated_repair(link: AccountLink) -> bool:
         if (link.role, link.tie, link.kind) != (LinkRole.REPAIR, Tie.TIME, FactKind.CHANGED):
             return False
         change = change_of(data, fact_with_id(data, link.statement.facts[0]))
-        return change.kind != COMMAND and not any(objects.shares_change(change) for objects in known)
+        return change.kind != COMMAND and not any(cause.shares_change(change) for cause in causes)
 
-    return [each for each in account.explained_links if not is_stranger(each.link)]
+    return [explained for explained in account.explained_links if not is_unrelated_repair(explained.link)]
 
 
 def _is_said_above(explained: ExplainedLink, stated: set[str], shown_numbers: Collection[int | None]) -> bool:
@@ -102,4 +112,6 @@ def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[Accoun
         return ()
     links = lapse_links(data, own[0])
     is_told_by_state = bool(stated) and len(links) == 1
-    return () if is_told_by_state else tuple(main_links(links, MAX_EVENTS))
+    if is_told_by_state:
+        return ()
+    return tuple(main_links(links, MAX_EVENTS))

@@ -33,15 +33,19 @@ def lost_writes_headline(
 
 
 def _first_setback(data: ClusterData, incident: Incident) -> Setback | None:
-    setbacks = (setback for name in replicated_resources(data) for setback in setbacks_of(data, name))
-    own = (setback for setback in setbacks if is_part_of(incident, setback.time_us))
-    return min(own, key=lambda setback: setback.time_us, default=None)
+    setbacks = []
+    for name in replicated_resources(data):
+        for setback in setbacks_of(data, name):
+            if is_part_of(incident, setback.time_us):
+                setbacks.append(setback)
+    return min(setbacks, key=lambda setback: setback.time_us, default=None)
 
 
 def _headline(data: ClusterData, setback: Setback, warning: DataWarning, findings: Sequence[Finding]) -> Headline:
     """Return the headline on a loss, which has a finding only while some node may still have the writes."""
-    if finding := next((each for each in findings if is_about_promotion_of(warning, each)), None):
-        return headline_on(finding)
+    for finding in findings:
+        if is_about_promotion_of(warning, finding):
+            return headline_on(finding)
     event = setback_clause(data, setback)
     if setback.since_us:
         since = time_formatter(data)(setback.since_us)

@@ -1,4 +1,4 @@
-"""Words a maintenance during which nothing is known to be wrong.  People set it on purpose, so it is no alarm."""
+"""Describes maintenance mode when nothing is known to be wrong.  It is set on purpose, so it raises no alarm."""
 
 from collections.abc import Sequence
 
@@ -14,7 +14,7 @@ from ha_report.wording.times import since_phrase, time_formatter
 
 
 def maintenance_sentence(data: ClusterData, finding: Finding | None, events: Sequence[AccountLink]) -> str | None:
-    """Return since when and by whom, if the headline is on the maintenance of the whole cluster."""
+    """Return since when the cluster is in maintenance and who set that; None if the headline is about anything else."""
     if finding is None or finding.claim.topic is not Topic.HELD_BACK:
         return None
     if finding.severity == "error":
@@ -29,14 +29,20 @@ def maintenance_sentence(data: ClusterData, finding: Finding | None, events: Seq
     if maintenance.begin.earliest_us:
         since = since_phrase(maintenance.begin, time_formatter(data))
         state = Phrase("The cluster has been in maintenance {since}", since=since)
-    if (request := _request_for(data, maintenance, events)) and request.user:
+    request = _request_for(data, maintenance, events)
+    if request and request.user:
         state = Phrase("{what} ({why})", what=state, why=request.user)
     return Phrase("{state}: nothing is monitored or recovered", state=state)
 
 
 def _request_for(data: ClusterData, maintenance: Fact, events: Sequence[AccountLink]) -> Change | None:
     """Return the change with which a maintenance began."""
-    links = (link for link in events if link.kind is FactKind.MAINTENANCE and link.node is None)
-    ids = (each for link in links if link.time == maintenance.begin for each in link.statement.facts)
-    changes = (fact for each in ids if (fact := fact_with_id(data, each)).kind is FactKind.CHANGED)
-    return next((change_of(data, fact) for fact in changes), None)
+    for link in events:
+        is_cluster_wide = link.kind is FactKind.MAINTENANCE and link.node is None
+        if not is_cluster_wide or link.time != maintenance.begin:
+            continue
+        for fact_id in link.statement.facts:
+            fact = fact_with_id(data, fact_id)
+            if fact.kind is FactKind.CHANGED:
+                return change_of(data, fact)
+    return None

@@ -1,6 +1,6 @@
-"""Words why no node runs a service, if its nodes are out for different reasons.
+"""Explains node by node why a service runs nowhere, if the nodes have different reasons.
 
-With one reason for all, or a cause that holds in the whole cluster, the headline says it, and such lines would mislead.
+If all have the same reason, or the cause is cluster-wide, the headline gives it, and such lines would mislead.
 """
 
 from collections.abc import Hashable, Sequence
@@ -32,7 +32,7 @@ from ha_report.wording.statements import describe_facts
 from reports.summary.answer_data import NodeLine, NodeLines
 
 MAX_LINES = 4
-_NO_NEWS = (ObstacleKind.STANDBY, ObstacleKind.CONFIGURED_BAN)  # the state has the one, and the other is by design
+_NO_NEWS = (ObstacleKind.STANDBY, ObstacleKind.CONFIGURED_BAN)  # the state lines show a standby; such a ban is intended
 _HOLD_EVERYWHERE = (FactKind.NO_QUORUM, FactKind.SPLIT, FactKind.FENCING_FAILED, FactKind.MAINTENANCE)
 _REASONS_EVERYWHERE = ("ticket", "stop-all", "starts", "waits-for-fencing", "waits-for-node")
 _REASONS_OF_ONE_NODE = ("promotion-ban", "location", "left-by-move", "health", "probe-failed")
@@ -81,7 +81,7 @@ def node_lines_of(
 
 
 def _is_of_headline(line: NodeLine, headline: Finding | None) -> bool:
-    """Say whether a line has the obstacle that a headline is about.  One on a setting has no finding of its own."""
+    """Say whether a line is about the headline's obstacle.  A line about a setting has no finding of its own."""
     if headline is None:
         return False
     if line.finding is None:
@@ -137,9 +137,9 @@ def _is_beyond_the_files(
     data: ClusterData, own: ServiceObstacles, state: ServiceState, findings: Sequence[Finding]
 ) -> bool:
     """Say whether a status shows the service stopped beside a banned node, and nothing else could explain another node."""
-    bans = [each for each in own.obstacles if each.kind in (ObstacleKind.FAILURES, ObstacleKind.MANUAL_BAN)]
+    has_ban = any(obstacle.kind in (ObstacleKind.FAILURES, ObstacleKind.MANUAL_BAN) for obstacle in own.obstacles)
     lists_fail_counts = state.has_status and bool(data.fail_counts)
-    if not (bans and lists_fail_counts):
+    if not (has_ban and lists_fail_counts):
         return False
     resources = set(own.service.resources)
     if any(_scheduler_reasons(data, name) for name in resources):
@@ -154,7 +154,7 @@ def _is_beyond_the_files(
 
 
 def _reason_key(obstacle: NodeObstacle) -> Hashable:
-    """Return a key that is the same for the nodes that one line can tell of."""
+    """Return a key that is equal for the nodes that can share a line."""
     cause = cause_key(obstacle.finding) if obstacle.finding else None
     if obstacle.kind is ObstacleKind.FAILURES:
         return obstacle.kind, obstacle.fact.resource, obstacle.origin.operation, cause
@@ -219,6 +219,5 @@ def _heading(own: ServiceObstacles, down: Sequence[str], unpromoted: Sequence[st
     if unpromoted:
         return Phrase("Why {resource} is promoted on no node", resource=unpromoted[0])
     is_whole_service = len(down) == len(own.service.resources)
-    return Phrase(
-        "Why no node runs {service}", service=own.service.name if is_whole_service else abbreviated_list(down)
-    )
+    name = own.service.name if is_whole_service else abbreviated_list(down)
+    return Phrase("Why no node runs {service}", service=name)

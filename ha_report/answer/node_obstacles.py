@@ -49,7 +49,10 @@ class ServiceObstacles(NamedTuple):
 
     def main_obstacle(self, node: str) -> NodeObstacle | None:
         """Return the obstacle that counts on a node."""
-        return next((obstacle for obstacle in self.obstacles if obstacle.node == node), None)
+        for obstacle in self.obstacles:
+            if obstacle.node == node:
+                return obstacle
+        return None
 
 
 def obstacles_of_services(
@@ -71,14 +74,17 @@ def obstacles_of_services(
     results = []
     for service in services:
         found = [*of_all_services, *_bans_of(data, service, findings_by_fact)]
-        obstacles = sorted((each for each in found if each.node in nodes), key=_precedence)
+        obstacles = [obstacle for obstacle in found if obstacle.node in nodes]
+        obstacles.sort(key=_precedence)
         is_down = not present.unintended_outages.isdisjoint(service.resources)
         results.append(ServiceObstacles(service, is_down, nodes, tuple(obstacles)))
     return tuple(results)
 
 
 def _bans_of(data: ClusterData, service: ClientService, findings_by_fact: Mapping[str, Finding]) -> list[NodeObstacle]:
-    names = dict.fromkeys(name for resource in service.resources for name in name_and_parent_names(data, resource))
+    names: set[str] = set()
+    for resource in service.resources:
+        names.update(name_and_parent_names(data, resource))
     obstacles = []
     for name in sorted(names):
         for ban in present_state(data).facts_of_resource(name, FactKind.BANNED):

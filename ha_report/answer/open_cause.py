@@ -48,16 +48,19 @@ def attachment_request(report: Report) -> str | None:
 def _has_end_of_journal(report: Report, finding: Finding) -> bool:
     """Return whether a finding on a lost node quotes where the node's own log breaks off."""
     own_files = {entry.path for entry in report.inputs if entry.node == finding.node}
-    return any(line.file in own_files for part in finding.parts if part.aspect is Aspect.OPEN for line in part.proof)
+    for part in finding.parts:
+        if part.aspect is Aspect.OPEN and any(line.file in own_files for line in part.proof):
+            return True
+    return False
 
 
 def _has_log(report: Report, finding: Finding) -> bool:
     """Return whether a log of a finding's node covers its time."""
-    time_us = microseconds(finding.time) if finding.time else None
-    logs = (entry for entry in report.inputs if finding.node is None or entry.node in (finding.node, None))
+    logs = [entry for entry in report.inputs if finding.node is None or entry.node in (finding.node, None)]
     periods = [(first_us, last_us) for first_us, last_us in _periods(logs) if first_us < last_us]
-    if time_us is None:
+    if finding.time is None:
         return bool(periods)
+    time_us = microseconds(finding.time)
     return any(first_us <= time_us <= last_us + ONE_COLLECTION for first_us, last_us in periods)
 
 
@@ -67,7 +70,7 @@ def _periods(files: Iterable[InputFile]) -> list[tuple[int, int]]:
 
 
 def time_to_look_at(report: Report) -> datetime | None:
-    """Return the time of the leading finding, if its cause is open to doubt and a log covers it."""
+    """Return the time of the leading finding, if its cause is uncertain and a log covers that time."""
     finding = report.answer.main_finding
     if finding is None or finding.is_cause_settled:
         return None
@@ -75,5 +78,9 @@ def time_to_look_at(report: Report) -> datetime | None:
         return finding.observed.time if finding.observed.has_logs else None
     if finding.time is None or finding.is_cause_certain:
         return None
-    time_us, logs = microseconds(finding.time), (entry for entry in report.inputs if entry.is_log)
-    return finding.time if any(first_us <= time_us <= last_us for first_us, last_us in _periods(logs)) else None
+    time_us = microseconds(finding.time)
+    logs = [entry for entry in report.inputs if entry.is_log]
+    for first_us, last_us in _periods(logs):
+        if first_us <= time_us <= last_us:
+            return finding.time
+    return None

@@ -1,4 +1,4 @@
-"""What the headline's story would hide: an outage that has just ended, the bans that are left, an earlier failure."""
+"""Reports what the headline's incident would hide: an outage that has just ended, leftover bans, an earlier failure."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -50,21 +50,26 @@ class Told(NamedTuple):
 
     def has_row_for(self, incident: Incident) -> bool:
         """Say whether the events have the first trouble of an incident."""
-        first_ids = {fact.id for fact in incident.troubles[:1]}
-        return any(not first_ids.isdisjoint(link.statement.facts) for link in self.events)
+        if not incident.troubles:
+            return False
+        first_id = incident.troubles[0].id
+        return any(first_id in link.statement.facts for link in self.events)
 
 
 def other_news_of(
     data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState, told: Told
 ) -> OtherNews:
-    """Return that news.  Whoever asks for one incident gets no more than a pointer to the other."""
+    """Return the news from outside the incident.  With --incident, that is only a pointer to the other incident."""
     is_excerpt = choice.has_old_failures or _has_unread_periods(data)
     pointer = None if is_excerpt else _only_other_incident(data, choice, findings, told)
     if choice.is_chosen or not state.has_status:
         return OtherNews((), told.causes.other_troubles, pointer, is_excerpt)
     lines = list(_ban_lines(data, told))
     recent = _recent_outage(data, told.blocks, state)
-    if recent and (line := _recent_outage_line(data, recent, told.state_lines, is_excerpt=is_excerpt)):
+    line = None
+    if recent:
+        line = _recent_outage_line(data, recent, told.state_lines, is_excerpt=is_excerpt)
+    if recent and line:
         lines.append(line)
         if is_excerpt:
             pointer = Phrase("Recent outage: {text}.", text=line.text)
@@ -97,9 +102,7 @@ def _only_other_incident(data: ClusterData, choice: Choice, findings: Sequence[F
     headline = headline_of(data, Subject(other, findings_by_number(data, findings).get(other.number, ())))
     if headline is None:
         return None
-    on_screen = [*told.causes.findings, *(finding for block in told.blocks for finding in block.causes_on_nodes)]
-    shown = {each.number for finding in on_screen for each in (finding, *finding.claim.links.repeats)}
-    if headline.finding and headline.finding.number in shown:
+    if headline.finding and headline.finding.number in _shown_numbers(told):
         return None
     names_cause = headline.finding is not None and headline.finding.basis.names_cause
     if told.has_row_for(other) and not names_cause:
@@ -110,6 +113,18 @@ def _only_other_incident(data: ClusterData, choice: Choice, findings: Sequence[F
         title=headline.sentence,
         number=str(other.number),
     )
+
+
+def _shown_numbers(told: Told) -> set[int | None]:
+    """Return the numbers of the findings that the answer shows, and of their repeats."""
+    findings = list(told.causes.findings)
+    for block in told.blocks:
+        findings += block.causes_on_nodes
+    numbers = set()
+    for finding in findings:
+        numbers.add(finding.number)
+        numbers.update(repeat.number for repeat in finding.claim.links.repeats)
+    return numbers
 
 
 def _recent_outage_line(
@@ -127,7 +142,7 @@ def _recent_outage_line(
 
 
 def _dated_if_earlier(data: ClusterData, finding: Finding, leading: Finding | None) -> Finding:
-    """Date a failure of the headline's resource in an incident that has ended, or it would read as the explanation."""
+    """Add its time to an earlier incident's failure of the headline's resource, which would otherwise seem the cause."""
     if leading is None or finding.outcome:
         return finding
     if leading.time is None or finding.time is None:
@@ -146,33 +161,50 @@ def _recent_outage(data: ClusterData, blocks: Sequence[Block], state: ServiceSta
     if state.time_us is None:
         return None
     since_us = state.time_us - JUST_NOW
-    ended = (each for each in incidents_of(data) if each.troubles and not each.lasts)
-    ended = (each for each in ended if each.outages and (each.end_us or START_OF_TIME) >= since_us)
-    last = max(ended, key=lambda incident: incident.end_us or START_OF_TIME, default=None)
-    told = {block.incident for block in blocks}
-    return last if last and last.number not in told else None
+    recent = []
+    for incident in incidents_of(data):
+        has_ended_outage = incident.troubles and incident.outages and not incident.lasts
+        if has_ended_outage and (incident.end_us or START_OF_TIME) >= since_us:
+            recent.append(incident)
+    if not recent:
+        return None
+    last = max(recent, key=lambda incident: incident.end_us or START_OF_TIME)
+    if any(block.incident == last.number for block in blocks):
+        return None
+    return last
 
 
 def _ban_lines(data: ClusterData, told: Told) -> Iterator[StateLine]:
     """Yield the nodes that a running service cannot fail over to, because of its failures or of a manual ban."""
-    present = present_state(data)
-    told_ids = {fact for link in told.events for fact in link.statement.facts}
+    by_service = grouped(_untold_bans(data, told), lambda ban: service_name(data, str(ban.resource)))
+    down = {service_name(data, name) for name in present_state(data).impaired}
+    texts = []
+    listed_bans: list[Fact] = []
+    for service, bans in by_service.items():
+        if service not in down:
+            nodes = sorted({str(ban.node) for ban in bans})
+            texts.append(Phrase("{service} from {nodes}", service=service, nodes=list_text(nodes)))
+            listed_bans += bans
+    if texts:
+        yield StateLine("doubtful", Phrase("Still banned"), abbreviated_list(texts), ids_of(*listed_bans))
+
+
+def _untold_bans(data: ClusterData, told: Told) -> list[Fact]:
+    """Return the leftover bans that neither an event nor a finding of the answer accounts for."""
+    told_ids: set[str] = set()
+    for link in told.events:
+        told_ids.update(link.statement.facts)
     failed: set[tuple[str | None, str | None]] = set()
     for finding in told.causes.findings:
         told_ids.update(finding.claim.facts, finding.claim.stated)
-        failed.update((name, finding.node) for name in (finding.resource, *finding.claim.resources))
-    untold = (ban for ban in present.facts(FactKind.BANNED) if ban.id not in told_ids)
-    bans = [ban for ban in untold if (ban.resource, ban.node) not in failed and _is_left_behind(data, ban)]
-    by_service = grouped(bans, lambda ban: service_name(data, str(ban.resource)))
-    down = {service_name(data, name) for name in present.impaired}
-    left = {service: own for service, own in by_service.items() if service not in down}
-    texts = [
-        Phrase("{service} from {nodes}", service=service, nodes=list_text(sorted({str(ban.node) for ban in own})))
-        for service, own in left.items()
-    ]
-    if texts:
-        facts = ids_of(*(ban for own in left.values() for ban in own))
-        yield StateLine("doubtful", Phrase("Still banned"), abbreviated_list(texts), facts)
+        for name in (finding.resource, *finding.claim.resources):
+            failed.add((name, finding.node))
+    bans = []
+    for ban in present_state(data).facts(FactKind.BANNED):
+        is_told = ban.id in told_ids or (ban.resource, ban.node) in failed
+        if not is_told and _is_left_behind(data, ban):
+            bans.append(ban)
+    return bans
 
 
 def _is_left_behind(data: ClusterData, ban: Fact) -> bool:

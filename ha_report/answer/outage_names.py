@@ -22,35 +22,48 @@ def service_name(data: ClusterData, resource: str) -> str:
 
 
 def named_outages(data: ClusterData, outages: Sequence[Outage], trouble: str) -> dict[str, list[Outage]]:
-    """Return the outages of one kind by the name of their service, which lists their resources unless all are affected."""
+    """Group the outages of one kind by service.  If only a part of a service is affected, its name lists that part."""
     alike = [outage for outage in outages if outage.trouble == trouble]
     if trouble in _OF_ONE_RESOURCE:
         return {outage.name: [outage] for outage in alike}
     by_service = grouped(alike, lambda outage: service_name(data, outage.name))
     down = {service_name(data, outage.name) for outage in outages if outage.trouble == "down"}
-    if len(by_service) > _MAX_SHOWN:
-        by_service = dict(sorted(by_service.items(), key=lambda pair: not _has_failed(data, pair[1])))
+    names = list(by_service)
+    if len(names) > _MAX_SHOWN:
+        names.sort(key=lambda name: not _has_failed(data, by_service[name]))
     named: dict[str, list[Outage]] = {}
-    for name, own in by_service.items():
-        if trouble != "down" and name in down:  # the service is surely down, so the doubt is about these parts alone
-            named |= {outage.name: [outage] for outage in own}
+    for name in names:
+        own = by_service[name]
+        if trouble != "down" and name in down:  # the service is listed as down, so name only these resources
+            for outage in own:
+                named[outage.name] = [outage]
         else:
-            named[_with_parts(data, name, sorted(outage.name for outage in own))] = own
+            parts = sorted(outage.name for outage in own)
+            named[_with_parts(data, name, parts)] = own
     return named
 
 
 def _has_failed(data: ClusterData, outages: Sequence[Outage]) -> bool:
-    names = (name for outage in outages for name in (outage.name, *primitives_in(data, outage.name)))
-    return any(failures_of_resource(data, name) for name in names)
+    for outage in outages:
+        for name in (outage.name, *primitives_in(data, outage.name)):
+            if failures_of_resource(data, name):
+                return True
+    return False
 
 
 def _service(data: ClusterData, resource: str) -> ClientService | None:
-    return next(filter(None, (service_of(data, name) for name in (resource, *primitives_in(data, resource)))), None)
+    for name in (resource, *primitives_in(data, resource)):
+        service = service_of(data, name)
+        if service:
+            return service
+    return None
 
 
 def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
     service = _service(data, parts[0])
-    affected = {*parts, *(primitive for part in parts for primitive in primitives_in(data, part))}
+    affected = set(parts)
+    for part in parts:
+        affected.update(primitives_in(data, part))
     # A group is down under its own name, or by those of all its members.
     is_whole = service is None or name in parts or affected.issuperset(service.resources)
     if is_whole:

@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.common.translation import Phrase
-from ha_report.facts.model import FactKind, ids_of, order_of
+from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, outermost, total_length
 from ha_report.incidents.service_downtime import with_planned_stop
@@ -22,9 +22,11 @@ def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is
         yield from outage_lines_of(data, Phrase("Was down"), [headline_incident])
         return
     planned = list(outage_lines_of(data, Phrase("Interrupted on request"), planned_work_of(data)))
-    # Without those of the failures, the planned ones would pass for all the downtime.
-    told = (each for each in incidents_of(data) if planned or not each.troubles)
-    incidents = [each for each in told if each.outages]
+    incidents = []
+    for incident in incidents_of(data):
+        # If planned outages are listed, so are those after failures, or the planned ones would seem to be all.
+        if incident.outages and (planned or not incident.troubles):
+            incidents.append(incident)
     has_failure = any(incident.troubles for incident in incidents)
     label = Phrase("Interrupted") if is_healthy and not has_failure else Phrase("Was down")
     yield from outage_lines_of(data, label, incidents)
@@ -33,22 +35,33 @@ def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is
 
 def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iterator[StateLine]:
     """Yield a line on the services that some incidents interrupted, and that run again."""
-    if past := ended_outages(data, incidents):
-        facts = ids_of(*(fact for each in past for fact in each.facts))
-        yield StateLine("plain", label, _text(data, past, incidents[0]), facts)
+    outages = ended_outages(data, incidents)
+    if not outages:
+        return
+    facts: list[Fact] = []
+    for outage in outages:
+        facts += outage.facts
+    yield StateLine("plain", label, _text(data, outages, incidents[0]), ids_of(*facts))
 
 
 def ended_outages(data: ClusterData, incidents: Sequence[Incident]) -> Sequence[ServiceOutage]:
-    """Return the proven outages in some incidents of the services that run again."""
-    outages = [with_planned_stop(data, outage) for incident in incidents for outage in incident.outages]
+    """Return the proven outages of some incidents, except those of services that are still down."""
+    outages = []
+    for incident in incidents:
+        for outage in incident.outages:
+            outages.append(with_planned_stop(data, outage))
     still_down = {outage.service for outage in outages if outage.end is None}
-    return outermost([outage for outage in outages if outage.service not in still_down and _is_proven(outage)])
+    ended = [outage for outage in outages if outage.service not in still_down and _is_proven(outage)]
+    return outermost(ended)
 
 
 def _is_proven(outage: ServiceOutage) -> bool:
     """Say whether the files show that the service had been running, and then was not."""
-    seen = (fact for fact in outage.facts if fact.kind is not FactKind.UNSEEN)
-    return any(fact.node or not fact.follows for fact in seen)  # not a resource that failed its very first start
+    for fact in outage.facts:
+        never_ran = fact.follows and not fact.node  # the resource failed its very first start
+        if fact.kind is not FactKind.UNSEEN and not never_ran:
+            return True
+    return False
 
 
 def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) -> str:
@@ -75,7 +88,9 @@ def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) 
         text = Phrase("{names}, {often}, {length} in all, longest around {time}", often=how_often(len(own)), **words)
     else:
         text = Phrase.joined([longest.service, how_often(len(own))], ", ")
-    return Phrase("{what}; also {names}", what=text, names=list_text(names[1:])) if names[1:] else text
+    if len(names) == 1:
+        return text
+    return Phrase("{what}; also {names}", what=text, names=list_text(names[1:]))
 
 
 def _including_planned_stop(length: str, outages: Sequence[ServiceOutage]) -> str:

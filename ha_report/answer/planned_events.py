@@ -26,13 +26,16 @@ from ha_report.wording.statements import describe_start
 def planned_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
     """Return the latest requests for planned work, and the end of each standby, maintenance or shutdown.
 
-    Below a trouble with a known cause, they are only the work that it began in or rests on.
+    If the `finding` has a known cause, only the work that it refers to, or during which it began, is included.
     """
     works = planned_work_of(data)
     if finding and finding.basis.names_cause:
         works = [work for work in works if _bears_on(work, finding)]
-    links = [link for work in works[-MAX_EVENTS:] for link in work_links(data, work)]
-    dated = {link.statement: link for link in links if link and link.time.time_us}
+    dated = {}
+    for work in works[-MAX_EVENTS:]:
+        for link in work_links(data, work):
+            if link and link.time.time_us:
+                dated[link.statement] = link
     return tuple(sorted(dated.values(), key=position_of)[-MAX_EVENTS:])
 
 
@@ -43,10 +46,13 @@ def _bears_on(work: Incident, finding: Finding) -> bool:
         return True
     if finding.time is None:
         return False
-    (begin_us, end_us), (asked_us, ended_us) = work.span, work.request.span if work.request else work.span
-    if ended_us != END_OF_TIME or claim.topic is Topic.HELD_BACK:
-        end_us = max(end_us, ended_us)
-    return min(begin_us, asked_us) <= microseconds(finding.time) <= end_us + SETTLED
+    begin_us, end_us = work.span
+    if work.request:
+        request_begin_us, request_end_us = work.request.span
+        begin_us = min(begin_us, request_begin_us)
+        if request_end_us != END_OF_TIME or claim.topic is Topic.HELD_BACK:
+            end_us = max(end_us, request_end_us)
+    return begin_us <= microseconds(finding.time) <= end_us + SETTLED
 
 
 def work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | None]:
@@ -59,5 +65,6 @@ def work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | None
         yield end_link(LinkRole.TRIGGER, [work.request])
     elif work.main_outage:
         stop = work.main_outage.facts[0]
-        if stop.is_intended and (start := run_after(data, stop)):
+        start = run_after(data, stop) if stop.is_intended else None
+        if start:
             yield link_of(LinkRole.RESPONSE, start.begin, describe_start([start], None), [start])

@@ -1,19 +1,18 @@
-"""Finds the trouble that matters now, where that is not the fault with which its incident began."""
+"""Finds the trouble that matters now, if that is not the fault with which the incident began."""
 
 from collections.abc import Sequence
-from operator import itemgetter
 
 from ha_report.answer.headline import finding_on_fault
 from ha_report.answer.subject import Choice
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.times import microseconds
 from ha_report.copies.replicated import replicated_resources
-from ha_report.facts.model import order_of
+from ha_report.facts.model import Fact, order_of
 from ha_report.history.operations.address_failures import monitor_found_stopped
 from ha_report.history.operations.repeats import is_repeat
 from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.history.time_bounds import first_of, is_later, last_of
+from ha_report.history.time_bounds import is_later, last_of
 from ha_report.incidents.account.fault import cause_key, explanatory_findings, root_of
 from ha_report.incidents.account.in_the_way import stands_in_the_way
 from ha_report.incidents.claim_subjects import explained_failures
@@ -30,15 +29,14 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
         return None
     fault = finding_on_fault(data, choice.subject)
     if not incident.lasts:
-        replica = next((each for each in own if _keeps_replica_out(data, each)), None)
-        if replica is None and choice.is_about_present:
+        for finding in own:
+            if _keeps_replica_out(data, finding):
+                return None if finding is fault else finding
+        if choice.is_about_present:
             return _trouble_after_repair(data, fault, own)
-        return None if replica is fault else replica
-    pending = next((each for each in own if each.claim.at_end.is_pending), None)
-    is_failover = fault is not None and fault.resource is None
-    # While a lost node's services are taken over, a start without a known wait may only be slow.
-    is_held_up = pending and (pending.basis.names_cause or not is_failover)
-    if is_held_up:
+        return None
+    pending = _pending_operation(own, fault)
+    if pending:
         return None if pending is fault else pending
     # A status shows the resource as failed or blocked now.
     is_present_state = fault and fault.resource and fault.claim.depth is Depth.STATE
@@ -47,10 +45,21 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     return _obstacle_of_outage(data, choice, incident, fault)
 
 
+def _pending_operation(findings: Sequence[Finding], fault: Finding | None) -> Finding | None:
+    """Return the finding on an operation that is still pending, if that is what holds the service up."""
+    is_failover = fault is not None and fault.resource is None
+    for finding in findings:
+        if finding.claim.at_end.is_pending:
+            # While a lost node's services are taken over, a start that waits for nothing known may only be slow.
+            may_only_be_slow = is_failover and not finding.basis.names_cause
+            return None if may_only_be_slow else finding
+    return None
+
+
 def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, fault: Finding | None) -> Finding | None:
-    """Return what keeps an incident's services down instead of its fault.  A trouble that they had survived cannot."""
+    """Return what keeps an incident's services down, if that is not its fault.  Troubles they survived do not count."""
     own = choice.subject.findings
-    down = {fact.resource for outage in incident.outages for fact in outage.facts}
+    down = {fact.resource for fact in _outage_facts(incident)}
     # An obstacle can be left over from an earlier incident, as a ban is.
     earlier = [each for each in choice.considered if not down.isdisjoint(each.claim.outages)]
     best_first = [*explanatory_findings(own), *explanatory_findings(earlier)]
@@ -72,22 +81,33 @@ def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, f
     return None if obstacle is fault else obstacle
 
 
+def _outage_facts(incident: Incident) -> list[Fact]:
+    facts: list[Fact] = []
+    for outage in incident.outages:
+        facts += outage.facts
+    return facts
+
+
 def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
     return bool(finding.claim.outages) and not was_survived(data, finding)
 
 
 def _trouble_after_repair(data: ClusterData, fault: Finding | None, findings: Sequence[Finding]) -> Finding | None:
     """Return the latest other trouble that came after the repair of a fault, and whose failure is still on record."""
-    if fault is None or (repaired_us := _repaired_us(data, fault)) is None:
+    if fault is None:
         return None
-    later = [
-        (failure.time_us, root_of(finding, findings))
-        for finding in explanatory_findings(findings)
-        for failure in explained_failures(data, finding)
-        if is_later(failure.time_us, repaired_us) and not is_cleaned_up(data, failure)
-    ]
-    others = [(time_us, finding) for time_us, finding in later if cause_key(finding) != cause_key(fault)]
-    return max(others, key=itemgetter(0))[1] if others else None
+    repaired_us = _repaired_us(data, fault)
+    if repaired_us is None:
+        return None
+    latest, latest_us = None, repaired_us
+    for finding in explanatory_findings(findings):
+        for failure in explained_failures(data, finding):
+            if failure.time_us is None or failure.time_us <= latest_us or is_cleaned_up(data, failure):
+                continue
+            root = root_of(finding, findings)
+            if cause_key(root) != cause_key(fault):
+                latest, latest_us = root, failure.time_us
+    return latest
 
 
 def _repaired_us(data: ClusterData, fault: Finding) -> int | None:
@@ -97,13 +117,16 @@ def _repaired_us(data: ClusterData, fault: Finding) -> int | None:
         return fault.claim.over_us
     if not all(is_cleaned_up(data, each) or was_reconfigured(data, each) for each in failures):
         return None
-    failed_us = last_of(*(each.time_us for each in failures))
-    starts = (run.begin_us for run in run_intervals_of(data, failures[0].resource))
-    return first_of(*(begin_us for begin_us in starts if failed_us and begin_us > failed_us))
+    failed_us = last_of(*(failure.time_us for failure in failures))
+    if not failed_us:
+        return None
+    runs = run_intervals_of(data, failures[0].resource)
+    later_starts_us = [run.begin_us for run in runs if run.begin_us > failed_us]
+    return min(later_starts_us, default=None)
 
 
 def _follows_from_setup(obstacle: Finding, fault: Finding | None) -> bool:
-    """Say whether an obstacle is only the effect of a fault that still stands, as a lack of quorum is of a wrong address."""
+    """Say whether an obstacle only follows from a fault that remains, such as no quorum because of a wrong address."""
     return fault is not None and _is_standing_cause(fault) and obstacle.claim.links.caused_by == fault.number
 
 
@@ -145,7 +168,7 @@ def _is_new_attempt(data: ClusterData, later: Finding, fault: Finding) -> bool:
 
 
 def is_fault_over(data: ClusterData, incident: Incident, obstacle: Finding) -> bool:
-    """Say whether the first fault of an incident is only history beside the obstacle that leads."""
+    """Say whether the first fault of an incident is over, so that only the present `obstacle` matters."""
     if incident.lasts:
         return _had_recovered(incident)
     return not _keeps_replica_out(data, obstacle)
@@ -153,8 +176,11 @@ def is_fault_over(data: ClusterData, incident: Incident, obstacle: Finding) -> b
 
 def _had_recovered(incident: Incident) -> bool:
     """Say whether what went down first was running again before the present outage began."""
-    facts = [fact for outage in incident.outages for fact in outage.facts]
-    return bool(facts) and all(facts[0].span[1] < order_of(fact) for fact in facts if fact.lasts)
+    facts = _outage_facts(incident)
+    if not facts:
+        return False
+    first_end_us = facts[0].span[1]
+    return all(first_end_us < order_of(fact) for fact in facts if fact.lasts)
 
 
 def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
@@ -166,9 +192,16 @@ def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
         return False
     if not blocking or {each.operation for each in failures} != {"monitor"}:
         return False
-    failed_us = last_of(*(microseconds(last) for each in failures if (last := each.operations[-1].time)))
-    starts = (run.begin_us for run in run_intervals_of(data, failures[0].resource))
-    return any(is_later(begin_us, failed_us) and is_later(blocking[0].time_us, begin_us) for begin_us in starts)
+    failed_times_us = []
+    for failure in failures:
+        last_time = failure.operations[-1].time
+        if last_time:
+            failed_times_us.append(microseconds(last_time))
+    failed_us = last_of(*failed_times_us)
+    for run in run_intervals_of(data, failures[0].resource):
+        if is_later(run.begin_us, failed_us) and is_later(blocking[0].time_us, run.begin_us):
+            return True
+    return False
 
 
 def is_the_news(fault: Finding | None, obstacle: Finding, related: Sequence[RelatedTrouble]) -> bool:

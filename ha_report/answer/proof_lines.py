@@ -34,16 +34,21 @@ _BLOCKING_SETTING = lazy_compile(
 
 def proofs_of(data: ClusterData, findings: Sequence[Finding], headline: Headline) -> dict[tuple[Evidence, ...], Proof]:
     """Return the proof of each finding and of the headline, keyed by its evidence."""
-    evidence = [headline.evidence, *(finding.evidence for finding in findings)]
-    events = events_at(data, {Source(line.file, line.line) for lines in evidence for line in lines})
-    failures = data.failed_operations
-    reasons = {source: failed.exit_reason for failed in failures if failed.exit_reason for source in failed.sources}
+    sources = {Source(line.file, line.line) for line in headline.evidence}
+    for finding in findings:
+        sources.update(Source(line.file, line.line) for line in finding.evidence)
+    events = events_at(data, sources)
+    results: set[Source] = set()
+    reasons: dict[Source, str] = {}
+    for failed in data.failed_operations:
+        results.update(failed.sources)
+        if failed.exit_reason:
+            reasons.update(dict.fromkeys(failed.sources, failed.exit_reason))
     ids = {finding.symptom for finding in findings} - {None}
     symptoms_by_id = {}
     if ids:
         symptoms_by_id = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids}
-    results = {source for failed in failures for source in failed.sources}
-    rulesets = {entry.path for entry in data.inputs if entry.format == "firewall"}  # the rule that drops is the proof
+    rulesets = {entry.path for entry in data.inputs if entry.format == "firewall"}
     exit_reasons = _exit_reason_candidates(headline.evidence, reasons)
     proofs = {headline.evidence: _build_proof(headline.evidence, exit_reasons, events, results)}
     for finding in reversed(findings):
@@ -52,9 +57,9 @@ def proofs_of(data: ClusterData, findings: Sequence[Finding], headline: Headline
             *_quotation_candidates(finding, symptom),
             *_symptom_candidates(finding.evidence, symptom),
             *_exit_reason_candidates(finding.evidence, reasons),
-            *((line, match[0]) for line in finding.evidence if (match := _DECISIVE_MESSAGE.search(line.text))),
+            *_decisive_candidates(finding.evidence),
             *_setting_candidates(finding, events),
-            *((line, line.text.strip()) for line in finding.evidence[:1] if line.file in rulesets),
+            *_firewall_candidates(finding.evidence, rulesets),
         )
         proofs[finding.evidence] = _build_proof(finding.evidence, candidates, events, results)
     return proofs
@@ -70,10 +75,11 @@ def _build_proof(
     if not evidence:
         return Proof((), (), ())
     informative = [line for line in evidence if not _USAGE_TEXT.search(line.text)] or [*evidence]
-    like_first_line = [
-        line for line in informative if _equivalence_key(line, events) == _equivalence_key(evidence[0], events)
-    ]
-    deciding, words = next(iter(candidates), ((like_first_line or informative)[0], ""))
+    best = next(iter(candidates), None)
+    if best:
+        deciding, words = best
+    else:
+        deciding, words = _first_equivalent(evidence[0], informative, events), ""
     source = Source(deciding.file, deciding.line)
     event = events.get(source)
     logs_result = event is not None and event.kind.startswith(_RESULT_KINDS)
@@ -96,6 +102,15 @@ def _build_proof(
     return Proof(first, rest, marked, states_claim=states_claim, is_result=is_result)
 
 
+def _first_equivalent(wanted: Evidence, lines: Sequence[Evidence], events: Mapping[Source, Event]) -> Evidence:
+    """Return the first of `lines` that is equivalent to `wanted`, or else simply the first."""
+    key = _equivalence_key(wanted, events)
+    for line in lines:
+        if _equivalence_key(line, events) == key:
+            return line
+    return lines[0]
+
+
 def _equivalence_key(line: Evidence, events: Mapping[Source, Event]) -> str:
     """Return a key that is equal for equivalent lines: duplicates in other logs, and the same message on other nodes."""
     event = events.get(Source(line.file, line.line))
@@ -109,15 +124,21 @@ def _fragments_in_line(words: str, line: Evidence) -> tuple[str, ...]:
     whole = words.strip().removesuffix("…").strip(" .:")
     if whole and whole in line.text:
         return (whole,)
-    pieces = (piece.strip(" .") for piece in re.split(r"; |\\n|\n", whole))
-    return tuple(piece for piece in pieces if len(piece) >= MIN_FRAGMENT_LENGTH and piece in line.text)
+    fragments = []
+    for part in re.split(r"; |\\n|\n", whole):
+        fragment = part.strip(" .")
+        if len(fragment) >= MIN_FRAGMENT_LENGTH and fragment in line.text:
+            fragments.append(fragment)
+    return tuple(fragments)
 
 
 def _quotation_candidates(finding: Finding, symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
     """Yield the lines that the finding quotes, with the quoted words; those that match its symptom come first."""
-    quotations = [
-        (line, part.words or "") for part in finding.parts if part.aspect is Aspect.SAID for line in part.proof
-    ]
+    quotations = []
+    for part in finding.parts:
+        if part.aspect is Aspect.SAID:
+            for line in part.proof:
+                quotations.append((line, part.words or ""))
     preferred = None if finding.claim.reasoning.faulty_object else symptom
     yield from _symptom_candidates([line for line, _ in quotations], preferred)
     yield from quotations
@@ -129,25 +150,54 @@ def _symptom_candidates(evidence: Iterable[Evidence], symptom: Symptom | None) -
         return
     for line in evidence:
         text = join_escaped_lines(line.text)
-        starts = [0, *(match.end() for match in _AFTER_HEADER.finditer(text))][:_MAX_HEADERS]
-        matches = (symptom.search(text[start:]) for start in reversed(starts) if symptom)
-        if match := next(filter(None, matches), None):
-            yield line, match[0]
+        header_ends = [header.end() for header in _AFTER_HEADER.finditer(text)]
+        starts = [0, *header_ends][:_MAX_HEADERS]
+        for start in reversed(starts):
+            match = symptom.search(text[start:])
+            if match:
+                yield line, match[0]
+                break
 
 
 def _exit_reason_candidates(
     evidence: Sequence[Evidence], reasons: Mapping[Source, str]
 ) -> Iterator[tuple[Evidence, str]]:
     """Yield the lines that have the exit reason of a failure that the proof reports."""
-    for reason in dict.fromkeys(filter(None, (reasons.get(Source(line.file, line.line)) for line in evidence))):
-        yield from ((line, reason) for line in evidence if _fragments_in_line(reason, line))
+    own_reasons = [reasons.get(Source(line.file, line.line)) for line in evidence]
+    for reason in dict.fromkeys(own_reasons):
+        if not reason:
+            continue
+        for line in evidence:
+            if _fragments_in_line(reason, line):
+                yield line, reason
+
+
+def _decisive_candidates(evidence: Sequence[Evidence]) -> Iterator[tuple[Evidence, str]]:
+    """Yield the lines that say why nodes lost each other, or that they ran apart."""
+    for line in evidence:
+        match = _DECISIVE_MESSAGE.search(line.text)
+        if match:
+            yield line, match[0]
+
+
+def _firewall_candidates(evidence: Sequence[Evidence], rulesets: Collection[str]) -> Iterator[tuple[Evidence, str]]:
+    """Yield the first line if it is from a firewall's ruleset: the rule that drops the packets is the proof."""
+    if evidence and evidence[0].file in rulesets:
+        yield evidence[0], evidence[0].text.strip()
 
 
 def _setting_candidates(finding: Finding, events: Mapping[Source, Event]) -> Iterator[tuple[Evidence, str]]:
-    """Yield the lines with the setting that keeps a resource stopped, or that the claim names.  An nvpair has only one."""
+    """Yield the lines with the setting that keeps a resource stopped, or with the setting that the finding names."""
+    if not finding.evidence:
+        return
     if finding.claim.topic is Topic.HELD_BACK:
-        yield from ((line, match[0]) for line in finding.evidence if (match := _BLOCKING_SETTING.search(line.text)))
-    for line in finding.evidence[:1]:
-        name = "value" if "nvpair" in line.text else finding.claim.scope.setting
-        if name and Source(line.file, line.line) not in events:
-            yield from ((line, pair[0]) for pair in _ATTRIBUTE.finditer(line.text) if pair[1] == name)
+        for line in finding.evidence:
+            match = _BLOCKING_SETTING.search(line.text)
+            if match:
+                yield line, match[0]
+    first = finding.evidence[0]
+    name = "value" if "nvpair" in first.text else finding.claim.scope.setting  # an nvpair holds only one setting
+    if name and Source(first.file, first.line) not in events:
+        for attribute in _ATTRIBUTE.finditer(first.text):
+            if attribute[1] == name:
+                yield first, attribute[0]

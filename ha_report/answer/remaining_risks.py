@@ -40,12 +40,11 @@ def remaining_risk_lines(
     """Return which services still run in a cluster with trouble, and which further failure it would not survive."""
     if not state.has_status or state.members.is_split:
         return ()
-    return (
-        *_still_running_lines(data, state, headline_incident),
-        *_fencing_risk_lines(data, state),
-        *(tuple(_replica_risk_lines(data)) or _drbd_risk_lines(state)),
-        *_quorum_risk_lines(data),
-    )
+    lines = [*_still_running_lines(data, state, headline_incident), *_fencing_risk_lines(data, state)]
+    replica_lines = list(_replica_risk_lines(data))
+    lines += replica_lines or _drbd_risk_lines(state)
+    lines += _quorum_risk_lines(data)
+    return tuple(lines)
 
 
 def spare_node_lines(
@@ -53,14 +52,18 @@ def spare_node_lines(
 ) -> Iterator[StateLine]:
     """Yield what runs on its last node: all others have failed to start it, are offline, in standby or banned."""
     label = Phrase("No node left to fail over to")
-    resource = finding.resource if finding and any(part.lacks_spare for part in finding.parts) else None
-    if resource:
+    if finding and finding.resource and any(part.lacks_spare for part in finding.parts):
+        resource = finding.resource
         clause = Phrase("{resource} has no node left to fail over to", resource=resource)
         yield StateLine("doubtful", label, resource, clause=clause)
         return
     if not state.has_status or state.members.is_split:
         return
-    last_nodes = {own.service.name: node for own in services if (node := _last_node(data, own))}
+    last_nodes = {}
+    for own in services:
+        node = _last_node(data, own)
+        if node:
+            last_nodes[own.service.name] = node
     if not last_nodes:
         return
     names, nodes = list_text(list(last_nodes)), list_text(sorted(set(last_nodes.values())))
@@ -88,10 +91,17 @@ def _last_node(data: ClusterData, own: ServiceObstacles) -> str | None:
     running = locations.pop()
     if len(running) != 1:
         return None
-    obstacles = [own.main_obstacle(node) for node in own.nodes if node not in running]
-    if None in obstacles or all(each and each.kind is ObstacleKind.CONFIGURED_BAN for each in obstacles):
-        return None
-    return next(iter(running))
+    [last_node] = running
+    is_only_by_design = True
+    for node in own.nodes:
+        if node == last_node:
+            continue
+        obstacle = own.main_obstacle(node)
+        if obstacle is None:
+            return None
+        if obstacle.kind is not ObstacleKind.CONFIGURED_BAN:
+            is_only_by_design = False
+    return None if is_only_by_design else last_node
 
 
 def resources_without_replica(data: ClusterData) -> list[str]:
@@ -118,16 +128,31 @@ def _still_running_lines(
         return
     affected = {service_name(data, outage.name) for outage in state.outages}
     affected.update(were_down)
+    unaffected = _unaffected_services(data, state, affected)
+    if unaffected:
+        yield StateLine("good", Phrase("Still running"), list_text(unaffected))
+
+
+def _unaffected_services(data: ClusterData, state: ServiceState, with_outage: set[str]) -> list[str]:
+    """Return the services that run, except those `with_outage` and those that have lost their promoted instance."""
     present = present_state(data)
-    with_primary = set(filter(present.promoted_nodes, _promoted_resources(data)))  # a status keeps a lost node's role
-    affected.update(service_name(data, name) for name in _promoted_resources(data) if name not in with_primary)
+    affected = set(with_outage)
+    with_primary = set()
+    for name in _promoted_resources(data):
+        if present.promoted_nodes(name):
+            with_primary.add(name)
+        else:  # a status still shows the role that a lost node had
+            affected.add(service_name(data, name))
     left_out = present.impaired | (multi_node_resources(data) - with_primary)
     left_out |= {service.name for service in state.flapping}
-    names = dict.fromkeys(base_name(row.id) for row in data.resources)
-    running = (name for name in names if name not in left_out and present.location(name).running)
-    services = (service_name(data, name) for name in running if is_user_service(data, name))
-    if unaffected := [name for name in dict.fromkeys(services) if name not in affected]:
-        yield StateLine("good", Phrase("Still running"), list_text(unaffected))
+    services = []
+    for name in dict.fromkeys(base_name(row.id) for row in data.resources):
+        if name in left_out or not present.location(name).running or not is_user_service(data, name):
+            continue
+        service = service_name(data, name)
+        if service not in affected:
+            services.append(service)
+    return list(dict.fromkeys(services))
 
 
 def _fencing_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
@@ -166,10 +191,14 @@ def _drbd_risk_lines(state: ServiceState) -> Iterator[StateLine]:
 def _lacks_replica(data: ClusterData, name: str) -> bool:
     """Return whether only the promoted instance is fit to serve."""
     instances = states_of(data, name)
-    running = (row for row in instances if row.runs and not row.failed)
-    return (
-        len(instances) > 1 and sum(row.role in PROMOTED or _can_take_over(data, name, row.node) for row in running) == 1
-    )
+    if len(instances) <= 1:
+        return False
+    fit_count = 0
+    for row in instances:
+        is_running = row.runs and not row.failed
+        if is_running and (row.role in PROMOTED or _can_take_over(data, name, row.node)):
+            fit_count += 1
+    return fit_count == 1
 
 
 def _can_take_over(data: ClusterData, name: str, node: str | None) -> bool:
@@ -184,9 +213,11 @@ def _can_take_over(data: ClusterData, name: str, node: str | None) -> bool:
 
 def _quorum_risk_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield a warning if votes are missing and the loss of one more would cost quorum."""
-    for facts in [stack for stack in stack_facts(data) if stack.quorate and stack.total_votes][-1:]:
-        votes, expected = facts.total_votes, facts.expected_votes or 0
-        bare_majority = expected // 2 + 1
-        if votes == bare_majority and bare_majority < expected:
-            text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))
-            yield StateLine("doubtful", QUORUM_AT_RISK, text)
+    quorate = [stack for stack in stack_facts(data) if stack.quorate and stack.total_votes]
+    if not quorate:
+        return
+    votes, expected = quorate[-1].total_votes, quorate[-1].expected_votes or 0
+    bare_majority = expected // 2 + 1
+    if votes == bare_majority and bare_majority < expected:
+        text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))
+        yield StateLine("doubtful", QUORUM_AT_RISK, text)

@@ -104,10 +104,14 @@ def _may_have_failed(data: ClusterData, state: ServiceState) -> bool:
 def outage_lines(data: ClusterData, outages: Sequence[Outage]) -> Iterator[StateLine]:
     """Yield the services in trouble, a line for each kind of trouble."""
     for trouble, label in LABELS.items():
-        if named := named_outages(data, outages, trouble):
-            facts = {name: [fact for each in own for fact in _outage_facts(data, each)] for name, own in named.items()}
+        facts_by_name: dict[str, list[Fact]] = {}
+        for name, own_outages in named_outages(data, outages, trouble).items():
+            facts_by_name[name] = []
+            for outage in own_outages:
+                facts_by_name[name] += _outage_facts(data, outage)
+        if facts_by_name:
             kind = "bad" if trouble in CERTAIN_TROUBLES else "doubtful"
-            yield _line_with_start_times(data, kind, label, facts)._replace(trouble=trouble)
+            yield _line_with_start_times(data, kind, label, facts_by_name)._replace(trouble=trouble)
 
 
 def _outage_facts(data: ClusterData, outage: Outage) -> list[Fact]:
@@ -115,30 +119,62 @@ def _outage_facts(data: ClusterData, outage: Outage) -> list[Fact]:
     if outage.trouble == "not monitored":
         return present.facts(FactKind.MAINTENANCE)
     ongoing_facts = present.facts_of_services([outage.name], *_FACT_KINDS_BY_TROUBLE[outage.trouble])
-    stops = filter(None, (planned_stop_before(data, fact) for fact in ongoing_facts))
-    return [*stops, *ongoing_facts] or facts_of_services(data, [outage.name], FactKind.FAILED)[-1:]
+    if not ongoing_facts:
+        return facts_of_services(data, [outage.name], FactKind.FAILED)[-1:]
+    planned_stops = []
+    for fact in ongoing_facts:
+        if stop := planned_stop_before(data, fact):
+            planned_stops.append(stop)
+    return [*planned_stops, *ongoing_facts]
 
 
 def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:
     """Yield the nodes that are known to be down, then those that the other nodes lost contact with."""
-    members = {row.name for row in data.nodes if "(online)" in row.lowercase_state}  # UNCLEAN, as after a failed stop
-    if unclean := [node.name for node in nodes if node.name in members and not node.is_confirmed_down]:
-        kinds = FactKind.MEMBER, FactKind.FAILED, FactKind.FENCING_REQUESTED
-        reasons = (fact for name in unclean for fact in facts_of_node(data, name, *kinds)[-1:])
-        yield StateLine("bad", Phrase("Node to be fenced"), list_text(unclean), ids_of(*reasons))
+    unclean = _unclean_members(data, nodes)
+    if unclean:
+        yield _line_on_unclean_members(data, unclean)
     present = present_state(data)
     splits = present.facts(FactKind.SPLIT)
-    on_a_side = [node.name for node in nodes if any(node.name in side for split in splits for side in split.sides)]
-    if separated := [name for name in on_a_side if not present.facts_of_nodes([name], FactKind.ABSENT)]:
-        on_any_side = sorted({name for split in splits for side in split.sides for name in side})
-        yield StateLine("bad", Phrase("Nodes in separate partitions"), list_text(on_any_side), ids_of(*splits))
-    if strays := list(data.stray_nodes):
+    partitioned = _partitioned_nodes(splits)
+    separated = []
+    for node in nodes:
+        if node.name in partitioned and not present.facts_of_nodes([node.name], FactKind.ABSENT):
+            separated.append(node.name)
+    if separated:
+        yield StateLine("bad", Phrase("Nodes in separate partitions"), list_text(sorted(partitioned)), ids_of(*splits))
+    strays = list(data.stray_nodes)
+    if strays:
         absences = present.facts_of_nodes(strays, FactKind.ABSENT)
         yield StateLine("bad", Phrase("In a cluster of its own"), list_text(strays), ids_of(*absences))
+    already_listed = {*unclean, *separated, *strays}
     for label, absent in absent_nodes_by_label(nodes):
-        names = (name for name in absent if name not in (*unclean, *separated, *strays))
-        if facts := {name: present.facts_of_nodes([name], FactKind.ABSENT) for name in names}:
-            yield _line_with_start_times(data, "bad", label, facts)
+        facts_by_name = {}
+        for name in absent:
+            if name not in already_listed:
+                facts_by_name[name] = present.facts_of_nodes([name], FactKind.ABSENT)
+        if facts_by_name:
+            yield _line_with_start_times(data, "bad", label, facts_by_name)
+
+
+def _unclean_members(data: ClusterData, nodes: Sequence[NodeOutage]) -> list[str]:
+    """Return the nodes that a status shows as "UNCLEAN (online)", as it does after a failed stop."""
+    members = {row.name for row in data.nodes if "(online)" in row.lowercase_state}
+    return [node.name for node in nodes if node.name in members and not node.is_confirmed_down]
+
+
+def _line_on_unclean_members(data: ClusterData, names: Sequence[str]) -> StateLine:
+    reasons: list[Fact] = []
+    for name in names:
+        reasons += facts_of_node(data, name, FactKind.MEMBER, FactKind.FAILED, FactKind.FENCING_REQUESTED)[-1:]
+    return StateLine("bad", Phrase("Node to be fenced"), list_text(names), ids_of(*reasons))
+
+
+def _partitioned_nodes(splits: Sequence[Fact]) -> set[str]:
+    names: set[str] = set()
+    for split in splits:
+        for side in split.sides:
+            names.update(side)
+    return names
 
 
 def absent_nodes_by_label(nodes: Sequence[NodeOutage]) -> list[tuple[str, list[str]]]:
@@ -178,34 +214,45 @@ def degraded_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine
 
 def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
     """Return a line that lists the names in `facts` with their start times; a common time is given once."""
-    begins = {name: begin for name, name_facts in facts.items() if (begin := _begin_of(data, name_facts))}
+    begins: dict[str, Bounds] = {}
+    all_facts: list[Fact] = []
+    for name, own_facts in facts.items():
+        all_facts += own_facts
+        if begin := _begin_of(data, own_facts):
+            begins[name] = begin
     by_time = sorted(begins.values(), key=attrgetter("latest_us"))
     times = [begin.latest_us for begin in by_time if begin.latest_us is not None]
     names, clock = list_text(list(facts)), time_formatter(data)
-    after_stop = {name for name in begins if any(planned_stop_before(data, fact) for fact in facts[name])}
 
-    def with_stop(time: str, *owners: str) -> str:
-        return time if after_stop.isdisjoint(owners) else Phrase("{time} (including a planned stop)", time=time)
+    def noting_planned_stop(time: str, *owners: str) -> str:
+        for owner in owners:
+            if any(planned_stop_before(data, fact) for fact in facts[owner]):
+                return Phrase("{time} (including a planned stop)", time=time)
+        return time
 
     since: str | None = None
     if not begins:
         text, since = names, ""
     elif len(begins) == len(facts) and times[-1] - times[0] <= APPROXIMATE_TIME:
-        since = with_stop(common_since_phrase([*begins.values()], clock), *begins)
+        since = noting_planned_stop(common_since_phrase([*begins.values()], clock), *begins)
         text = Phrase("{names}, {since}", names=names, since=since)
     elif len(facts) <= MAX_NAMES_WITH_TIMES:
-        own = {name: with_stop(since_phrase(begin, clock), name) for name, begin in begins.items()}
-        text = Phrase.joined((Phrase("{name} {since|}", name=name, since=own.get(name, "")) for name in facts), ", ")
+        entries = []
+        for name in facts:
+            own_since = noting_planned_stop(since_phrase(begins[name], clock), name) if name in begins else ""
+            entries.append(Phrase("{name} {since|}", name=name, since=own_since))
+        text = Phrase.joined(entries, ", ")
     else:
-        earliest = (name for name, begin in begins.items() if begin == by_time[0])
-        text = Phrase("{names}, some {since}", names=names, since=with_stop(since_phrase(by_time[0], clock), *earliest))
-    ids = ids_of(*(fact for name_facts in facts.values() for fact in name_facts))
-    return StateLine(kind, label, text, ids, names=tuple(facts), since=since)
+        earliest_names = [name for name, begin in begins.items() if begin == by_time[0]]
+        earliest_since = noting_planned_stop(since_phrase(by_time[0], clock), *earliest_names)
+        text = Phrase("{names}, some {since}", names=names, since=earliest_since)
+    return StateLine(kind, label, text, ids_of(*all_facts), names=tuple(facts), since=since)
 
 
 def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     """Return when the first of some facts began; None if only the last status shows it."""
-    first = min((fact for fact in facts if not _is_mere_gap(fact)), key=order_of, default=None)
+    outages = [fact for fact in facts if not _is_mere_gap(fact)]
+    first = min(outages, key=order_of, default=None)
     if first is None or first.time_us is None:
         return None
     status_times = known_times(snapshot for snapshot in data.snapshots if snapshot.format != "cib")
@@ -224,7 +271,10 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
 
 
 def _failures_before(data: ClusterData, facts: Sequence[Fact], first: Fact) -> Iterator[Bounds]:
-    """Yield when the members failed whose check preceded the first stop: the cluster stops those that need them first."""
+    """Yield the times of the failed monitors that came before the `first` stop.
+
+    A failed resource is not the first to stop: the cluster first stops the resources that depend on it.
+    """
     for outage in facts:
         good_us = outage.begin.earliest_us
         is_failure = outage.kind is FactKind.DOWN and outage.stop_cause is StopCause.FAILURE
@@ -266,12 +316,10 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
         yield StateLine("doubtful", UNKNOWN_STATE, None)
     elif state.hidden:
         yield StateLine("doubtful", LABELS["down"], _hidden_text(state))
-    elif pending := [request.base_resource for request, _ in operations_under_way(data) if request.operation == "stop"]:
-        yield StateLine(
-            "doubtful", Phrase("Being stopped"), list_text(list(dict.fromkeys(pending))), _running_fact_ids(data)
-        )
+    elif stopping := _resources_being_stopped(data):
+        yield StateLine("doubtful", Phrase("Being stopped"), list_text(stopping), _running_fact_ids(data))
     elif state.in_doubt:
-        yield _doubt_line(data, state.in_doubt)
+        yield _unconfirmed_recovery_line(data, state.in_doubt)
     elif state.fence_devices_down:
         yield _stopped_line(data, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
@@ -292,12 +340,23 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
         yield from unasked_lines(data)
 
 
+def _resources_being_stopped(data: ClusterData) -> list[str]:
+    names = []
+    for request, _ in operations_under_way(data):
+        if request.operation == "stop":
+            names.append(request.base_resource)
+    return list(dict.fromkeys(names))
+
+
 def _runs_any_service(data: ClusterData, state: ServiceState) -> bool:
     """Say whether any resource that clients use runs, or may run."""
     if state.in_maintenance:
         return True
     present = present_state(data)
-    return any(not present.is_stopped(name) for service in services_of(data) for name in service.resources)
+    for service in services_of(data):
+        if not all(present.is_stopped(name) for name in service.resources):
+            return True
+    return False
 
 
 def _hidden_text(state: ServiceState) -> str:
@@ -308,9 +367,11 @@ def _hidden_text(state: ServiceState) -> str:
     )
 
 
-def _doubt_line(data: ClusterData, services: Sequence[InDoubt]) -> StateLine:
+def _unconfirmed_recovery_line(data: ClusterData, services: Sequence[InDoubt]) -> StateLine:
     """Return the line on services whose monitors could not have reported a second failure yet."""
-    last_failures = (fact for each in services for fact in facts_of_services(data, [each.name], FactKind.FAILED)[-1:])
+    last_failures: list[Fact] = []
+    for service in services:
+        last_failures += facts_of_services(data, [service.name], FactKind.FAILED)[-1:]
     text = Phrase(
         "{names}, running again after a failed check at {time}",
         names=list_text([service.name for service in services]),
@@ -375,11 +436,14 @@ def _stopped_line(data: ClusterData, kind: str, label: str, names: Sequence[str]
 
 def _running_fact_ids(data: ClusterData) -> tuple[str, ...]:
     """Return the ids of the facts that show which resources run: the last run of each on each node, and their outages."""
-    runs = {(run.resource, run.node): run for run in facts_of(data, FactKind.RAN)}
-    unended = (run for run in runs.values() if run.end is None or run.end.latest_us is None)
-    return ids_of(*unended, *present_state(data).facts(FactKind.DOWN, FactKind.UNSEEN)) or ids_of(
-        *facts_of(data, FactKind.FAILED)[-1:]
-    )
+    last_runs = {(run.resource, run.node): run for run in facts_of(data, FactKind.RAN)}
+    unended = [run for run in last_runs.values() if run.end is None or run.end.latest_us is None]
+    outages = present_state(data).facts(FactKind.DOWN, FactKind.UNSEEN)
+    ids = ids_of(*unended, *outages)
+    if ids:
+        return ids
+    last_failure = facts_of(data, FactKind.FAILED)[-1:]
+    return ids_of(*last_failure)
 
 
 def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
@@ -391,7 +455,8 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
         text = Phrase("{count} of {all} nodes known to be online", **nodes)
     else:
         text = Phrase("{count} of {all} nodes online", **nodes)
-    if standby := [name for name in members.standby if name not in in_maintenance]:
+    standby = [name for name in members.standby if name not in in_maintenance]
+    if standby:
         text = Phrase("{nodes} ({names} in standby)", nodes=text, names=list_text(standby))
     if in_maintenance:
         text = Phrase("{nodes} ({names} in maintenance)", nodes=text, names=list_text(in_maintenance))
@@ -409,12 +474,8 @@ def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     """Yield the time of the reported state, with a caveat if it was derived from logs alone."""
     if state.time_us is None:
         return
-    # A pasted failure can be later than the pasted log.
-    failed_us = (microseconds(failed.time) for failed in data.failed_operations if failed.time)
-    # So can an operation in a CIB.
-    outages = (fact for outage in state.outages if state.has_status for fact in _outage_facts(data, outage))
-    time_us = state.confirmed_us or max([state.time_us, *failed_us, *known_times(outages)])
-    # With its date, as nobody knows how old a report is when it is read.
+    time_us = state.confirmed_us or _latest_known_time_us(data, state, state.time_us)
+    # The date is included, as the report may be read days later.
     time = Phrase.joined([TimeWord(time_us, dated=True), _zone_name(data)])
     if ends_without_time(data):
         yield StateLine("source", None, Phrase("as of the end of the paste, after {time}", time=time))
@@ -422,6 +483,18 @@ def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
         yield StateLine("source", None, Phrase("as of {time}", time=time))
     else:
         yield StateLine("source", None, Phrase("from logs up to {time}; no crm_mon output was read", time=time))
+
+
+def _latest_known_time_us(data: ClusterData, state: ServiceState, state_us: int) -> int:
+    """Return the time of the state, or of a pasted failure or an operation in the CIB if one of these is later."""
+    times_us = [state_us]
+    for failed in data.failed_operations:
+        if failed.time:
+            times_us.append(microseconds(failed.time))
+    if state.has_status:
+        for outage in state.outages:
+            times_us += known_times(_outage_facts(data, outage))
+    return max(times_us)
 
 
 def _zone_name(data: ClusterData) -> str:

@@ -1,4 +1,4 @@
-"""Chooses what a report is about.  Nothing else does: the headline and the plan follow from this choice."""
+"""Chooses what a report is about.  The headline and the plan both follow from this choice."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
@@ -35,40 +35,51 @@ class Question(NamedTuple):
     """What the user asks about."""
 
     incident: Incident | None = None  # given with --incident
-    # When `status` was asked about the present.  What was over by then counts only while the CIB records its failure.
+    # The time at which `status` was run.  Trouble that ended earlier counts only while the CIB records its failure.
     asked_us: int | None = None
-    old_failures: tuple[FailedOperation, ...] = ()  # `status` tells these by itself
+    old_failures: tuple[FailedOperation, ...] = ()  # `status` lists these separately
 
 
 class Subject(NamedTuple):
-    """An incident, or a trouble that belongs to none.  It has neither if nothing is worth a headline."""
+    """An incident, or a finding that belongs to no incident.  Both fields are empty if nothing is worth a headline."""
 
     incident: Incident | None = None
-    findings: Sequence[Finding] = ()  # all of the incident, or that on the trouble
+    findings: Sequence[Finding] = ()  # all findings of the incident, or the single finding
 
     @property
     def down_resources(self) -> set[str]:
         """The resources that are still out of service in its incident."""
-        outages = self.incident.outages if self.incident else ()
-        return {fact.resource for outage in outages for fact in outage.facts if fact.resource and fact.lasts}
+        resources: set[str] = set()
+        if self.incident is None:
+            return resources
+        for outage in self.incident.outages:
+            for fact in outage.facts:
+                if fact.resource and fact.lasts:
+                    resources.add(fact.resource)
+        return resources
 
 
 class Choice(NamedTuple):
     """What an answer is about, and what else it has to mention."""
 
     subject: Subject
-    others: Sequence[Subject] = ()  # that are going on at the same time
-    considered: Sequence[Finding] = ()  # all findings that were in question
+    others: Sequence[Subject] = ()  # other troubles that are going on at the same time
+    considered: Sequence[Finding] = ()  # all findings that were candidates
     is_about_present: bool = False  # nobody asked what happened before
     is_chosen: bool = False  # the user has named the incident
     has_old_failures: bool = False  # the logs may not reach back to them
 
     def with_each_finding(self, replaced: Callable[[Finding], Finding]) -> "Choice":
         """Return the same choice with other versions of its findings, such as those that carry their evidence."""
-        subject, *others = (
-            each._replace(findings=tuple(map(replaced, each.findings))) for each in (self.subject, *self.others)
+
+        def updated(subject: Subject) -> Subject:
+            return subject._replace(findings=tuple(map(replaced, subject.findings)))
+
+        return self._replace(
+            subject=updated(self.subject),
+            others=[updated(other) for other in self.others],
+            considered=tuple(map(replaced, self.considered)),
         )
-        return self._replace(subject=subject, others=others, considered=tuple(map(replaced, self.considered)))
 
 
 def choice_of_incident(
@@ -128,11 +139,13 @@ def _most_urgent(
     ongoing = chain(
         urgent, candidates.errors_outside_incidents(), candidates.stopped_nodes(), candidates.broken_links()
     )
-    others = {id(each): each for each in ongoing}
-    besides = [each for each in others.values() if each != subject]
+    others: dict[int, Subject] = {}  # by identity, as a subject may be listed twice and is not hashable
+    for other in ongoing:
+        if other != subject:
+            others[id(other)] = other
     return Choice(
         subject,
-        besides,
+        list(others.values()),
         candidates.findings,
         is_about_present=question.asked_us is not None,
         has_old_failures=bool(question.old_failures),
@@ -140,11 +153,14 @@ def _most_urgent(
 
 
 def likely_subjects(data: ClusterData, question: Question) -> list[Incident]:
-    """Return the incidents that `choose_subject` will probably name, as far as that shows without any finding."""
-    lasting = [each for each in incidents_of(data) if each.lasts]
-    if chosen := question.incident:
-        return lasting if chosen.lasts else [chosen]
-    return lasting or sorted(filter(_was_disruptive, incidents_of(data)), key=_last_trouble_us)[-1:]
+    """Return the incidents that `choose_subject` will probably choose, judging without the findings."""
+    if question.incident and not question.incident.lasts:
+        return [question.incident]
+    lasting = [incident for incident in incidents_of(data) if incident.lasts]
+    if lasting:
+        return lasting
+    disruptive = [incident for incident in incidents_of(data) if _was_disruptive(incident)]
+    return sorted(disruptive, key=_time_order)[-1:]
 
 
 class _Candidates:
@@ -153,65 +169,86 @@ class _Candidates:
     def __init__(self, data: ClusterData, findings: Sequence[Finding], state: ServiceState, question: Question) -> None:
         self._data, self._state = data, state
         by_number = findings_by_number(data, findings)
-        self.old_incidents = [each for each in incidents_of(data) if _has_only(data, each, question.old_failures)]
-        incidents = [each for each in incidents_of(data) if each not in self.old_incidents]
         asked_us = question.asked_us
-        if asked_us is not None:
-            incidents = [
-                each for each in incidents if _matters_now(data, each, by_number.get(each.number, ()), asked_us)
-            ]
-        self._incidents = {each.number: Subject(each, by_number.get(each.number, [])) for each in incidents}
-        self._latest_first = sorted(incidents, key=_last_trouble_us, reverse=True)
-        self._outside = {
-            finding.number: Subject(None, [finding])
-            for finding in by_number.get(None, ())
-            if asked_us is None or _is_current(finding, asked_us)
-        }
+        incidents = []
+        self._incidents: dict[int | None, Subject] = {}
+        for incident in incidents_of(data):
+            if _has_only_old_failures(data, incident, question.old_failures):
+                continue
+            own_findings = by_number.get(incident.number, [])
+            if asked_us is None or _matters_now(data, incident, own_findings, asked_us):
+                incidents.append(incident)
+                self._incidents[incident.number] = Subject(incident, own_findings)
+        self._latest_first = sorted(incidents, key=_time_order, reverse=True)
+        self._outside: dict[int | None, Subject] = {}  # the findings that belong to no incident
+        for finding in by_number.get(None, ()):
+            if asked_us is None or _is_current(finding, asked_us):
+                self._outside[finding.number] = Subject(None, [finding])
         self._all_findings = findings
-        self.findings = [each for each in findings if self._subject_of(each) and not is_outdated(data, each)]
+        self.findings: list[Finding] = []
+        for finding in findings:
+            if self._subject_of(finding) and not is_outdated(data, finding):
+                self.findings.append(finding)
+        self._unresolved = [finding for finding in self.findings if finding.claim.over_us is None]
 
     def lasting(self) -> Iterator[Subject]:
-        """A service is down, a service is in doubt, or a node is lost.  A ban that is left over does not count."""
-        lasting = sorted((each for each in self._latest_first if each.lasts), key=_is_only_in_doubt)
-        subjects = [self._incidents[self._latest_alike(each).number] for each in lasting]
-        yield from subjects
-        explained = {name for subject in subjects for finding in subject.findings for name in finding.claim.outages}
-        yield from self._of(each for each in self.findings if not explained.issuperset(each.claim.outages))
-        yield from (self._incidents[each.number] for each in self._latest_first if _has_lost_node(self._data, each))
+        """A service is down or may be down, or a node is lost.  A leftover ban does not count."""
+        lasting = [incident for incident in self._latest_first if incident.lasts]
+        lasting.sort(key=_is_outage_unconfirmed)
+        explained: set[str] = set()
+        for incident in lasting:
+            subject = self._incidents[self._latest_alike(incident).number]
+            for finding in subject.findings:
+                explained.update(finding.claim.outages)
+            yield subject
+        for finding in self.findings:
+            if not explained.issuperset(finding.claim.outages):
+                yield from self._of([finding])
+        for incident in self._latest_first:
+            if _has_lost_node(self._data, incident):
+                yield self._incidents[incident.number]
 
     def harming_a_running_service(self) -> Iterator[Subject]:
-        """It keeps failing its checks or repeating an error, or has no usable replica."""
-        failing = {service.name for service in self._state.flapping} | {each.name for each in self._state.in_doubt}
+        """A running service keeps failing its monitor or logging an error, or has no usable replica."""
+        failing = {service.name for service in self._state.flapping}
+        failing.update(service.name for service in self._state.in_doubt)
         for incident in self._latest_first:
-            if failed := failing.intersection(fact.resource for fact in incident.troubles):
+            failed = failing.intersection(fact.resource for fact in incident.troubles)
+            if failed:
                 failing -= failed
                 yield self._incidents[incident.number]
         without_replica = resources_without_replica(self._data)
-        for finding in self._present():
+        for finding in self._unresolved:
             has_cost_replica = finding.severity == "error" and base_name(finding.resource or "") in without_replica
             if has_cost_replica or _harms_service(finding):
                 yield from self._of([finding])
-        others = (each for each in self._present() if each.number in self._outside)
-        if not any(map(_is_understood_trouble, others)):  # it only outranks what is over
-            yield from self._of(each for each in self._present() if _hides_locked_copy(each))
+        for finding in self._unresolved:
+            if finding.number in self._outside and _is_understood_trouble(finding):
+                return  # a locked copy only outranks trouble that is over
+        yield from self._of(filter(_hides_locked_copy, self._unresolved))
 
     def past_interruptions(self) -> Iterator[Subject]:
         """The incidents that interrupted a service or lost a node."""
-        subjects = (self._incidents[each.number] for each in self._past_incidents() if _was_disruptive(each))
-        return (each for each in subjects if not _may_be_harmless(each))
+        for incident in self._past_incidents():
+            subject = self._incidents[incident.number]
+            if _was_disruptive(incident) and not _may_be_harmless(subject):
+                yield subject
 
     def other_present_troubles(self) -> Iterator[Subject]:
-        """Such as a broken fence device, or maintenance mode."""
-        troubles = filter(_is_understood_trouble, self._present())
-        return self._of(sorted(troubles, key=lambda each: _is_mere_lapse(self._data, each)))
+        """The other errors and warnings that are not over, such as a broken fence device or maintenance mode."""
+        troubles = [finding for finding in self._unresolved if _is_understood_trouble(finding)]
+        troubles.sort(key=lambda finding: _is_mere_lapse(self._data, finding))
+        return self._of(troubles)
 
     def other_past_troubles(self) -> Iterator[Subject]:
         """The other incidents, and the errors and warnings that belong to none."""
-        subjects = (self._incidents[each.number] for each in self._past_incidents() if each.troubles)
-        yield from (each for each in subjects if not _are_only_notices(each.findings))
-        yield from self._of(
-            each for each in self.findings if each.severity != "notice" and each.claim.depth is not Depth.ADVICE
-        )
+        for incident in self._past_incidents():
+            subject = self._incidents[incident.number]
+            if incident.troubles and not _are_only_notices(subject.findings):
+                yield subject
+        for finding in self.findings:
+            if finding.severity != "notice" and finding.claim.depth is not Depth.ADVICE:
+                yield from self._of([finding])
 
     def notices(self) -> Iterator[Subject]:
         """The first notice, if it explains what a status shows, or if nothing else can be said."""
@@ -229,73 +266,99 @@ class _Candidates:
 
     def errors_outside_incidents(self) -> Iterator[Subject]:
         """The errors that are not over, and that no incident explains."""
-        return self._of(each for each in self._present() if each.severity == "error" and each.number in self._outside)
+        for finding in self._unresolved:
+            if finding.severity == "error" and finding.number in self._outside:
+                yield from self._of([finding])
 
     def stopped_nodes(self) -> Iterator[Subject]:
         """The nodes that are out of the cluster, and that a step would bring back."""
-        return self._of(each for each in self._present() if each.restores_only_nodes)
+        for finding in self._unresolved:
+            if finding.restores_only_nodes:
+                yield from self._of([finding])
 
     def broken_links(self) -> Iterator[Subject]:
-        """The faults of the cluster's network that last."""
-        for finding in self._present():
-            if finding.claim.topic is Topic.NETWORK and finding.severity != "notice":
-                facts = (fact_with_id(self._data, each) for each in (*finding.claim.facts, *finding.claim.stated))
-                if any(fact.lasts and fact.kind in (FactKind.LINK_DOWN, FactKind.PING_LOST) for fact in facts):
+        """The faults of the cluster's network that are not over."""
+        for finding in self._unresolved:
+            if finding.claim.topic is not Topic.NETWORK or finding.severity == "notice":
+                continue
+            for fact_id in (*finding.claim.facts, *finding.claim.stated):
+                fact = fact_with_id(self._data, fact_id)
+                if fact.lasts and fact.kind in (FactKind.LINK_DOWN, FactKind.PING_LOST):
                     yield from self._of([finding])
+                    break
 
     def possible_causes_of(self, unexplained: Incident) -> Iterator[Subject]:
         """The errors outside all incidents.  For a mere state, such as a stopped resource, a lesser finding will do."""
         yield from self.errors_outside_incidents()
         if unexplained.lasts and not unexplained.troubles:  # a known obstacle says more than a bare outage
-            obstacles = (each for each in self._present() if each.claim.outages)
-            yield from self._of(each for each in obstacles if not was_survived(self._data, each))
+            for finding in self._unresolved:
+                if finding.claim.outages and not was_survived(self._data, finding):
+                    yield from self._of([finding])
         if all(fact.onset is Onset.UNKNOWN for fact in unexplained.troubles):
-            lesser = chain(self.other_present_troubles(), self.notices())
-            yield from (subject for subject in lesser if subject.incident is None)
+            for subject in chain(self.other_present_troubles(), self.notices()):
+                if subject.incident is None:
+                    yield subject
 
     def _latest_alike(self, incident: Incident) -> Incident:
-        """Return the latest loss of the same node, if an incident lasts only because the files lose sight of a service."""
-        nodes = _lost_nodes(incident) if _is_only_in_doubt(incident) else set()
-        alike = (each for each in self._latest_first if not nodes.isdisjoint(_lost_nodes(each)))
-        return next(alike) if nodes else incident
-
-    def _present(self) -> Iterator[Finding]:
-        return (finding for finding in self.findings if finding.claim.over_us is None)
+        """Return the latest loss of the same node if an incident's outage is unconfirmed; otherwise the incident itself."""
+        nodes = _lost_nodes(incident)
+        if nodes and _is_outage_unconfirmed(incident):
+            for other in self._latest_first:
+                if not nodes.isdisjoint(_lost_nodes(other)):
+                    return other
+        return incident
 
     def _past_incidents(self) -> Iterator[Incident]:
-        return (each for each in self._latest_first if not is_older_than_logs(self._data, each.span[1]))
+        for incident in self._latest_first:
+            if not is_older_than_logs(self._data, incident.span[1]):
+                yield incident
 
     def _of(self, findings: Iterable[Finding]) -> Iterator[Subject]:
-        return (subject for finding in findings if (subject := self._subject_of(finding)))
+        """Yield the subject of each finding that has one."""
+        for finding in findings:
+            subject = self._subject_of(finding)
+            if subject:
+                yield subject
 
     def _subject_of(self, finding: Finding) -> Subject | None:
-        """Return the finding's latest incident, or itself if it has none; None if that is out of the question."""
-        if incidents := incidents_about(self._data, finding):
+        """Return the finding's latest incident, or the finding itself if it has none; None if that is no candidate."""
+        incidents = incidents_about(self._data, finding)
+        if incidents:
             return self._incidents.get(incidents[-1].number)
         return self._outside.get(finding.number)
 
 
-def _has_only(data: ClusterData, incident: Incident, old: Sequence[FailedOperation]) -> bool:
+def _has_only_old_failures(data: ClusterData, incident: Incident, old: Sequence[FailedOperation]) -> bool:
     """Say whether an incident is over, and consists of the `old` failures."""
-    if not old or incident.lasts:
+    if not old or incident.lasts or not incident.troubles:
         return False
-    calls = {(each.resource, each.node, each.call) for each in old}
-    failures = [failures_by_fact(data).get(fact.id) for fact in incident.troubles]
-    latest = (failure and failure.operations[-1] for failure in failures)
-    return bool(failures) and all(each and (each.resource, each.node, each.call) in calls for each in latest)
+    old_calls = {(operation.resource, operation.node, operation.call) for operation in old}
+    for fact in incident.troubles:
+        failure = failures_by_fact(data).get(fact.id)
+        if failure is None:
+            return False
+        latest = failure.operations[-1]
+        if (latest.resource, latest.node, latest.call) not in old_calls:
+            return False
+    return True
 
 
 def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Finding], asked_us: int) -> bool:
     """Say whether an incident was going on, had a node or a replica missing, or has a failure that is still on record."""
-    absences = (fact for fact in incident.troubles if fact.kind is FactKind.ABSENT)
-    was_going_on = incident.lasts or (incident.end_us or 0) >= asked_us
-    if was_going_on or any(fact.span[1] >= asked_us for fact in absences):
+    if incident.lasts or (incident.end_us or 0) >= asked_us:
         return True
-    unresolved = (each for each in findings if each.claim.over_us is None)
-    if any(_harms_service(each) or _endangers_data(each) for each in unresolved):
-        return True
-    failures = (failures_by_fact(data).get(fact.id) for fact in incident.troubles)
-    return any(failure and not is_cleaned_up(data, failure) for failure in failures)
+    for fact in incident.troubles:
+        if fact.kind is FactKind.ABSENT and fact.span[1] >= asked_us:
+            return True
+    for finding in findings:
+        is_unresolved = finding.claim.over_us is None
+        if is_unresolved and (_harms_service(finding) or _endangers_data(finding)):
+            return True
+    for fact in incident.troubles:
+        failure = failures_by_fact(data).get(fact.id)
+        if failure and not is_cleaned_up(data, failure):
+            return True
+    return False
 
 
 def _is_current(finding: Finding, asked_us: int) -> bool:
@@ -305,15 +368,25 @@ def _is_current(finding: Finding, asked_us: int) -> bool:
     return (finding.claim.over_us or asked_us) >= asked_us
 
 
-def _last_trouble_us(incident: Incident) -> tuple[int, int]:
-    """Return the key for the order of time.  An incident without a time counts as the oldest."""
+class _TimeOrder(NamedTuple):
+    last_trouble_us: int
+    negated_number: int  # in a tie, the incident with the lower number counts as the later one
+
+
+def _time_order(incident: Incident) -> _TimeOrder:
+    """Return the key that sorts incidents by their last trouble.  An incident without a time counts as the oldest."""
     times_us = [order_of(fact) for fact in incident.troubles if fact.time_us]
-    return max(times_us, default=incident.begin.time_us or 0), -(incident.number or 0)
+    last_trouble_us = max(times_us, default=incident.begin.time_us or 0)
+    return _TimeOrder(last_trouble_us, negated_number=-(incident.number or 0))
 
 
-def _is_only_in_doubt(incident: Incident) -> bool:
-    lasting = (fact for outage in incident.outages for fact in outage.facts if fact.lasts)
-    return all(fact.kind is FactKind.UNSEEN for fact in lasting)
+def _is_outage_unconfirmed(incident: Incident) -> bool:
+    """Say whether an incident lasts only because the files do not show where its resources run."""
+    for outage in incident.outages:
+        for fact in outage.facts:
+            if fact.lasts and fact.kind is not FactKind.UNSEEN:
+                return False
+    return True
 
 
 def _is_loss(trouble: Fact) -> bool:
@@ -322,7 +395,12 @@ def _is_loss(trouble: Fact) -> bool:
 
 
 def _lost_nodes(incident: Incident) -> set[str | None]:
-    return {fact.node for fact in incident.troubles[:1] if fact.kind is FactKind.ABSENT and _is_loss(fact)}
+    """Return the node with whose loss an incident began, if any."""
+    if incident.troubles:
+        first = incident.troubles[0]
+        if first.kind is FactKind.ABSENT and _is_loss(first):
+            return {first.node}
+    return set()
 
 
 def _may_be_harmless(subject: Subject) -> bool:
@@ -334,9 +412,12 @@ def _may_be_harmless(subject: Subject) -> bool:
 
 
 def _has_lost_node(data: ClusterData, incident: Incident) -> bool:
-    """Say whether a node that an incident took out of the cluster is known to be away still."""
-    absences = (fact for fact in incident.troubles if fact.kind is FactKind.ABSENT and fact.lasts)
-    return any(is_node_up(data, fact.node) is not True for fact in absences if fact.node and _is_loss(fact))
+    """Say whether an incident lost a node that is not known to be back."""
+    for fact in incident.troubles:
+        is_lasting_loss = fact.kind is FactKind.ABSENT and fact.lasts and _is_loss(fact)
+        if is_lasting_loss and fact.node and is_node_up(data, fact.node) is not True:
+            return True
+    return False
 
 
 def _was_disruptive(incident: Incident) -> bool:

@@ -72,18 +72,33 @@ def last_turn_links(data: ClusterData, own: ServiceObstacles, subject: Incident)
     outage = _last_outages(data).get(own.service.name)
     if outage is None or order_of(outage.facts[0]) < subject.span[0]:
         return []
-    if any(each is outage for each in subject.outages):
-        return list(_responses(data, subject, own.service.resources, RETURNS))[-1:] if outage.end else []
+    if _has_outage(subject, outage):
+        return _last_return(data, own, subject, outage)
     for later in reversed([*incidents_of(data), *planned_work_of(data)]):
-        if any(each is outage for each in later.outages):
-            requests = [link for link in trigger_links(data, later, None) if link.time.time_us]
-            arrivals = list(_responses(data, later, own.service.resources, RETURNS)) if outage.end else []
-            is_unexplained = not (requests or later.troubles)
-            is_unexplained_pause = is_unexplained and likely_length_us(outage.length) >= QUICK_RECOVERY
-            if arrivals and is_unexplained_pause:
-                return [_with_pause(arrivals[-1], outage)]
-            return [*requests[-1:], *arrivals[-1:]]
+        if not _has_outage(later, outage):
+            continue
+        requests = [link for link in trigger_links(data, later, None) if link.time.time_us]
+        arrivals = _last_return(data, own, later, outage)
+        is_unexplained = not (requests or later.troubles)
+        is_unexplained_pause = is_unexplained and likely_length_us(outage.length) >= QUICK_RECOVERY
+        if arrivals and is_unexplained_pause:
+            return [_with_pause(arrivals[0], outage)]
+        return [*requests[-1:], *arrivals]
     return []
+
+
+def _has_outage(incident: Incident, outage: ServiceOutage) -> bool:
+    return any(own is outage for own in incident.outages)
+
+
+def _last_return(
+    data: ClusterData, own: ServiceObstacles, incident: Incident, outage: ServiceOutage
+) -> list[AccountLink]:
+    """Return the service's last start, promotion or move in an incident; nothing if the outage has not ended."""
+    if not outage.end:
+        return []
+    returns = list(_responses(data, incident, own.service.resources, RETURNS))
+    return returns[-1:]
 
 
 def _with_pause(arrival: AccountLink, outage: ServiceOutage) -> AccountLink:
@@ -97,9 +112,13 @@ def lasting_stops(data: ClusterData, own: ServiceObstacles, after_us: int) -> li
     outage = _last_outages(data).get(own.service.name)
     if outage is None:
         return []
-    lasting = [fact for fact in outage.facts if fact.kind is FactKind.DOWN and fact.lasts]
-    stops = [fact for fact in lasting if is_later(fact.time_us, after_us)]
-    return group_similar(sorted(stops, key=order_of))[0] if stops else []
+    stops = []
+    for fact in outage.facts:
+        if fact.kind is FactKind.DOWN and fact.lasts and is_later(fact.time_us, after_us):
+            stops.append(fact)
+    if not stops:
+        return []
+    return group_similar(sorted(stops, key=order_of))[0]
 
 
 def stop_links(stops: Sequence[Fact]) -> Iterator[AccountLink]:
@@ -109,7 +128,7 @@ def stop_links(stops: Sequence[Fact]) -> Iterator[AccountLink]:
 
 
 def joined_arrival(data: ClusterData, first: AccountLink, second: AccountLink) -> AccountLink | None:
-    """Return one link for two on resources that went the same way at the same time; None if they are any others."""
+    """Merge two links on resources that moved to the same node at the same time; None for any other two links."""
     arrivals = []
     for link in (first, second):
         is_arrival = link.kind in TRANSFERS and link.role is LinkRole.RESPONSE
@@ -151,5 +170,13 @@ def _responses(
 
 @per_cluster
 def _last_outages(data: ClusterData) -> dict[str, ServiceOutage]:
-    by_time = sorted(service_outages(data), key=lambda outage: (outage.end is None, order_of(outage.facts[0])))
-    return {outage.service: outage for outage in by_time}
+    """Return the last outage of each service.  One that has not ended counts as later than all that have."""
+    by_time = sorted(service_outages(data), key=lambda outage: order_of(outage.facts[0]))
+    last = {}
+    for outage in by_time:
+        if outage.end is not None:
+            last[outage.service] = outage
+    for outage in by_time:
+        if outage.end is None:
+            last[outage.service] = outage
+    return last

@@ -1,4 +1,4 @@
-"""Tells of failures that could not be read: text under "Failed Actions", which rules out an all-clear, and lines of logs."""
+"""Reports failures that could not be parsed: log lines, and text under "Failed Actions", which rules out an all-clear."""
 
 from collections.abc import Iterable, Iterator
 
@@ -23,14 +23,18 @@ _END_OF_KEY = lazy_compile(rf"_{_OPERATION}_\d+:?$|[.:]$")
 
 
 def unread_failures(data: ClusterData) -> list[Source]:
-    """Return those lines."""
-    return [source for snapshot in data.current_snapshots for source in snapshot.unread_failures]
+    """Return the lines under "Failed Actions" that could not be parsed."""
+    sources: list[Source] = []
+    for snapshot in data.current_snapshots:
+        sources += snapshot.unread_failures
+    return sources
 
 
 def unread_failure_lines(data: ClusterData) -> Iterator[StateLine]:
-    """Yield the line that quotes them."""
-    if texts := dict.fromkeys(f"“{line.text.strip()}”" for line in quotes(data, unread_failures(data))):
-        yield StateLine("doubtful", NOT_UNDERSTOOD, listed(texts, _MAX_QUOTED))
+    """Yield the state line that quotes the unparsed lines under "Failed Actions"."""
+    texts = [f"“{line.text.strip()}”" for line in quotes(data, unread_failures(data))]
+    if texts:
+        yield StateLine("doubtful", NOT_UNDERSTOOD, listed(dict.fromkeys(texts), _MAX_QUOTED))
 
 
 def unread_log_failures(data: ClusterData, shown: Iterable[Evidence]) -> str | None:
@@ -39,10 +43,13 @@ def unread_log_failures(data: ClusterData, shown: Iterable[Evidence]) -> str | N
     Those that are `shown` as evidence need none, nor do those on a resource whose failure was read from other lines.
     """
     lines = [Evidence(event.file, event.line, event.text) for event in events_of(data, "unexplained", "daemon-warning")]
-    if not any(data.asked):  # these have no time
-        lines += (line for entry in data.inputs if entry.is_log for line in entry.undecoded)
+    if not any(data.asked):  # undecoded lines have no time, so they count only if no period was asked for
+        for entry in data.inputs:
+            if entry.is_log:
+                lines += entry.undecoded
     failed = {failure.resource for failure in failures(data)}
-    texts = {text for text in {line.text for line in lines} if _reports_other_failure(text, failed)}
+    distinct_texts = {line.text for line in lines}
+    texts = {text for text in distinct_texts if _reports_other_failure(text, failed)}
     unread = {Source(line.file, line.line) for line in lines if line.text in texts}
     unread -= {Source(line.file, line.line) for line in shown}
     if not unread:
