@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 from heapq import merge
 from itertools import islice
+from typing import NamedTuple
 
 from ha_report.assistant.answers import BadArgument, count_fitting, tagged_answer, truncate
 from ha_report.assistant.open_bundle import OpenBundle
@@ -31,22 +32,18 @@ def around(
 ) -> str:
     """Return the lines of a period; if they do not fit and no `skip` is given, the most relevant ones."""
     begin_us, end_us = moment_us - before_s * SECOND, moment_us + (after_s + 1) * SECOND - 1
-    chosen = set(bundle.select_files(node, name))
-    files = {file.name for file in chosen if file.link_target not in chosen}
-    groups = [{file} for file in sorted(files & bundle.reader.logs.keys())] if routine else [files]  # apart, twins stay
-    streams = [bundle.reader.messages(Window(begin_us, end_us), files=group) for group in groups]
-    found = list(islice(merge(*streams, key=lambda message: message.time_us), MAX_LINES + 1))
+    found = _messages_in(bundle, Window(begin_us, end_us), node, name, keep_duplicates=routine)
     if len(found) > MAX_LINES:
         raise BadArgument(f"The period has over {MAX_LINES:,} lines. Give fewer seconds, or a node or file.")
     messages = found if routine else _informative(bundle, found, moment_us)
-    rows = [row for message in messages for row in _rows_of(bundle, message)]
+    rows: list[str] = []
+    for message in messages:
+        rows += _rows_of(bundle, message)
     if skip and skip >= len(rows):
         raise BadArgument(f"There are only {len(rows):,} lines: give a smaller skip.")
     remarks = []
     if skip is None:
-        ranks = [_rank(message, moment_us) for message in messages for _ in message.lines]
-        best = sorted(range(len(rows)), key=ranks.__getitem__)
-        shown = [rows[index] for index in sorted(best[: count_fitting(rows[index] for index in best)])]
+        shown = _most_relevant(rows, messages, moment_us)
         if cut := len(rows) - len(shown):
             remarks.append(f"Cut: {cut:,} less relevant lines. To get all in order, repeat the call with skip=0.")
     else:
@@ -62,6 +59,31 @@ def around(
     return tagged_answer(heading, shown, *remarks)
 
 
+def _messages_in(
+    bundle: OpenBundle, window: Window, node: str, name: str, *, keep_duplicates: bool
+) -> list[LogMessage]:
+    """Return the messages of the selected files in order of time, at most one more than `MAX_LINES`."""
+    chosen = set(bundle.select_files(node, name))
+    files = {file.name for file in chosen if file.link_target not in chosen}
+    groups = [files]
+    if keep_duplicates:
+        # The reader drops a message that it has seen in another log of the same call, so read each log separately.
+        groups = [{file} for file in sorted(files & bundle.reader.logs.keys())]
+    streams = [bundle.reader.messages(window, files=group) for group in groups]
+    by_time = merge(*streams, key=lambda message: message.time_us)
+    return list(islice(by_time, MAX_LINES + 1))
+
+
+def _most_relevant(rows: Sequence[str], messages: Sequence[LogMessage], moment_us: int) -> list[str]:
+    """Return the most relevant `rows` that fit in an answer, in their order.  They are the lines of `messages`."""
+    ranks: list[_Rank] = []
+    for message in messages:
+        ranks += [_rank(message, moment_us)] * len(message.lines)
+    best_first = sorted(range(len(rows)), key=ranks.__getitem__)
+    count = count_fitting(rows[index] for index in best_first)
+    return [rows[index] for index in sorted(best_first[:count])]
+
+
 def _rows_of(bundle: OpenBundle, message: LogMessage) -> list[str]:
     file = bundle.files[message.source.file]
     width = _TROUBLE_WIDTH if reports_trouble(message) else _WIDTH
@@ -70,9 +92,15 @@ def _rows_of(bundle: OpenBundle, message: LogMessage) -> list[str]:
     ]
 
 
-def _rank(message: LogMessage, moment_us: int) -> tuple[bool, int]:
-    """Put the complaints of other programs first: the cluster's own account is in the report."""
-    return message.is_from_cluster or not reports_trouble(message), _distance(message, moment_us)
+class _Rank(NamedTuple):
+    is_minor: bool
+    distance_us: int
+
+
+def _rank(message: LogMessage, moment_us: int) -> _Rank:
+    """Rank the errors of other programs first, as the report already covers the cluster's own messages."""
+    is_minor = message.is_from_cluster or not reports_trouble(message)
+    return _Rank(is_minor, _distance(message, moment_us))
 
 
 def _distance(message: LogMessage, moment_us: int) -> int:

@@ -1,6 +1,7 @@
 """Finds the node that wrote a line of a vendor's trace.  On shared storage, that need not be the node that gave the file."""
 
 from bisect import bisect_right
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import (
@@ -18,22 +19,36 @@ from ha_report.history.periods import history_of
 _SHARED_TYPES = ("nfs", "nfs4", "cifs", "gfs2", "ocfs2", "gpfs", "ceph", "fuse.glusterfs")
 
 
+class _Writer(NamedTuple):
+    """A node that wrote to a trace file up to some time."""
+
+    until_us: int
+    node: str
+
+
 def writer_of(data: ClusterData, holder: str | None, path: str, time_us: int) -> str | None:
-    """Return the node that wrote at some time to a trace which the node `holder` has."""
-    turns = _turns(data, holder, path)
-    index = bisect_right(turns, time_us, key=lambda turn: turn[0])
-    return turns[min(index, len(turns) - 1)][1] if turns else holder
+    """Return the node that wrote to a trace file at some time.  `holder` is the node that the file was collected from."""
+    writers = _writers(data, holder, path)
+    if not writers:
+        return holder
+    index = bisect_right(writers, time_us, key=lambda writer: writer.until_us)
+    if index == len(writers):
+        return writers[-1].node
+    return writers[index].node
 
 
 @per_cluster
-def _turns(data: ClusterData, holder: str | None, path: str) -> list[tuple[int, str]]:
-    """Return until when each node had the trace, in order.  What follows a stop belongs to the next start."""
+def _writers(data: ClusterData, holder: str | None, path: str) -> list[_Writer]:
+    """Return the nodes that wrote to a trace file, in order of time.
+
+    The writer is the node that ran the file's resource.  Lines after a stop belong to the node that starts it next.
+    """
     for node in known_nodes(data):
         if f"/{node}/trace/" in path or f"/tnslsnr/{node}/" in path:
-            return [(0, node)]
+            return [_Writer(0, node)]
     if not _is_shared(data, holder, path):
         return []
-    turns = []
+    writers = []
     for resource in _owners(data, path):
         for node, periods in history_of(data).periods.get(resource, {}).items():
             for period in periods:
@@ -43,25 +58,30 @@ def _turns(data: ClusterData, holder: str | None, path: str) -> list[tuple[int, 
                 until_us = period.begin_us
                 if period.state in RUNNING_STATES and period.end_us is not None:
                     until_us = period.end_us
-                turns.append((until_us + ROUNDING, node))
-    return sorted(turns)
+                writers.append(_Writer(until_us + ROUNDING, node))
+    return sorted(writers)
 
 
 def _owners(data: ClusterData, path: str) -> list[str]:
-    return [
-        resource.id
-        for resource in configured_resources(data)
-        if is_trace_of(agent_type(resource.agent), resource.parameters, path)
-        and resource.id not in multi_node_resources(data)
-    ]
+    """Return the resources that write a trace file, except those that run on several nodes."""
+    owners = []
+    for resource in configured_resources(data):
+        writes_trace = is_trace_of(agent_type(resource.agent), resource.parameters, path)
+        if writes_trace and resource.id not in multi_node_resources(data):
+            owners.append(resource.id)
+    return owners
 
 
 def _is_shared(data: ClusterData, holder: str | None, path: str) -> bool:
-    folders = [
-        resource.parameters.get("directory", "")
-        for resource in configured_resources(data)
-        if agent_type(resource.agent) == "Filesystem"
-    ]
+    """Say whether a file is on a file system that the cluster mounts, or on a network or cluster file system."""
+    folders = []
+    for resource in configured_resources(data):
+        if agent_type(resource.agent) == "Filesystem":
+            folders.append(resource.parameters.get("directory", ""))
     if holder:
         folders += [mount.directory for mount in system_of(data, holder).mounts if mount.type in _SHARED_TYPES]
-    return any(f"{folder.rstrip('/')}/" in f"/{path}" for folder in folders if folder.strip("/"))
+    for folder in folders:
+        is_below_root = bool(folder.strip("/"))
+        if is_below_root and f"{folder.rstrip('/')}/" in f"/{path}":
+            return True
+    return False

@@ -114,19 +114,41 @@ def diverting_rule(data: ClusterData, node: str, protocol: str, port: int, addre
     """Return the rule that sends all clients of a port to one destination, unless another rule leads to that port."""
     packet = client_packet(data, node, protocol, port, address)._replace(sender=None)
     filters = [each for each in filters_for(data, node, packet) if each.hook == "prerouting"]
-    rule = next(filter(None, (outcomes_in(each, packet).get("unknown") for each in filters)), None)
-    if rule is None or rule.destination is None or any(_leads_to_port(each, port) for each in filters):
+    rule = _first_undecided_rule(filters, packet)
+    if rule is None or rule.destination is None:
         return None
-    outcomes = [set(outcomes_in(_dropping_at(rule.destination, each), packet)) for each in filters]
-    return rule if {"drop"} in outcomes and not any("unknown" in each for each in outcomes) else None
+    if any(_leads_to_port(packet_filter, port) for packet_filter in filters):
+        return None
+    is_always_diverted = False
+    for packet_filter in filters:
+        outcomes = set(outcomes_in(_dropping_at(rule.destination, packet_filter), packet))
+        if "unknown" in outcomes:
+            return None  # some clients may be sent elsewhere
+        if outcomes == {"drop"}:
+            is_always_diverted = True
+    return rule if is_always_diverted else None
+
+
+def _first_undecided_rule(filters: list[PacketFilter], packet: Packet) -> FirewallRule | None:
+    """Return the first rule whose effect on a packet is "unknown", as that of a NAT rule is."""
+    for packet_filter in filters:
+        rule = outcomes_in(packet_filter, packet).get("unknown")
+        if rule:
+            return rule
+    return None
 
 
 def _dropping_at(destination: Destination, packet_filter: PacketFilter) -> PacketFilter:
-    """Return a filter that drops what it would send to a destination, which tells that from all other rewriting."""
-    chains = {
-        name: [rule._replace(verdict="drop") if rule.destination == destination else rule for rule in rules]
-        for name, rules in packet_filter.chains.items()
-    }
+    """Return a copy of a filter in which the rules that redirect to `destination` drop the packet instead.
+
+    Every NAT rule has the outcome "unknown".  In the copy, "drop" means that a packet goes to this destination.
+    """
+    chains = {}
+    for name, rules in packet_filter.chains.items():
+        new_rules = []
+        for rule in rules:
+            new_rules.append(rule._replace(verdict="drop") if rule.destination == destination else rule)
+        chains[name] = new_rules
     return packet_filter._replace(chains=chains)
 
 

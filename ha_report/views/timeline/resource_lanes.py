@@ -263,20 +263,24 @@ def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
 
     An outage lasts while any member is down; its `quantity` is 1 if other members ran for a part of it.
     """
-    member_bars = [bar for lane in members for bar in lane.bars]
-    doubts = _merge_overlapping(bar._replace(track=0, tracks=1) for bar in member_bars if bar.state == "possibly")
-    downs = _merge_overlapping(bar for bar in member_bars if bar.state == "down")
-    uncertain_bars = subtract_bars(doubts, downs)
+    member_bars: dict[str, list[Bar]] = defaultdict(list)  # by state
+    for lane in members:
+        for bar in lane.bars:
+            member_bars[bar.state].append(bar)
+    possibly_running = _merge_overlapping(bar._replace(track=0, tracks=1) for bar in member_bars["possibly"])
+    downs = _merge_overlapping(member_bars["down"])
+    uncertain_bars = subtract_bars(possibly_running, downs)
     running = subtract_bars(bars, downs)
-    parts = sorted(bar.begin for bar in bars if bar.state == "part")
-    outages = [
-        down._replace(quantity=int(bisect_left(parts, down.begin) < bisect_left(parts, down.end))) for down in downs
-    ]
+    partial_run_begins = sorted(bar.begin for bar in bars if bar.state == "part")
+    outages = []
+    for down in downs:
+        next_index = bisect_left(partial_run_begins, down.begin)
+        has_partial_run = next_index < len(partial_run_begins) and partial_run_begins[next_index] < down.end
+        outages.append(down._replace(quantity=1 if has_partial_run else 0))
     for state in NOT_RUNNING_STATES[1:]:
-        outages += subtract_bars(
-            _merge_overlapping(bar for bar in member_bars if bar.state == state), [*running, *outages]
-        )
-    return sorted([*subtract_bars([*running, *outages], uncertain_bars), *uncertain_bars], key=attrgetter("begin"))
+        outages += subtract_bars(_merge_overlapping(member_bars[state]), [*running, *outages])
+    certain_bars = subtract_bars([*running, *outages], uncertain_bars)
+    return sorted([*certain_bars, *uncertain_bars], key=attrgetter("begin"))
 
 
 def _merge_overlapping(bars: Iterable[Bar]) -> list[Bar]:
