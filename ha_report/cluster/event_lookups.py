@@ -110,17 +110,6 @@ def failed_by_resource(data: ClusterData) -> dict[str, list[FailedOperation]]:
     return grouped(data.failed_operations, lambda failed: base_name(failed.resource))
 
 
-@per_cluster
-def _events_by_log_rank(
-    data: ClusterData, resources: frozenset[str], kinds: tuple[str, ...], node_or_value: str | None
-) -> list[list[Event]]:
-    events = (
-        event for event in _events_about(data, resources, kinds) if node_or_value in (None, event.node, event.value)
-    )
-    by_rank = grouped(events, lambda event: file_rank(event.file))
-    return [by_rank[rank] for rank in sorted(by_rank)]
-
-
 def time_or_end(row: MaybeTimed) -> int:
     """Return the sort key of an event or another row: its time, or the end of time if it has none."""
     return END_OF_TIME if row.time_us is None else row.time_us
