@@ -47,7 +47,10 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
     """Return the content of a text that a person may have put together; times without a zone are in `zone`."""
     steps = without_printed_commands(steps_in(lines))
     pasted = read_statuses(lines, file, zone, steps) if has_status else PastedStatuses()
-    nodes = {short_host_name(node.name): node.name for part in pasted.excerpts for node in part.snapshot.nodes}
+    nodes = {}  # the full names, by short name
+    for excerpt in pasted.excerpts:
+        for node in excerpt.snapshot.nodes:
+            nodes[short_host_name(node.name)] = node.name
     last_output = _last_output_line(steps, pasted)
     changes = [_typed(step, file, nodes) for step in steps if step.is_change and _was_run(step, nodes, last_output)]
     unanswered = _final_unanswered_status(steps, pasted, file, nodes)
@@ -179,8 +182,11 @@ def _shown_text(command: str, meaning: Meaning) -> str:
 
 def _own_and_foreign_failures(pasted: PastedStatuses) -> tuple[list[OperationRecord], list[Source]]:
     """Set aside the failures in the prose whose node and resource no status has: they are of another cluster."""
-    nodes = {node.name for part in pasted.excerpts for node in part.snapshot.nodes}
-    resources = {base_name(row.id) for part in pasted.excerpts for row in part.snapshot.resources}
+    nodes: set[str] = set()
+    resources: set[str] = set()
+    for excerpt in pasted.excerpts:
+        nodes.update(node.name for node in excerpt.snapshot.nodes)
+        resources.update(base_name(row.id) for row in excerpt.snapshot.resources)
     own, foreign = [], []
     for record in pasted.operations:
         is_unknown = record.node not in nodes and base_name(record.resource) not in resources
@@ -194,13 +200,19 @@ def _own_and_foreign_failures(pasted: PastedStatuses) -> tuple[list[OperationRec
 def _fencings_listed_earlier(statuses: Sequence[Snapshot], present: Sequence[Snapshot]) -> list[Event]:
     """Return the successful fencings during a session that its last statuses do not list.  They remain facts."""
     begin_us = min((status.time_us for status in statuses if status.time_us), default=None)
-    listed = {(event.node, event.time_us) for status in present for event in status.fencings}
-    earlier = []
-    for event in (event for status in statuses for event in status.fencings):
-        is_during_session = begin_us is not None and event.time_us is not None and event.time_us >= begin_us
-        if event.status == "OK" and is_during_session and (event.node, event.time_us) not in listed:
+    if begin_us is None:
+        return []
+    listed = set()
+    for status in present:
+        for event in status.fencings:
             listed.add((event.node, event.time_us))
-            earlier.append(event)
+    earlier = []
+    for status in statuses:
+        for event in status.fencings:
+            is_during_session = event.time_us is not None and event.time_us >= begin_us
+            if event.status == "OK" and is_during_session and (event.node, event.time_us) not in listed:
+                listed.add((event.node, event.time_us))
+                earlier.append(event)
     return earlier
 
 
@@ -226,7 +238,8 @@ def _shown_addresses(
         if host is None:
             continue
         network = reader_of("ip-addr")([lines[number - 1] for number in step.output], file)
-        if addresses := tuple(row.address for row in network.addresses if row.scope not in ("host", "link")):
+        addresses = tuple(row.address for row in network.addresses if row.scope not in ("host", "link"))
+        if addresses:
             yield ShownAddresses(Source(file, step.line), host, addresses)
 
 

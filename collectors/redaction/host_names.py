@@ -144,16 +144,23 @@ PUBLIC_NAME = lazy_compile(
 
 def hosts_in(text: bytes) -> Iterator[bytes]:
     """Yield the host names in a text; a plain word counts only where its context proves it to be a host."""
-    names = [name for match in _assignments_in(text) for name in _names_in_list(match[1] or match[2])]
-    names += [match[1] for match in matches_of(LIKELY_HOST_PATTERNS, text)]
-    yield from (
-        name for name in (*names, *_hosts_by_tld(text)) if HOST_NAME_CHARACTER.search(name) and is_private(name)
-    )
+    likely_hosts: list[bytes] = []
+    for match in _assignments_in(text):
+        likely_hosts += _names_in_list(match[1] or match[2])
+    likely_hosts += [match[1] for match in matches_of(LIKELY_HOST_PATTERNS, text)]
+    likely_hosts += _hosts_by_tld(text)
+    for name in likely_hosts:
+        if HOST_NAME_CHARACTER.search(name) and is_private(name):
+            yield name
     certain_hosts = [match[1] for match in matches_of((*CERTAIN_HOST_PATTERNS, DOMAIN_COMPONENTS), text)]
-    certain_hosts += [name for hosts in DRBD_HOSTS.findall(text) for name in re.findall(NAME, hosts)]
+    for hosts in DRBD_HOSTS.findall(text):
+        certain_hosts += re.findall(NAME, hosts)
     certain_hosts += filter(is_telling, PEER.findall(text))
     certain_hosts += hosts_in_prompts(text)
-    yield from (name for name in (*certain_hosts, *_export_hosts(text)) if not is_common(name) and is_private(name))
+    certain_hosts += _export_hosts(text)
+    for name in certain_hosts:
+        if not is_common(name) and is_private(name):
+            yield name
 
 
 def _assignments_in(text: bytes) -> Iterator[re.Match[bytes]]:

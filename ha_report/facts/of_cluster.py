@@ -31,6 +31,7 @@ from ha_report.history.nodes.node_views import nodes_with_contact, settled_views
 from ha_report.history.nodes.partitions import Partition, partitions, quorum_regained_us
 from ha_report.history.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.history.periods import history_of
+from ha_report.history.statuses import ClusterStatus
 from ha_report.history.time_bounds import (
     Bounds,
     at,
@@ -246,36 +247,40 @@ def quorum_loss_facts(data: ClusterData) -> list[Fact]:
 
     Nodes that lost quorum together share one fact.
     """
-    losses = sorted(
-        (
-            fact
-            for node, events in _quorum_events_by_node(data).items()
-            for fact in _quorum_losses_of(data, node, events)
-        ),
-        key=untimed_first,
-    )
-    facts = [
-        run[0]._replace(others=tuple(sorted(node for loss in run for node in loss.others)))
-        for run in in_runs(losses, _is_same_loss)
-    ]
+    losses: list[Fact] = []
+    for node, events in _quorum_events_by_node(data).items():
+        losses += _quorum_losses_of(data, node, events)
+    losses.sort(key=untimed_first)
+    facts = []
+    for same_losses in in_runs(losses, _is_same_loss):
+        nodes: list[str] = []
+        for loss in same_losses:
+            nodes += loss.others
+        facts.append(same_losses[0]._replace(others=tuple(sorted(nodes))))
     status = last_status(data)
-    is_covered = status and any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in facts)
-    if status and status.snapshot.cluster.quorum is False and not is_covered:
-        nodes = tuple(node for node, state in status.node_states.items() if state.startswith(ACTIVE_NODE_STATES))
-        if members_of(data).is_split:
-            inquorate = (view for view in settled_views(data) if view.snapshot.cluster.quorum is False)
-            nodes = tuple(sorted({*nodes, *(node for view in inquorate for node in view.members)}))
-        regained_us = quorum_regained_us(data, status)
-        facts.append(
-            Fact(
-                FactKind.NO_QUORUM,
-                Bounds(None, status.time_us and status.order_us),
-                at(regained_us) if regained_us else None,
-                others=nodes,
-                sources=(status.source,),
-            )
-        )
+    if status and status.snapshot.cluster.quorum is False:
+        is_covered = any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in facts)
+        if not is_covered:
+            facts.append(_quorum_loss_in_status(data, status))
     return sorted_with_ids(fact._replace(follows=_causing_absence_id(data, fact)) for fact in facts)
+
+
+def _quorum_loss_in_status(data: ClusterData, status: ClusterStatus) -> Fact:
+    """Return the loss of quorum that only a status shows."""
+    nodes = [node for node, state in status.node_states.items() if state.startswith(ACTIVE_NODE_STATES)]
+    if members_of(data).is_split:
+        for view in settled_views(data):
+            if view.snapshot.cluster.quorum is False:
+                nodes += view.members
+        nodes = sorted(set(nodes))
+    regained_us = quorum_regained_us(data, status)
+    return Fact(
+        FactKind.NO_QUORUM,
+        Bounds(None, status.time_us and status.order_us),
+        at(regained_us) if regained_us else None,
+        others=tuple(nodes),
+        sources=(status.source,),
+    )
 
 
 def _quorum_events_by_node(data: ClusterData) -> dict[str | None, list[Event]]:

@@ -40,12 +40,21 @@ def last_status(data: ClusterData) -> ClusterStatus | None:
     """
     not_replaced = [status for status in statuses(data) if not status.is_outdated]
     candidates = [status for status in not_replaced if not status.snapshot.is_cut_off] or not_replaced
-    current = (status for status in candidates if status.snapshot.file not in data.series.outdated)
-    crm_mon_outputs = [status for status in current if status.snapshot.nodes and not status.is_cib]
+    if not candidates:
+        return None
+    crm_mon_outputs = []
+    for status in candidates:
+        if status.snapshot.nodes and not status.is_cib and status.snapshot.file not in data.series.outdated:
+            crm_mon_outputs.append(status)
     dated = [status for status in crm_mon_outputs if status.time_us is not None]
-    if dated and dated[-1].snapshot.cluster.quorum is False:
-        return next((status for status in reversed(dated) if _is_quorate_side(status, dated[-1])), dated[-1])
-    return (dated or crm_mon_outputs or candidates)[-1] if candidates else None
+    if not dated:
+        return (crm_mon_outputs or candidates)[-1]
+    latest = dated[-1]
+    if latest.snapshot.cluster.quorum is False:
+        for status in reversed(dated):
+            if _is_quorate_side(status, latest):
+                return status
+    return latest
 
 
 def _is_quorate_side(status: ClusterStatus, last: ClusterStatus) -> bool:
@@ -108,32 +117,28 @@ def _updated_rows(
 ) -> Iterator[ResourceState]:
     """Yield the rows of a resource: those of the status that still hold, and one for each other node that runs it."""
     last = history_of(data).last(name)
-    kept = [row for row in old_rows if row.runs and _is_unchanged_since(last.get(row.node or ANY_NODE), since_us)]
-    kept = [row for row in kept if (name, row.node) not in unnoticed_failed_starts(data)]
+    running = [row for row in old_rows if row.runs]
     dead = {stop.node for stop in history_of(data).unwatched_stops if stop.resource == name and stop.lasts}
-    kept = [row for row in kept if row.node not in dead]
-    added = [
-        old_rows[0]._replace(
-            id=name,
-            node=node or None,
-            role=period.role,
-            failed=period.state not in RUNNING_STATES or None,
-            blocked=None,
-        )
-        for node, period in sorted(last.items())
-        if period.role and node not in {row.node or ANY_NODE for row in kept}
-    ]
-    if (
-        not added
-        and kept == [row for row in old_rows if row.runs]
-        and (old_rows[0].role or old_rows[0].failed or not last)
-    ):
+    kept = []
+    for row in running:
+        is_unchanged = _is_unchanged_since(last.get(row.node or ANY_NODE), since_us)
+        if is_unchanged and (name, row.node) not in unnoticed_failed_starts(data) and row.node not in dead:
+            kept.append(row)
+    first = old_rows[0]
+    kept_nodes = {row.node or ANY_NODE for row in kept}
+    added = []
+    for node, period in sorted(last.items()):
+        if period.role and node not in kept_nodes:
+            failed = None if period.state in RUNNING_STATES else True
+            added.append(first._replace(id=name, node=node or None, role=period.role, failed=failed, blocked=None))
+    runs_as_before = not added and kept == running
+    if runs_as_before and (first.role or first.failed or not last):
         yield from old_rows
     elif kept or added:
         yield from (*kept, *added)
     else:
         role = "Stopped" if final_resources(data).is_stopped(name) else None
-        yield old_rows[0]._replace(id=name, node=None, role=role, failed=None, blocked=None)
+        yield first._replace(id=name, node=None, role=role, failed=None, blocked=None)
 
 
 def _is_unchanged_since(period: ResourcePeriod | None, since_us: int) -> bool:
@@ -184,10 +189,8 @@ def members_of(data: ClusterData) -> Members:
         logged, configured_count = 0, len(names) + status.snapshot.unlisted_nodes
     else:
         names = cluster_nodes(data)
-        logged, configured_count = (
-            _logged_member_count(data),
-            len(corosync_node_list(data)) or _awaited_node_count(data),
-        )
+        logged = _logged_member_count(data)
+        configured_count = len(corosync_node_list(data)) or _awaited_node_count(data)
     up = [name for name in names if is_node_up(data, name)]
     down = [_node_outage(data, name) for name in names if name not in up and current_away_periods(data, name)]
     online = max(len(up), logged)

@@ -44,22 +44,20 @@ def add_failed_and_inactive(data: ClusterData) -> None:
     hidden = _hidden_by(data, status)
     if hidden is None:
         return
-    failed = (
-        operation
-        for operation in data.failed_operations
-        if any(source.file == status.file for source in operation.sources)
-    )
-    names = {base_name(operation.resource) for operation in failed} - {base_name(row.id) for row in status.resources}
-    configured = {each.id for each in configured_resources(data) if each.kind == "primitive"}
-    unlisted = configured - {base_name(row.id) for row in status.resources}
-    is_all = len(unlisted) == hidden.missing
-    if not configured and _lists_each_instance(status, hidden):
-        unlisted = _resources_known_before(data, status) - {base_name(row.id) for row in status.resources}
-        is_all = len(unlisted) == hidden.missing
-    if is_all:
-        names = unlisted
+    listed = {base_name(row.id) for row in status.resources}
+    failed = set()
+    for operation in data.failed_operations:
+        if any(source.file == status.file for source in operation.sources):
+            failed.add(base_name(operation.resource))
+    known = {resource.id for resource in configured_resources(data) if resource.kind == "primitive"}
+    if not known and _lists_each_instance(status, hidden):
+        known = _resources_known_before(data, status)
+    unlisted = known - listed
+    are_all_known = len(unlisted) == hidden.missing
+    names = unlisted if are_all_known else failed - listed
+    fits_count = are_all_known or len(names) <= hidden.missing - hidden.disabled
     # A row without an agent is a clone, whose member may be the one that failed.
-    if (is_all or len(names) <= hidden.missing - hidden.disabled) and all(row.agent for row in status.resources):
+    if fits_count and all(row.agent for row in status.resources):
         group = _group_of_only_hidden(status, hidden)
         added = [ResourceState(name, role="Stopped", parent=group) for name in sorted(names)]
         status.resources = [*status.resources, *added]
@@ -157,12 +155,14 @@ def _hidden_by(data: ClusterData, status: Snapshot) -> HiddenResources | None:
     if status.limited_to or status.lacks_nodes:
         return None  # what it leaves out may well run
     lines = lines_of_status(data, status)
-    counts = [(match, line) for line in lines if (match := _CONFIGURED_COUNT.search(line.text))]
-    if (
-        not counts
-        or not any(_ONLY_ACTIVE.search(line.text) for line in lines)
-        or any(_BUNDLE in line.text for line in lines)
-    ):
+    counts = []
+    for line in lines:
+        if match := _CONFIGURED_COUNT.search(line.text):
+            counts.append((match, line))
+    if not counts:
+        return None
+    lists_only_active = any(_ONLY_ACTIVE.search(line.text) for line in lines)
+    if not lists_only_active or any(_BUNDLE in line.text for line in lines):
         return None
     match, line = counts[-1]
     disabled = _DISABLED.search(match[0])

@@ -74,18 +74,14 @@ def run_intervals_of(data: ClusterData, resource: str) -> list[RunInterval]:
 
 @per_cluster
 def _intervals_by_resource(data: ClusterData) -> dict[str, list[RunInterval]]:
-    return {
-        name: sorted(
-            (
-                interval
-                for node, periods in by_node.items()
-                if node != ANY_NODE
-                for interval in _intervals_on_node(data, periods)
-            ),
-            key=lambda interval: interval.begin_us,
-        )
-        for name, by_node in history_of(data).periods.items()
-    }
+    by_resource = {}
+    for name, by_node in history_of(data).periods.items():
+        intervals: list[RunInterval] = []
+        for node, periods in by_node.items():
+            if node != ANY_NODE:
+                intervals += _intervals_on_node(data, periods)
+        by_resource[name] = sorted(intervals, key=lambda interval: interval.begin_us)
+    return by_resource
 
 
 def _intervals_on_node(data: ClusterData, periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:

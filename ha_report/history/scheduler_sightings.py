@@ -37,8 +37,10 @@ def runs_seen_by_scheduler(data: ClusterData, results: Sequence[Observation]) ->
         own = by_resource[name]
         last_result_us = max(known_times(own), default=START_OF_TIME)
         last_plan_us = max(known_times(events_about(data, [name], "action-planned")), default=START_OF_TIME)
-        sightings = [each for each in _sightings(data, name) if each.time_us >= last_result_us]
-        sightings = [each for each in sightings if each.time_us > last_plan_us]
+        sightings = []
+        for sighting in _sightings(data, name):
+            if sighting.time_us >= last_result_us and sighting.time_us > last_plan_us:
+                sightings.append(sighting)
         node = sightings[-1].node if sightings else None
         if node is None or any(result.node == node and result.cause is PeriodCause.FAILURE for result in own):
             continue

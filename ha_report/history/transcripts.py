@@ -3,7 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, TYPED, Change
-from ha_report.cluster.model.core import Event, Snapshot, Source
+from ha_report.cluster.model.core import Event, OperationRecord, Snapshot, Source
 from ha_report.cluster.model.transcript import LostCluster, ShownStatus, Transcript, TypedCommand
 from ha_report.common.command_effects import SHUTDOWNS, Effect
 from ha_report.history.nodes.own_views import has_not_joined
@@ -145,8 +145,10 @@ def interference_before_failures(data: ClusterData) -> dict[Source, list[TypedCo
 @per_cluster
 def cleared_failure_lines(data: ClusterData) -> set[Source]:
     """Return the lines of the failed actions after which somebody cleaned up, and a later status listed resources."""
-    records = {record.source: record for snapshot in data.snapshots for record in snapshot.operations}
-    cleared = set()
+    records = {}
+    for snapshot in data.snapshots:
+        records.update({record.source: record for record in snapshot.operations})
+    cleared: set[Source] = set()
     for transcript in transcripts_of(data).values():
         clean_ups: set[tuple[str | None, str | None]] = set()  # by resource and node; None stands for all
         has_later_status = False
@@ -155,9 +157,21 @@ def cleared_failure_lines(data: ClusterData) -> set[Source]:
                 clean_ups.add((step.resource, step.nodes[0] if step.nodes else None))
             elif isinstance(step, ShownStatus):
                 has_later_status = has_later_status or not step.snapshot.lacks_resources
-                parents = {row.id: row.parent for row in step.snapshot.resources}
-                for record in filter(None, map(records.get, step.failures)):
-                    names = None, record.resource, parents.get(record.resource)
-                    if any((name, node) in clean_ups for name in names for node in (None, record.node)):
-                        cleared.add(record.source)
+                cleared.update(_failures_cleared_by(clean_ups, step, records))
+    return cleared
+
+
+def _failures_cleared_by(
+    clean_ups: set[tuple[str | None, str | None]], status: ShownStatus, records: dict[Source, OperationRecord]
+) -> list[Source]:
+    """Return the lines of a status's failed actions that a clean-up covers: of the resource, its parent, or all."""
+    parents = {row.id: row.parent for row in status.snapshot.resources}
+    cleared = []
+    for source in status.failures:
+        record = records.get(source)
+        if record is None:
+            continue
+        names = None, record.resource, parents.get(record.resource)
+        if any((name, None) in clean_ups or (name, record.node) in clean_ups for name in names):
+            cleared.append(record.source)
     return cleared

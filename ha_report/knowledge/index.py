@@ -48,18 +48,21 @@ def typed_commands() -> list[Table]:
 
 def index_text() -> str:
     """Return the index for the current TOML files."""
-    commands = {
-        f"{path.stem}.{name}": row
-        for path in sorted(DATA.glob("commands/*.toml"))
-        for name, row in read_data_file(f"commands/{path.name}").items()
-    }
+    commands = {}
+    for path in sorted(DATA.glob("commands/*.toml")):
+        for name, row in read_data_file(f"commands/{path.name}").items():
+            commands[f"{path.stem}.{name}"] = row
+    events: list[object] = []
+    for name in event_files():
+        events += events_in(name)
+    symptoms = []
+    for name in symptom_files():
+        for row in built_in_rows(name).values():
+            indexed = {key: value for key, value in with_class_texts(row).items() if key in INDEXED_KEYS}
+            symptoms.append({"file": name, **indexed})
     parts = {
-        "events": (row for name in event_files() for row in events_in(name)),
-        "symptoms": (
-            {"file": name, **{key: value for key, value in row.items() if key in INDEXED_KEYS}}
-            for name in symptom_files()
-            for row in map(with_class_texts, built_in_rows(name).values())
-        ),
+        "events": events,
+        "symptoms": symptoms,
         "commands": commands.items(),
         "needs_service": (name for name, row in commands.items() if row.get("needs_service")),
         "links": read_data_file("links.toml")["link"],
@@ -69,7 +72,8 @@ def index_text() -> str:
         "typed_commands": typed_commands(),
         "known_issues": read_data_file("known_issues.toml")["issue"],
     }
-    return "{\n" + ",\n".join(f'"{name}": [\n{_json_lines(rows)}\n]' for name, rows in parts.items()) + "\n}\n"
+    sections = [f'"{name}": [\n{_json_lines(rows)}\n]' for name, rows in parts.items()]
+    return "{\n" + ",\n".join(sections) + "\n}\n"
 
 
 def _json_lines(rows: Iterable[object]) -> str:

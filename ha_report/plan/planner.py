@@ -46,6 +46,7 @@ from ha_report.plan.procedures import (
 from ha_report.plan.redundancy import with_redundancy
 from ha_report.plan.restoration import Restoration
 from ha_report.plan.spares import (
+    FailureBan,
     failure_bans,
     findings_behind,
     for_service,
@@ -107,16 +108,23 @@ def plan_of(
 def _services_concerned(
     data: ClusterData, account: IncidentAccount | None, own: Sequence[Finding], only: Collection[str] | None
 ) -> list[ClientService]:
-    """Return the services whose spares the plan gets back: those that are down, and those of the incident."""
-    names: list[str | None] = [name for service in down_services(data) for name in service.resources]
-    if only is None:
-        names += [finding.resource for finding in own if finding.claim.failures]
-        for link in account.links if account else ():
-            names += [fact_with_id(data, each).resource for each in link.statement.facts]
-    else:
+    """Return the services whose spare nodes the plan repairs: those that are down, and those of the incident."""
+    names: list[str | None] = []
+    for down in down_services(data):
+        names += down.resources
+    if only is not None:
         names = [name for name in names if name in only]
-    services = (service_of(data, name) for name in names if name)
-    return list(dict.fromkeys(service for service in services if service))
+    else:
+        names += [finding.resource for finding in own if finding.claim.failures]
+        if account:
+            for link in account.links:
+                names += [fact_with_id(data, fact_id).resource for fact_id in link.statement.facts]
+    services = []
+    for name in names:
+        service = service_of(data, name) if name else None
+        if service:
+            services.append(service)
+    return list(dict.fromkeys(services))
 
 
 class _Planner:
@@ -133,7 +141,7 @@ class _Planner:
     ) -> None:
         self._data, self._own, self._others, self._undoing = data, own, others, undoing
         self._shown = [*own, *others]
-        leading = {name for finding in own[:1] for name in finding.claim.outages}
+        leading = set(own[0].claim.outages) if own else set()
         services = down_services(data)
         if not self._shown:
             services = [each for each in services if is_stopped_by_scheduler(data, each)]
@@ -145,13 +153,13 @@ class _Planner:
         standing = findings_behind(data, failure_bans(data, self._down), self._findings)
         self._ways = Restoration(data, Removals(data, self._findings, undoing), distinct([*self._shown, *standing]))
         # A service that runs but cannot be reached needs no way: the finding on its path has the steps.
-        cutting = (each for each in self._shown if not present_state(data).unreachable.isdisjoint(each.claim.outages))
-        self._reopening = [
-            step
-            for finding in cutting
-            for step in finding.steps
-            if any(only is None or name in only for name in step.restores)
-        ]
+        self._reopening: list[Step] = []
+        for finding in self._shown:
+            if present_state(data).unreachable.isdisjoint(finding.claim.outages):
+                continue
+            for step in finding.steps:
+                if any(only is None or name in only for name in step.restores):
+                    self._reopening.append(step)
         self._repaired: dict[int | None, Finding] = {}  # those whose procedures are in the plan
         self._reopened: dict[int | None, Finding] = {}  # those whose nodes are repaired as spares
 
@@ -201,12 +209,21 @@ class _Planner:
                 absences.append(finding)
         return absences
 
+    def _remaining_bans(self, services: Sequence[ClientService]) -> list[FailureBan]:
+        """Return the bans after failures that the plan does not lift, for the services that run once it is done."""
+        still_down: set[str] = set()
+        for service in self._down:
+            still_down.update(service.resources)
+        still_down -= self._ways.restored
+        running = [service for service in services if still_down.isdisjoint(service.resources)]
+        done: list[Action] = []
+        for step in self._ways.steps:
+            done += step.actions
+        return [ban for ban in failure_bans(self._data, running) if not lifts(self._data, done, ban)]
+
     def spares(self, services: Sequence[ClientService]) -> Steps:
         """Return a repair and a clean-up for each node that failures would still keep closed to one of the services."""
-        still_down = {name for service in self._down for name in service.resources} - self._ways.restored
-        services = [service for service in services if still_down.isdisjoint(service.resources)]
-        done = [action for step in self._ways.steps for action in step.actions]
-        bans = [ban for ban in failure_bans(self._data, services) if not lifts(self._data, done, ban)]
+        bans = self._remaining_bans(services)
         steps: list[Step] = []
         for node, local in grouped(bans[:_MAX_FINDINGS_TO_REPAIR], lambda ban: ban.node).items():
             causes = findings_behind(self._data, local, self._findings)

@@ -53,7 +53,9 @@ class Restoration:
     def _take_way_around_losses(self, services: Sequence[ClientService]) -> None:
         """Open another node, such as one in standby, to the services that went down with a node that was not fenced."""
         losses = [each for each in self._findings if is_given_up(self._data, each)]
-        outages = {name for loss in losses for name in loss.claim.outages}
+        outages: set[str] = set()
+        for loss in losses:
+            outages.update(loss.claim.outages)
         stranded = [service for service in services if not outages.isdisjoint(service.resources)]
         if stranded:
             way = WayFinder(self._data, self._removals, None, _resources_of(stranded), losses).best_unproven()

@@ -20,11 +20,17 @@ def starting_state(data: ClusterData) -> SettledCluster | None:
     if evaluation is None:
         return None
     state, recorded = settled(evaluation.placement), places_in(evaluation.placement.cluster)
-    for name in (name for service in services_of(data) for name in service.resources):
-        if present_state(data).is_stopped(name) not in (None, name not in recorded, name not in state.places):
+    for service in services_of(data):
+        for name in service.resources:
+            is_stopped = present_state(data).is_stopped(name)
+            agrees_with_cib = is_stopped in (name not in recorded, name not in state.places)  # as recorded, or settled
+            if is_stopped is not None and not agrees_with_cib:
+                return None
+    for node in state.cluster.nodes:
+        is_plain_member = not (node.is_remote or node.unclean or node.pending)
+        if is_plain_member and is_node_up(data, node.name) not in (None, node.online):
             return None
-    members = (node for node in state.cluster.nodes if not (node.is_remote or node.unclean or node.pending))
-    return state if all(is_node_up(data, node.name) in (None, node.online) for node in members) else None
+    return state
 
 
 def certain_state(data: ClusterData) -> SettledCluster | None:

@@ -91,14 +91,21 @@ def steps_after_moves(
 
     They are those of the incident's moves, and of any move of the `services`.
     """
-    facts = (fact_with_id(data, each) for link in account.links for each in link.statement.facts)
-    moved = {fact.resource for fact in facts if fact.change_kind == CONSTRAINT}
+    moved = set()
+    for link in account.links:
+        for fact_id in link.statement.facts:
+            fact = fact_with_id(data, fact_id)
+            if fact.change_kind == CONSTRAINT:
+                moved.add(fact.resource)
     for service in services:
         for name in service.resources:
             moved.update(name_and_parent_names(data, name))
     moved.difference_update(_unpinned_resources(data, earlier))
-    leftovers = (each for each in findings if each.claim.scope.is_mere_preference and each.resource in moved)
-    return tuple(step for finding in leftovers for step in finding.steps)
+    steps: list[Step] = []
+    for finding in findings:
+        if finding.claim.scope.is_mere_preference and finding.resource in moved:
+            steps += finding.steps
+    return tuple(steps)
 
 
 def _unpinned_resources(data: ClusterData, steps: Sequence[Step]) -> Iterator[str | None]:

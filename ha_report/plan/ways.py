@@ -185,8 +185,11 @@ class WayFinder:
             return None
         causes = self._causes_on(node)
         repairs = [self._removals.of_causes(causes)] if causes else []
-        way = self._way_of([*repairs, *(each for each in openings if not _is_part_of(each, repairs))])
-        starts = [(name, node) for name in self._resources] if openings or node == self._intact_node else []
+        other_openings = [opening for opening in openings if not _is_part_of(opening, repairs)]
+        way = self._way_of([*repairs, *other_openings])
+        starts = []
+        if openings or node == self._intact_node:
+            starts = [(name, node) for name in self._resources]
         return self._way_of([*self._hidden_faults(way, starts), *way.removals])
 
     def _causes_on(self, node: str) -> list[Finding]:

@@ -53,15 +53,15 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     for snapshot in snapshots:
         snapshot.nodes, snapshot.leftovers = split_off_leftovers(snapshot.nodes)
     snapshots = [without_states(snapshot) if has_not_joined(snapshot) else snapshot for snapshot in snapshots]
-    agents = {resource: agent for snapshot in snapshots for resource, agent in snapshot.agents.items()}
+    agents: dict[str, str] = {}
+    for snapshot in snapshots:
+        agents.update(snapshot.agents)
     events_by_time = sorted(readings.events, key=untimed_first)
     correct_remote_node_names(readings, events_by_time)
-    agents |= {
-        instance.id: instance.agent
-        for snapshot in snapshots
-        for instance in snapshot.resources
-        if instance.agent is not None
-    }
+    for snapshot in snapshots:
+        for instance in snapshot.resources:
+            if instance.agent is not None:
+                agents[instance.id] = instance.agent
     records = corrected_records(readings.records, readings.events)
     failed = with_ends_of_timeouts(failed_operations(records, agents, recovery_times(events_by_time)), snapshots)
     views = views_of_cluster(snapshots)

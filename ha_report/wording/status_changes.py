@@ -100,12 +100,14 @@ def _replica_clauses(before: Snapshot | None, status: Snapshot) -> Iterator[Phra
 def _management_clauses(before: Snapshot | None, status: Snapshot) -> Iterator[Phrase]:
     earlier = _unmanaged_services(before) if before else []
     unmanaged = _unmanaged_services(status)
-    if names := _by_groups([name for name in unmanaged if name not in earlier], status):
+    newly_unmanaged = [name for name in unmanaged if name not in earlier]
+    if names := _by_groups(newly_unmanaged, status):
         yield Phrase.counted(
             "{names} was unmanaged", "{names} were unmanaged", len(names), names=abbreviated_list(names)
         )
     listed_now = {base_name(row.id) for row in status.resources if row.agent}
-    if names := _by_groups([name for name in earlier if name in listed_now and name not in unmanaged], status):
+    managed_again = [name for name in earlier if name in listed_now and name not in unmanaged]
+    if names := _by_groups(managed_again, status):
         yield Phrase.counted(
             "{names} was managed again", "{names} were managed again", len(names), names=abbreviated_list(names)
         )
@@ -130,14 +132,17 @@ def _placements(status: Snapshot) -> dict[str, _Placement]:
 def _placement(rows: list[ResourceState], absent: set[str]) -> _Placement:
     active = [row for row in rows if row.runs]
     sound = [row for row in active if not row.failed and row.node not in absent]
-    if promoted := [row for row in sound if row.role in PROMOTED]:
+    promoted = [row for row in sound if row.role in PROMOTED]
+    if promoted:
         return _PROMOTED, _nodes_of(promoted)
     if any(row.failed for row in rows) and not sound:
         return _FAILED, ()
     if not active:
         return _STOPPED, ()
     started = [row for row in sound if row.role in RUNNING]
-    return (_RUNNING, _nodes_of(started)) if started else (_UNCERTAIN, ())
+    if started:
+        return _RUNNING, _nodes_of(started)
+    return _UNCERTAIN, ()
 
 
 def _nodes_of(rows: list[ResourceState]) -> tuple[str, ...]:

@@ -53,9 +53,21 @@ def typed_bans(commands: Sequence[TypedCommand], snapshot: Snapshot) -> list[Con
             by_resource.pop(resource, None)
         elif command.effect in (Effect.MOVE, Effect.CONFIGURE):
             by_resource.clear()
-    running = {(name, row.node) for row in snapshot.resources if row.runs for name in (row.id, row.parent)}
-    bans = {ban.id: ban for own in by_resource.values() for ban in own if (ban.resource, ban.node) not in running}
-    return _configurations(bans.values(), snapshot)
+    return _configurations(_unviolated(by_resource.values(), snapshot), snapshot)
+
+
+def _unviolated(ban_lists: Iterable[list[_Ban]], snapshot: Snapshot) -> list[_Ban]:
+    """Return each ban once, except those whose resource runs on the banned node."""
+    running = set()
+    for row in snapshot.resources:
+        if row.runs:
+            running.update([(row.id, row.node), (row.parent, row.node)])
+    by_id = {}
+    for bans in ban_lists:
+        for ban in bans:
+            if (ban.resource, ban.node) not in running:
+                by_id[ban.id] = ban
+    return list(by_id.values())
 
 
 def bans_in_xml(root: XmlElement, snapshot: Snapshot) -> list[Configuration]:

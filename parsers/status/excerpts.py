@@ -71,7 +71,8 @@ class Excerpt:
         snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
         snapshot.resources = without_duplicates(snapshot.resources)
         host = self.host and short_host_name(self.host)
-        snapshot.host = next((node.name for node in snapshot.nodes if short_host_name(node.name) == host), None)
+        own_names = [node.name for node in snapshot.nodes if short_host_name(node.name) == host]
+        snapshot.host = own_names[0] if own_names else None
         return snapshot
 
 

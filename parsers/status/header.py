@@ -92,12 +92,15 @@ class StatusHeader:
         return True
 
     def _read_counts(self, bare: str) -> None:
-        if "onfigured" in bare and (counted := _RESOURCE_COUNT.search(bare)):
-            self.instances = int(counted[1])
-        if "onfigured" in bare and (counted := _NODE_COUNT.match(bare)):
-            self.node_count = int(counted[1])
-        if "DISABLED" in bare and (counted := _DISABLED_COUNT.search(bare)):
-            self.disabled_instances = int(counted[1])
+        if "onfigured" in bare:  # cheaper than the regexes, as is the test below
+            if counted := _RESOURCE_COUNT.search(bare):
+                self.instances = int(counted[1])
+            if counted := _NODE_COUNT.match(bare):
+                self.node_count = int(counted[1])
+        if "DISABLED" in bare:
+            counted = _DISABLED_COUNT.search(bare)
+            if counted:
+                self.disabled_instances = int(counted[1])
 
     def _read_dc(self, value: str) -> None:
         name = value.partition(" ")[0]

@@ -142,8 +142,10 @@ class _SequenceBuilder:
         if others := other_views(self._moment, latest):
             sides = sorted([*others, latest], key=_line_of)
             self._one_sided.update(side.line for side in sides)
-            before = (status for status in self._moment if status.line < sides[0].line)
-            self._order += [*(status for status in before if not any(is_apart(status, side) for side in sides)), *sides]
+            for status in self._moment:
+                if status.line < sides[0].line and not any(is_apart(status, side) for side in sides):
+                    self._order.append(status)
+            self._order += sides
         else:
             self._order += [status for status in self._moment if status.line <= latest.line]
         return [*others, latest]

@@ -41,19 +41,18 @@ def read(root: XmlElement, file: str, zone: tzinfo) -> Snapshot:
     snapshot.nodes = [_node(node) for node in _section_children(root, "nodes", "node") if node.get("name")]
     snapshot.resources = without_duplicates(_resources(root))
     snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
-    snapshot.attributes = {
-        name: _attributes(node)
-        for node in _section_children(root, "node_attributes", "node")
-        if (name := node.get("name"))
-    }
-    snapshot.fail_counts = [count for name, history in _histories(root) if (count := _fail_count(name, history))]
+    for node in _section_children(root, "node_attributes", "node"):
+        if name := node.get("name"):
+            snapshot.attributes[name] = _attributes(node)
+    for node_name, history in _histories(root):
+        if count := _fail_count(node_name, history):
+            snapshot.fail_counts.append(count)
     snapshot.fencings = list(fencing_events(root.find("fence_history"), file, zone))
     snapshot.pending_fencings = pending_targets(root.find("fence_history"), file)
-    records = [
-        record
-        for failure in _section_children(root, "failures", "failure")
-        if (record := _failure_record(failure, file, zone))
-    ]
+    records = []
+    for failure in _section_children(root, "failures", "failure"):
+        if record := _failure_record(failure, file, zone):
+            records.append(record)
     snapshot.operations = merge_with_history(records, _failures_in_history(root, file, zone))
     return snapshot
 

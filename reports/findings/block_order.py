@@ -20,8 +20,9 @@ def divided_plan(blocks: Sequence[Block], plan: Sequence[RemedyStep]) -> Divided
     """Put each restoring step below the last block that needs it, so that it is told once and after all its causes."""
     if len(blocks) == 1:
         return DividedPlan([[]], list(plan))
-    positions = {name: position for position, block in enumerate(blocks) for name in block.resources}
-    count = max((step.number for step in plan if step.purpose in (Purpose.PROTECT, Purpose.RESTORE)), default=0)
+    positions = _positions_by_resource(blocks)
+    urgent_numbers = [step.number for step in plan if step.purpose in (Purpose.PROTECT, Purpose.RESTORE)]
+    count = max(urgent_numbers, default=0)
     by_block: list[list[RemedyStep]] = [[] for _ in blocks]
     position = 0
     for step in plan[:count]:
@@ -30,15 +31,29 @@ def divided_plan(blocks: Sequence[Block], plan: Sequence[RemedyStep]) -> Divided
     # The plan may come to the leading block last.  Its steps then stand apart, and not below another's cause.
     last = by_block[position]
     if position and not any(step.restores for step in by_block[0]):
-        while last and {positions.get(name) for name in last[-1].restores} - {None} == {0}:
+        while last and _restores_only_first_block(last[-1], positions):
             last.pop()
             count -= 1
     # "To fix the cause" would seem to mean that of the last block.
-    closing = [
-        step if step.is_urgent or step.is_spare_repair else step._replace(heading=FURTHER_STEPS_HEADING)
-        for step in plan[count:]
-    ]
+    closing = []
+    for step in plan[count:]:
+        keeps_heading = step.is_urgent or step.is_spare_repair
+        closing.append(step if keeps_heading else step._replace(heading=FURTHER_STEPS_HEADING))
     return DividedPlan(by_block, closing)
+
+
+def _positions_by_resource(blocks: Sequence[Block]) -> dict[str, int]:
+    """Return the position of the last block that has each resource."""
+    positions = {}
+    for position, block in enumerate(blocks):
+        for name in block.resources:
+            positions[name] = position
+    return positions
+
+
+def _restores_only_first_block(step: RemedyStep, positions: dict[str, int]) -> bool:
+    restored = {positions[name] for name in step.restores if name in positions}
+    return restored == {0}
 
 
 def block_heading(block: Block, answer: Answer) -> str:

@@ -62,31 +62,53 @@ def explanation_of(
     quoted = [quote.line] if quote and quote.line else []
     own = without_parts(parts_not_in_state_lines(headline, report), lambda part: part == _quotation(finding))
     own, lessons = _without_lessons(own, block)
-    worded = [line for group in own if group.aspect is Aspect.CAUSE for part in group.parts for line in part.proof[:1]]
+    cause_lines = _first_lines_of_causes(own)
     whole = [*lessons, *parts_not_in_account(with_clues(own, finding, shown=quoted), events)]
-    best = parts_not_in_account(with_clues(own, finding, most_clues, [*quoted, *worded], has_bystanders=False), events)
-    first = without_parts(best, lambda part: _is_idle(part, block, events))
-    if finding and finding.is_cause_settled:  # the headline and its explanation tell the difference that proves it
-        first = without_parts(first, lambda part: part.aspect is Aspect.DIFFERS and bool({*part.proof[:1]} & {*worded}))
+    best = with_clues(own, finding, most_clues, [*quoted, *cause_lines], has_bystanders=False)
+    first = without_parts(parts_not_in_account(best, events), lambda part: _is_idle(part, block, events))
+    if finding and finding.is_cause_settled:  # the headline and its explanation already give the decisive difference
+        first = without_parts(first, lambda part: _is_difference_at(part, cause_lines))
         first = without_parts(first, lambda part: _compares_file_in_faulty_folder(part, finding))
         first = without_parts(first, lambda part: part.restates_message and quote is not None)
         first = _without_further_messages(first, quote)
-    if (
-        any(line.clause for line in report.answer.risk_lines)
-        and finding is report.answer.from_first_fault.headline.finding
-    ):
-        first = without_parts(first, lambda part: part.lacks_spare)
-    if finding and finding.claim.topic is Topic.HELD_BACK and block.node_lines and block.node_lines.is_complete:
-        first = [group for group in first if group.aspect is not Aspect.CAUSE]  # the same reasons, in one paragraph
-    if len(report.answer.blocks) > 1:
-        first = [group for group in first if group.aspect is not Aspect.IMPACT]
+    first = _without_parts_shown_elsewhere(first, block, report)
     first = without_repeated_messages(first, quote.part if quote else None)
-    if quote and not quote.part:
-        messages = (part.words for group in first for part in group.parts)
-        quote = None if quote.words in messages else quote  # another log has the same line
-    shown = {part for group in first for part in group.parts}
+    shown: list[Part] = []
+    for group in first:
+        shown += group.parts
+    if quote and not quote.part and any(part.words == quote.words for part in shown):
+        quote = None  # another log has the same line
     first = [group._replace(parts=tuple(map(_below_headline, group.parts))) for group in first]
-    return Explanation(_untold_failure(block, events), quote, first, without_parts(whole, shown.__contains__))
+    rest = without_parts(whole, set(shown).__contains__)
+    return Explanation(_untold_failure(block, events), quote, first, rest)
+
+
+def _first_lines_of_causes(groups: list[LabelledParts]) -> list[Evidence]:
+    """Return the first line of the proof of each part that states a cause."""
+    lines: list[Evidence] = []
+    for group in groups:
+        if group.aspect is Aspect.CAUSE:
+            for part in group.parts:
+                lines += part.proof[:1]
+    return lines
+
+
+def _is_difference_at(part: Part, lines: list[Evidence]) -> bool:
+    """Say whether a part reports a difference whose proof begins with one of `lines`."""
+    return part.aspect is Aspect.DIFFERS and bool(part.proof) and part.proof[0] in lines
+
+
+def _without_parts_shown_elsewhere(groups: list[LabelledParts], block: Block, report: Summary) -> list[LabelledParts]:
+    """Drop what the risk lines, the lines on the nodes or the other blocks already say."""
+    answer, finding = report.answer, block.headline.finding
+    warns_of_no_spare = any(line.clause for line in answer.risk_lines)
+    if warns_of_no_spare and finding is answer.from_first_fault.headline.finding:
+        groups = without_parts(groups, lambda part: part.lacks_spare)
+    if finding and finding.claim.topic is Topic.HELD_BACK and block.node_lines and block.node_lines.is_complete:
+        groups = [group for group in groups if group.aspect is not Aspect.CAUSE]  # the same reasons, in one paragraph
+    if len(answer.blocks) > 1:
+        groups = [group for group in groups if group.aspect is not Aspect.IMPACT]
+    return groups
 
 
 def without_changes(explanation: Explanation) -> tuple[Explanation, list[DatedChange]]:

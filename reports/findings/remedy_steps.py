@@ -150,31 +150,43 @@ def numbered(steps: Iterable[Step]) -> list[RemedyStep]:
     """Lay out steps in their order."""
     steps = list(without_void(steps))
     headings = HEADINGS | {Purpose.REPAIR: _repair_heading(steps)}
-    spares = {node for step in steps for node in step.spares}
-    apart = _clean_ups_after_search(steps)
-    return [
-        RemedyStep(
-            sentence=step.full_sentence,
-            commands=labelled_commands(step),
-            purpose=step.purpose,
-            number=number,
-            heading=_CLEAN_UP_HEADING if number in apart else _heading_of(step, headings, len(spares)),
-            alternatives=tuple(
-                StepChoice(other.as_alternative, labelled_commands(other)) for other in step.alternatives
-            ),
-            outcome=step.outcome.sentence if step.outcome else None,
-            restores=step.restores,
-            choices=tuple(_choice(each, is_lettered=bool(step.alternatives)) for each in (step, *step.alternatives)),
-            is_spare_repair=step.purpose is Purpose.REPAIR and bool(step.spares),
+    spares: set[str] = set()
+    for step in steps:
+        spares.update(step.spares)
+    separate_clean_ups = _clean_ups_after_search(steps)
+    laid_out = []
+    for number, step in enumerate(steps, 1):
+        heading = _CLEAN_UP_HEADING if number in separate_clean_ups else _heading_of(step, headings, len(spares))
+        alternatives = [StepChoice(other.as_alternative, labelled_commands(other)) for other in step.alternatives]
+        choices = [_choice(choice, is_lettered=bool(alternatives)) for choice in (step, *step.alternatives)]
+        laid_out.append(
+            RemedyStep(
+                sentence=step.full_sentence,
+                commands=labelled_commands(step),
+                purpose=step.purpose,
+                number=number,
+                heading=heading,
+                alternatives=tuple(alternatives),
+                outcome=step.outcome.sentence if step.outcome else None,
+                restores=step.restores,
+                choices=tuple(choices),
+                is_spare_repair=step.purpose is Purpose.REPAIR and bool(step.spares),
+            )
         )
-        for number, step in enumerate(steps, 1)
-    ]
+    return laid_out
 
 
 def _choice(step: Step, *, is_lettered: bool) -> StepChoice:
     """Put the warnings first, unless the sentence is to begin with its condition."""
-    labelled = {each.interruption.warning for each in step.commands if each.interruption and _interruption_label(each)}
-    warnings = dict.fromkeys(text for each in step.commands for text in each.warnings if text not in labelled)
+    labelled = set()
+    for command in step.commands:
+        if command.interruption and _interruption_label(command):
+            labelled.add(command.interruption.warning)
+    warnings = []
+    for command in step.commands:
+        for text in command.warnings:
+            if text not in labelled and text not in warnings:
+                warnings.append(text)
     if is_lettered and warnings:
         sentence = Phrase.joined([with_full_stop(step.sentence), *warnings])
     else:

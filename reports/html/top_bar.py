@@ -22,27 +22,51 @@ class TopBar(NamedTuple):
 
 
 def top_bar(answer: Answer) -> TopBar:
-    """Return the state as the page has it above the incidents."""
-    told = [block.state for block in answer.blocks if block.state]
-    lines = *answer.news, *(line for line in answer.state_lines if not line.label)
-    worst = next((line for line in lines if line.kind in _TONES and line.label), None)
-    alerts = [line for line in lines if _is_alert(line) and not _is_told(line, told)]
-    if not (told or answer.data_warnings):  # such as planned interruptions, and what an all-clear rests on
-        alerts += (line for line in answer.state_lines if line.basis or (line.kind == "plain" and line.label))
-    alerts += (line for line in answer.risk_lines if line.kind == "plain")
-    is_down = any(line.kind == "bad" for line in told)
-    risks = [line for line in alerts if is_down and line in answer.risk_lines]
-    alerts = [line for line in alerts if line not in risks]
-    are_all_told = {line.trouble for line in told if line.trouble}.isdisjoint(line.trouble for line in alerts)
+    """Return the state that the page shows above the incidents."""
+    in_blocks = [block.state for block in answer.blocks if block.state]
+    unlabelled = [line for line in answer.state_lines if not line.label]
+    lines = *answer.news, *unlabelled
+    worst = _first_with_tone(lines)
+    is_down = any(line.kind == "bad" for line in in_blocks)
+    alerts, risks = [], []
+    for line in _lines_to_highlight(answer, lines, in_blocks):
+        if is_down and line in answer.risk_lines:
+            risks.append(line)
+        elif line.basis and line is worst:
+            alerts.append(line._replace(label=None))  # the bar already has this label
+        else:
+            alerts.append(line)
+    troubles_in_blocks = {line.trouble for line in in_blocks if line.trouble}
+    services_down = 0
+    if troubles_in_blocks.isdisjoint(line.trouble for line in alerts):  # otherwise the blocks lack some services
+        services_down = sum(len(block.services) for block in answer.blocks)
     return TopBar(
         tone=_tone(answer, worst),
-        services_down=sum(len(block.services) for block in answer.blocks) if are_all_told else 0,
+        services_down=services_down,
         label=worst.label if worst else None,
         counts=_counts(lines, worst),
-        alerts=[line._replace(label=None) if line.basis and line is worst else line for line in alerts],
+        alerts=alerts,
         risks=risks,
         caveats=[capitalised(line.full_text) for line in lines if line.kind == "caveat"],
     )
+
+
+def _first_with_tone(lines: Sequence[StateLine]) -> StateLine | None:
+    for line in lines:
+        if line.kind in _TONES and line.label:
+            return line
+    return None
+
+
+def _lines_to_highlight(answer: Answer, lines: Sequence[StateLine], in_blocks: list[StateLine]) -> list[StateLine]:
+    """Return the alerts and risks that no block shows."""
+    chosen = [line for line in lines if _is_alert(line) and not _is_told(line, in_blocks)]
+    if not (in_blocks or answer.data_warnings):
+        for line in answer.state_lines:
+            if line.basis or (line.kind == "plain" and line.label):  # an all-clear's basis, a planned interruption
+                chosen.append(line)
+    chosen += [line for line in answer.risk_lines if line.kind == "plain"]
+    return chosen
 
 
 def _counts(lines: Sequence[StateLine], worst: StateLine | None) -> list[StateLine]:

@@ -169,8 +169,11 @@ def _event_pieces(report: Report, say: Language) -> Iterator[list[str]]:
     if undated := undated_rows(report.answer):
         yield [f"**{prose(UNDATED_HEADING, say)}**", "", *(f"- {prose(row.text, say)}" for row in undated), ""]
     if rows := event_rows(report):
-        times = (f"**{prose(row.time, say)}** " if row.time else "" for row in rows)
-        yield [*(f"- {time}{prose(row.text, say)}" for time, row in zip(times, rows, strict=True)), ""]
+        items = []
+        for row in rows:
+            time = f"**{prose(row.time, say)}** " if row.time else ""
+            items.append(f"- {time}{prose(row.text, say)}")
+        yield [*items, ""]
     for label, text in report.answer.notes:
         yield [f"**{prose(label, say)}:** {prose(text, say)}", ""]
     if request := report.ticket.attachment_request:

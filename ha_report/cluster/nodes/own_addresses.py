@@ -13,7 +13,10 @@ def owner_of_address(data: ClusterData, address: str) -> tuple[str, Address] | N
     It is if corosync uses it, or if the node has no other in a network in which the other nodes have theirs.
     """
     ip = ip_of(address)
-    held = {network.node: row for network in last_networks(data) if (row := network.find_address(address))}
+    held = {}
+    for network in last_networks(data):
+        if row := network.find_address(address):
+            held[network.node] = row
     for member in corosync_node_list(data):
         if member.name in held and ip in map(ip_of, member.addresses):
             return member.name, held[member.name]

@@ -212,8 +212,12 @@ def _is_fenced_by_disks(data: ClusterData, node: str) -> bool:
     """Say whether all devices only take the disks away.  If the files list none, go by the agents that have tried."""
     agents = [agent_type(agent_of(data, device)) for device in fence_devices(data)]
     if not agents:
-        agents = [line.program for fencing in fencings(data) if fencing.node == node for line in fencing.agent_lines]
-        agents = [agent for agent in agents if agent and agent.startswith("fence_")]
+        for fencing in fencings(data):
+            if fencing.node != node:
+                continue
+            for line in fencing.agent_lines:
+                if line.program and line.program.startswith("fence_"):
+                    agents.append(line.program)
     return bool(agents) and all(agent in STORAGE_AGENTS for agent in agents) and not fences_by_watchdog(data)
 
 

@@ -42,13 +42,16 @@ def steps_to_regain_quorum(data: ClusterData, missing: list[str], votes: StackFa
 
 
 def _steps_to_bring_up(data: ClusterData, nodes: list[str]) -> Iterator[Step]:
-    if starting := [node for node in nodes if node in unjoined_nodes(data)]:
+    starting = [node for node in nodes if node in unjoined_nodes(data)]
+    if starting:
         yield from _steps_for_starting_nodes(starting)
-    if not (nodes := [node for node in nodes if node not in starting]):
+    stopped = [node for node in nodes if node not in starting]
+    if not stopped:
         return
-    if silent := [node for node in nodes if not _is_powered_on(data, node)]:
+    silent = [node for node in stopped if not _is_powered_on(data, node)]
+    if silent:
         yield Step(Phrase("Power {nodes} on, or repair the cluster network.", nodes=listed(silent)))
-    yield Step.run(Phrase("Start the cluster on {nodes}:", nodes=listed(nodes)), start_cluster(data).on(nodes))
+    yield Step.run(Phrase("Start the cluster on {nodes}:", nodes=listed(stopped)), start_cluster(data).on(stopped))
 
 
 def _is_powered_on(data: ClusterData, node: str) -> bool:

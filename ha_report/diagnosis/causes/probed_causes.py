@@ -73,9 +73,15 @@ def probed_causes(data: ClusterData, trouble: Trouble, said: tuple[ProgramMessag
     if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
         faults = [fault for fault in faults if fault.confidence == CERTAIN]
     faults = [fault for fault in faults if fault.confidence != POSSIBLE or _can_prevent_start(inquiry, fault)]
-    first = min(faults, key=lambda fault: not fault.title, default=None)
-    others = [dict(_same_fault_on_other_nodes(inquiry, fault)) if fault is first else {} for fault in faults]
-    return tuple(_cause_of(data, inquiry.node, said, *pair) for pair in zip(faults, others, strict=True))
+    if not faults:
+        return ()
+    titled = [fault for fault in faults if fault.title]
+    first = titled[0] if titled else faults[0]
+    causes = []
+    for fault in faults:
+        on_other_nodes = dict(_same_fault_on_other_nodes(inquiry, fault)) if fault is first else {}
+        causes.append(_cause_of(data, inquiry.node, said, fault, on_other_nodes))
+    return tuple(causes)
 
 
 def _can_prevent_start(inquiry: Inquiry, fault: Fault) -> bool:
@@ -91,7 +97,6 @@ def _cause_of(
     data: ClusterData, node: str, said: Sequence[ProgramMessage], fault: Fault, others: Mapping[str, Fault]
 ) -> Cause:
     is_confirmed = fault.confidence != POSSIBLE and fault.title and not (fault.only_locates or fault.is_ending)
-    names = fault.culprit, posixpath.basename(fault.culprit)
     faults = {node: fault, **others}
     if shared_volume_of(data, fault.culprit) and all(other.fix == fault.fix for other in others.values()):
         faults = {node: fault}  # they all see one file
@@ -103,7 +108,7 @@ def _cause_of(
         culprit=fault.culprit,
         node=node,
         also_on=tuple(others),
-        message=next((line for name in names for line in said if name in line.words), None),
+        message=_message_naming(fault.culprit, said),
         parts=(*fault.parts, *_other_nodes_parts(fault, others)),
         fix=merged_steps({name: each.fix for name, each in faults.items()}),
         verify=merged_steps({name: each.verify for name, each in faults.items()}),
@@ -111,6 +116,15 @@ def _cause_of(
         open_question=fault.open_question,
         needs_node=fault.needs_node,
     )
+
+
+def _message_naming(path: str, messages: Sequence[ProgramMessage]) -> ProgramMessage | None:
+    """Return the first message that has a path, or else the first that has its last component."""
+    for name in (path, posixpath.basename(path)):
+        for message in messages:
+            if name in message.words:
+                return message
+    return None
 
 
 def _find_faults(inquiry: Inquiry) -> list[Fault]:

@@ -342,7 +342,8 @@ def _remedy(inquiry: Inquiry, steps: Sequence[RowStep]) -> Steps:
     steps, instead = without_edits_of_sound_file(inquiry, steps)
     useful = tuple(expand_steps(data, steps, with_faulty_line(inquiry), is_useless))
     if instead:
-        return useful if any(step.actions for step in useful) else (*instead, *useful)
+        has_actions = any(step.actions for step in useful)
+        return useful if has_actions else (*instead, *useful)
     if is_stopped and not any(commands_in(useful)):
         return *expand_steps(data, _READ_LOG, inquiry.named), *useful
     return useful

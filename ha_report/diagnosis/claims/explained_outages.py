@@ -29,21 +29,24 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
     if not down or not _may_keep_down(data, finding):
         return finding
     names = set(affected_resources(data, finding))
-    subjects: set[str | None] = (
-        {*names, finding.node} if claim.topic in (Topic.FENCING, Topic.LOST_NODE) else set(names)
-    )
+    blockers: set[str | None] = set(names)
+    if claim.topic in (Topic.FENCING, Topic.LOST_NODE):
+        blockers.add(finding.node)
     names.update(claim.at_end.blocked_resources)
-    names.update(name for subject in subjects for name in _resources_by_blocker(data).get(subject, ()))
+    for blocker in blockers:
+        names.update(_resources_by_blocker(data).get(blocker, ()))
     if claim.topic == Topic.LOST_NODE:
         names |= _resources_queued_behind(data, names)
     outages = tuple(sorted((names & down) | present_state(data).unreachable.intersection(claim.outages)))
     if have_run_since(data, outages, finding) and _bars_no_node(data, finding):
         return finding
-    last = (
-        fact for name in outages for fact in facts_of_resource(data, name, FactKind.DOWN, FactKind.NOT_PROMOTED)[-1:]
-    )
-    stated = (fact.id for fact in last if fact.lasts and claim.topic == Topic.HELD_BACK)  # their titles name the outage
-    return finding._replace(claim=claim._replace(outages=outages, stated=(*claim.stated, *stated)))
+    stated = list(claim.stated)
+    if claim.topic == Topic.HELD_BACK:  # the title of such a finding names the outage
+        for name in outages:
+            facts = facts_of_resource(data, name, FactKind.DOWN, FactKind.NOT_PROMOTED)
+            if facts and facts[-1].lasts:
+                stated.append(facts[-1].id)
+    return finding._replace(claim=claim._replace(outages=outages, stated=tuple(stated)))
 
 
 def _may_keep_down(data: ClusterData, finding: Finding) -> bool:

@@ -30,14 +30,20 @@ from ha_report.results.step import Step, Steps
 
 def held_twice_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield a finding for each address that several nodes have, although only one resource is configured with it."""
-    shared = {resource.id for resources in duplicate_addresses(data).values() for resource in resources}
+    shared: set[str] = set()
+    for resources in duplicate_addresses(data).values():
+        shared.update(resource.id for resource in resources)
     for resource, address in address_resources(data):
-        if resource.id not in shared and (check := check_alone(data, resource.id, address)).is_fault:
-            owner = owner_of_address(data, address)
-            if owner:
-                yield _own_address_finding(data, resource, address, check, owner[0])
-            else:
-                yield _up_twice_finding(data, resource, address, check)
+        if resource.id in shared:
+            continue
+        check = check_alone(data, resource.id, address)
+        if not check.is_fault:
+            continue
+        owner = owner_of_address(data, address)
+        if owner:
+            yield _own_address_finding(data, resource, address, check, owner[0])
+        else:
+            yield _up_twice_finding(data, resource, address, check)
 
 
 def one_holder_check(address: str) -> Steps:

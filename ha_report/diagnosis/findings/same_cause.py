@@ -16,10 +16,10 @@ def group_by_cause(data: ClusterData, decisions: Iterable[Decision]) -> list[lis
     """Group the decisions by cause, since two nodes can fail for different reasons."""
     groups: list[list[Decision]] = []
     for decision in sorted(decisions, key=lambda decision: decision.row is None):
-        if group := next(
-            (group for group in groups if all(_have_same_cause(data, decision, other) for other in group)), None
-        ):
-            group.append(decision)
+        for group in groups:
+            if all(_have_same_cause(data, decision, other) for other in group):
+                group.append(decision)
+                break
         else:
             groups.append([decision])
     return groups

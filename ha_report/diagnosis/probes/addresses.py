@@ -34,6 +34,7 @@ from ha_report.diagnosis.probes.stale_values import step_to_replace_value
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, weakest
 from ha_report.logs.lines.named_things import Error, Message
+from ha_report.results.command import Command
 from ha_report.results.step import Step, Steps
 
 _UNREACHABLE = lazy_compile(r"(?i)network is unreachable|no route to host|E(?:NET|HOST)UNREACH")
@@ -132,9 +133,11 @@ def probe_address(inquiry: Inquiry, ip: Ip) -> ProbeResult:
         fact = Phrase("No interface of {node} has {address}, and no resource of the cluster adds it.", **words)
         step = Step(Phrase("Correct the address in the configuration of {resource} on {node}.", **words))
         parts = [inquiry.fact(fact)]
-        if line := next((line for line in service_lines(inquiry) if has_name(line.text, str(ip))), None):
-            parts += config_line_parts(inquiry, line)
-            step = _step_to_correct_address(inquiry, line, ip)
+        for line in service_lines(inquiry):
+            if has_name(line.text, str(ip)):
+                parts += config_line_parts(inquiry, line)
+                step = _step_to_correct_address(inquiry, line, ip)
+                break
         return broken(Fault(POSSIBLE, str(ip), title, parts=tuple(parts), fix=(step,)))
     fact = Phrase("{address} is the address of {owner}, which was not running on {node}.", owner=owner.id, **words)
     fix = (step_to_start_after(data, inquiry.resource, owner.id),)
@@ -166,9 +169,12 @@ def step_to_start_after(data: ClusterData, resource: str, owner: str) -> Step:
     if is_reversed or resource in multi_node_resources(data):
         sentence = Phrase("Have {owner} start before {resource}, on the same node. These are the constraints:", **words)
         return Step.run(sentence, constraints_of(data, resource))
-    missing = (kind for kind in ("order", "colocation") if not is_linked(data, kind, resource, owner))
+    commands: list[Command] = []
+    for kind in ("order", "colocation"):
+        if not is_linked(data, kind, resource, owner):
+            commands += start_after(data, then, first, kind)
     sentence = Phrase("Make {then} start after {first}, on the same node:", first=first, then=then)
-    return Step.run(sentence, *(command for kind in missing for command in start_after(data, then, first, kind)))
+    return Step.run(sentence, *commands)
 
 
 def _starts_first(inquiry: Inquiry, owner: ConfiguredResource) -> bool:

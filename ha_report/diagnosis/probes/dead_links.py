@@ -127,7 +127,10 @@ def _logged_loss(inquiry: Inquiry, network: NodeNetwork | None, nic: str | None)
         return next(iter(losses.values())) if len(losses) == 1 else None
     interface = interface_named(network, nic) if network else None
     lower = [each.name for each in _lower_interfaces(network, interface)] if network and interface else []
-    return next((losses[name] for name in (nic, nic.partition(".")[0], *lower) if name in losses), None)
+    for name in (nic, nic.partition(".")[0], *lower):  # the interface, the parent of a VLAN, the ports below it
+        if name in losses:
+            return losses[name]
+    return None
 
 
 def _fault_by_line(inquiry: Inquiry, loss: Event, *, is_own: bool, is_back: bool) -> Fault:

@@ -45,14 +45,28 @@ def _accepts(inquiry: Inquiry, node: str, status: PathStatus) -> bool:
 
 
 def _same_files(inquiry: Inquiry, paths: Iterable[str]) -> dict[str, PathStatus]:
-    data = inquiry.data
-    local = (path for path in paths if not is_below(path, *cluster_mounts(data)))
-    statuses = (status_of(data, inquiry.node, path) for path in local)
-    own = next((status for status in statuses if status and status.checksum), None)
+    """Return the other nodes that have an identical copy of the first local file of `paths` with a checksum."""
+    own = _first_with_checksum(inquiry, paths)
     if own is None or may_be_rewritten(inquiry.trouble, own):
         return {}
-    others = {node: status_of(data, node, own.path) for node in cluster_nodes(data) if node != inquiry.node}
-    return {node: status for node, status in others.items() if status and status.checksum == own.checksum}
+    same = {}
+    for node in cluster_nodes(inquiry.data):
+        if node == inquiry.node:
+            continue
+        status = status_of(inquiry.data, node, own.path)
+        if status and status.checksum == own.checksum:
+            same[node] = status
+    return same
+
+
+def _first_with_checksum(inquiry: Inquiry, paths: Iterable[str]) -> PathStatus | None:
+    for path in paths:
+        if is_below(path, *cluster_mounts(inquiry.data)):
+            continue
+        status = status_of(inquiry.data, inquiry.node, path)
+        if status and status.checksum:
+            return status
+    return None
 
 
 def has_file_that_failed(inquiry: Inquiry, path: str) -> bool:

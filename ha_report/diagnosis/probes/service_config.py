@@ -1,7 +1,7 @@
 """Faults in the text of a service's configuration, in any syntax: a line that is rejected, differs, or ends wrongly."""
 
 import posixpath
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.model.node_system import ConfigLine
@@ -274,7 +274,7 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
     if peer := node_that_accepts(inquiry, path):
         return Fault(LIKELY, path, "", (), (Step(leave_file_sentence(inquiry, path, peer)),), only_locates=True)
     file = config_files(inquiry.data, inquiry.node).get(path)
-    line = next((line for line in file.lines if line.number == number), None) if file else None
+    line = _line_numbered(file.lines, number) if file else None
     status = status_of(inquiry.data, inquiry.node, path)
     if line is None or (status and may_be_rewritten(inquiry.trouble, status)):
         instruction = Phrase(
@@ -287,14 +287,20 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
     )
     title: str = Phrase('line {line} of {path} is "{text}"', **_line_placeholders(line))
     parts = tuple(config_line_parts(inquiry, line))
-    is_shown = has_name(message.words, key_of(line)) or any(
-        _mentions(message, word) for word in _WORD.findall(line.text)
-    )
+    words = _WORD.findall(line.text)
+    is_shown = has_name(message.words, key_of(line)) or any(_mentions(message, word) for word in words)
     if not is_shown and _has_worked(inquiry, line):
         return None  # parsers often notice a mistake some lines later, or in the file that includes it
     if is_shown or line.text.startswith("***"):
         title = ""
     return Fault(LIKELY, path, title, parts, (step,), only_locates=True)
+
+
+def _line_numbered(lines: Iterable[ConfigLine], number: int) -> ConfigLine | None:
+    for line in lines:
+        if line.number == number:
+            return line
+    return None
 
 
 def _has_worked(inquiry: Inquiry, line: ConfigLine) -> bool:

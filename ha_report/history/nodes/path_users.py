@@ -57,12 +57,15 @@ def signalled_processes(data: ClusterData, errors: Sequence[Event]) -> list[Open
     signals = events_about(data, [first.base_resource], "process-signalled")
     if first.time_us and last.time_us:
         signals = between(signals, first.time_us - ROUNDING, last.time_us + ROUNDING)
-    by_pid = {
-        int(event.value_text): (program, Source(event.file, event.line))
-        for event in signals
-        if event.writer == first.writer and (program := signalled_program(event)) and event.value_text.isdecimal()
-    }
-    return [OpenFile("", program, pid, first.writer, source) for pid, (program, source) in by_pid.items()]
+    by_pid = {}
+    for event in signals:
+        if event.writer != first.writer:
+            continue
+        program = signalled_program(event)
+        if program and event.value_text.isdecimal():
+            pid = int(event.value_text)
+            by_pid[pid] = OpenFile("", program, pid, first.writer, Source(event.file, event.line))
+    return list(by_pid.values())
 
 
 def signalled_program(signal: Event) -> str | None:

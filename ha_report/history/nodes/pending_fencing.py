@@ -24,9 +24,10 @@ def fencing_under_way(data: ClusterData, node: str) -> Source | None:
 
 def _has_failed(data: ClusterData, node: str) -> bool:
     """Say whether an attempt has failed that is not known to be from an earlier absence."""
-    listed = [event for snapshot in data.snapshots for event in snapshot.fencings if event.node == node]
-    if any(event.status == "failed" and event.time_us is None for event in listed):
-        return True
+    for snapshot in data.snapshots:
+        for event in snapshot.fencings:
+            if event.node == node and event.status == "failed" and event.time_us is None:
+                return True
     attempts = [fencing for fencing in fencings(data) if fencing.node == node]
     if not attempts or attempts[-1].succeeded:
         return False

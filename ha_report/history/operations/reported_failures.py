@@ -52,19 +52,24 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
     unrecorded = [event for event in lines if event.base_resource not in recorded or _is_peers_stop(data, event)]
     by_resource = grouped(unrecorded, lambda event: event.base_resource)
     shown_as_failed = {base_name(state.id) for state in data.resources if state.failed}
-    has_trouble = cache(lambda name: name in shown_as_failed or not all(map(is_plain_output, by_resource[name])))
+
+    @cache
+    def has_trouble(name: str) -> bool:
+        return name in shown_as_failed or not all(map(is_plain_output, by_resource[name]))
+
     for run in _group_into_runs(unrecorded):
         name, node = _resource_and_node(run)
         is_excerpt = run[0].file not in data.collected and not results_of(data, name)
         may_lack_result = is_excerpt or node not in nodes_with_results
         timed_out = may_lack_result and any(event.kind == "agent-timeout" for event in run)
-        if (
+        has_failed = (
             timed_out
             or (node not in nodes_with_reports and not _was_cut_short(data, run))
             or _has_error_after(run, unfinished.get(name))
             or any(map(_raises_fail_count, run))
             or _is_recovered_monitor(data, run)
-        ) and has_trouble(name):
+        )
+        if has_failed and has_trouble(name):
             yield _operation_from_lines(data, run)
     yield from script_failures(data)
 

@@ -26,9 +26,12 @@ def _latest_matching_lines(
 ) -> tuple[Evidence, ...]:
     is_node = name in data.strangers or any(node.name == name for node in data.nodes)
     for snapshot in reversed(snapshots):
-        lines = (line for line in lines_of_status(data, snapshot) if matches(line.text))
-        if matching := tuple(line for line in lines if not name or has_name(line.text, name, of_node=is_node)):
-            return matching
+        matching = []
+        for line in lines_of_status(data, snapshot):
+            if matches(line.text) and (not name or has_name(line.text, name, of_node=is_node)):
+                matching.append(line)
+        if matching:
+            return tuple(matching)
     return ()
 
 

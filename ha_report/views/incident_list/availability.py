@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from functools import cache
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.grouping import grouped, in_runs
+from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.history.coverage.spans import SpanUs
 from ha_report.history.time_bounds import Bounds, is_later
@@ -35,11 +35,19 @@ _SPAN_KINDS: dict[SegmentKind, SpanKind] = {
 def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailability]:
     """Return the totals of all services in a period, those with the most downtime first."""
     incidents = incidents_of(data)
-    begun = [incident for incident in incidents if not is_later(incident.begin.earliest_us, period[1])]
-    hit = Counter(name for incident in begun for name in {outage.service for outage in incident.outages})
-    hit.update(name for incident in begun for name in failed_services(data, incident))
-    outages = grouped((outage for incident in begun for outage in incident.outages), lambda outage: outage.service)
-    unmeasured = Counter(name for incident in begun for name in services_without_downtime(data, incident))
+    incident_counts: Counter[str] = Counter()
+    unmeasured: Counter[str] = Counter()
+    outages: dict[str, list[ServiceOutage]] = {}
+    for incident in incidents:
+        if is_later(incident.begin.earliest_us, period[1]):
+            continue
+        incident_counts.update({outage.service for outage in incident.outages})
+        for name in failed_services(data, incident):
+            incident_counts[name] += 1
+        for name in services_without_downtime(data, incident):
+            unmeasured[name] += 1
+        for outage in incident.outages:
+            outages.setdefault(outage.service, []).append(outage)
     has_work = bool(planned_work_of(data)) or any(incident.may_be_planned for incident in incidents)
     rows = []
     for service in services_of(data):
@@ -48,8 +56,12 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
         row = _as_open_as_its_rows(row, outages.get(service.name, ()), period)
         if unmeasured[service.name]:
             row = _without_upper_bounds(row)
-        rows.append(row._replace(incidents=hit[service.name] + unmeasured[service.name]))
-    return sorted(rows, key=lambda row: -sum(span.length_us for span in row.spans if span.kind in ("down", "maybe")))
+        rows.append(row._replace(incidents=incident_counts[service.name] + unmeasured[service.name]))
+    return sorted(rows, key=_possible_downtime_us, reverse=True)
+
+
+def _possible_downtime_us(row: ServiceAvailability) -> int:
+    return sum(span.length_us for span in row.spans if span.kind in ("down", "maybe"))
 
 
 def _totals(data: ClusterData, service: str, segments: Sequence[Segment], *, has_work: bool) -> ServiceAvailability:

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from ha_report.answer.headline import opening_statement, orderly_stop_text
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.planned_stops import planned_stop_before
@@ -106,10 +107,14 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
     setback = account.setback
     title = fault.title if fault else opening_statement(account, orderly_stop_text(data, account)).text
     entry = _entry(data, incident, account, title)
+    proof: list[Evidence] = []
+    for finding in (fault, setback):
+        if finding:
+            proof += finding.evidence
     return entry._replace(
         cause=fault.headline if fault else title,
         recovery=account.recovery,
-        proof=tuple(line for finding in (fault, setback) if finding for line in finding.evidence),
+        proof=tuple(proof),
         setback=setback.title if setback else None,
         other_failures=_other_failures(incident, account, setback),
         failed_services=tuple(failed_services(data, incident)),

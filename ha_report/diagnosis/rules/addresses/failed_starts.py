@@ -71,20 +71,20 @@ def no_route(data: ClusterData) -> Iterator[Finding]:
     """
     for group in related_failures(data, may_be_findif):
         attempts = [attempt_of(data, failure) for failure in group]
-        confirmed = [
-            attempt
-            for attempt in attempts
-            if _no_route_confidence(attempt) or (attempt.misread_route and missing_route_cause(data, attempt))
-        ]
         groups: dict[tuple[object, ...], list[Failure]] = {}
-        for attempt in confirmed:
-            groups.setdefault(_kind_of_cause(data, attempt), []).append(attempt.failure)
+        for attempt in attempts:
+            is_confirmed = _no_route_confidence(attempt) or (
+                attempt.misread_route and missing_route_cause(data, attempt)
+            )
+            if is_confirmed:
+                groups.setdefault(_kind_of_cause(data, attempt), []).append(attempt.failure)
         for part in groups.values():
             yield from findings_on(data, part, partial(_no_route_offer, data))
         has_other_cause = any(attempt.missing_nic for attempt in attempts)  # so nic is set
-        if not (confirmed or has_other_cause) and (
-            unclear := [attempt for attempt in attempts if _has_only_result(attempt)]
-        ):
+        if groups or has_other_cause:
+            continue
+        unclear = [attempt for attempt in attempts if _has_only_result(attempt)]
+        if unclear:
             yield _possible_no_route_finding(data, unclear)
     yield from _predicted_failure_findings(data)
 

@@ -158,18 +158,7 @@ def _reasons_clause(data: ClusterData, blocking: Obstacles) -> str:
 
 def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) -> Iterator[Finding]:
     """Yield a finding for each resource with constraints left by a manual move, except for the `explained` resources."""
-    holders = {holder for name in explained if name for holder in name_and_parent_names(data, name)}
-    leftovers: dict[str, list[Constraint]] = {}
-    for constraint in constraints(data, "location"):
-        if (
-            constraint.id
-            and constraint.id.startswith(MOVE_CONSTRAINT_PREFIXES)
-            and constraint.node
-            and constraint.resources
-            and constraint.resources[0] not in holders
-        ):
-            leftovers.setdefault(constraint.resources[0], []).append(constraint)
-    for name, move_constraints in leftovers.items():
+    for name, move_constraints in _move_constraints_by_resource(data, explained).items():
         scores = [(constraint.node, constraint.score) for constraint in move_constraints if constraint.node]
         banned_from = listed(node for node, score in scores if score in MINUS_INFINITY)
         pinned_to = listed(node for node, score in scores if score not in MINUS_INFINITY)
@@ -199,6 +188,20 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
             checks=(Step.run(Phrase("The constraint must no longer be listed:"), constraints_of(data, name)),),
         )
         yield decided_finding(data, trouble, draft, offer)
+
+
+def _move_constraints_by_resource(data: ClusterData, explained: set[str | None]) -> dict[str, list[Constraint]]:
+    """Return the constraints that manual moves have left, except those on the `explained` resources and their parents."""
+    skipped: set[str] = set()
+    for name in explained:
+        if name:
+            skipped.update(name_and_parent_names(data, name))
+    leftovers: dict[str, list[Constraint]] = {}
+    for constraint in constraints(data, "location"):
+        is_from_move = constraint.id and constraint.id.startswith(MOVE_CONSTRAINT_PREFIXES)
+        if is_from_move and constraint.node and constraint.resources and constraint.resources[0] not in skipped:
+            leftovers.setdefault(constraint.resources[0], []).append(constraint)
+    return leftovers
 
 
 def _ban_by_user(data: ClusterData, name: str, bans: Sequence[Fact]) -> Phrase | None:

@@ -122,7 +122,8 @@ def start_refused(data: ClusterData) -> Iterator[Finding]:
     others = hidden_banned_resources(data)
     disabled = []
     for root, dependents in blocking_roots(data, unexplained).items():
-        if (setting := manual_setting_of(data, root)) is not None:
+        setting = manual_setting_of(data, root)
+        if setting is not None:
             disabled.append(_disabled_finding(data, root, setting, dependents))
         else:
             others += [root, *(edge.dependent for edge in dependents)]
@@ -136,7 +137,7 @@ def start_refused(data: ClusterData) -> Iterator[Finding]:
     explained = {finding.resource for finding in (*findings, *disabled)}
     findings += ticket_and_promotion_findings(data, [name for name in unexplained if name not in explained])
     errors = [finding for finding in findings if finding.severity == "error"]
-    reported = {name for finding in errors for name in finding.claim.resources}
+    reported = _resources_of(errors)
     findings += no_allowed_node_findings(data, others, reported)
     findings += [
         *leftover_constraint_findings(data, {finding.resource for finding in (*findings, *disabled)}),
@@ -147,8 +148,15 @@ def start_refused(data: ClusterData) -> Iterator[Finding]:
         yield from _notification_findings(data, stopped) or _unexplained_stop_findings(data, stopped)
     elif not is_split and all(finding.severity == "notice" for finding in findings if finding.resource):
         # A notice on another resource, such as a disabled one, does not say what these wait for.
-        noticed = {name for finding in findings for name in (finding.resource, *finding.claim.resources)}
+        noticed = {finding.resource for finding in findings} | _resources_of(findings)
         yield from _notification_findings(data, [name for name in stopped if name not in noticed])
+
+
+def _resources_of(findings: list[Finding]) -> set[str]:
+    names: set[str] = set()
+    for finding in findings:
+        names.update(finding.claim.resources)
+    return names
 
 
 def _fences_last_node(data: ClusterData, name: str) -> bool:
@@ -265,7 +273,9 @@ def _notification_findings(data: ClusterData, stopped: list[str]) -> list[Findin
 
 def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Report the stopped resources without a known reason: what the scheduler logs, or that nothing runs at all."""
-    refused = [finding for name in stopped for finding in _no_eligible_node_findings(data, name)]
+    refused: list[Finding] = []
+    for name in stopped:
+        refused += _no_eligible_node_findings(data, name)
     if without_dc := list(offline_dc_findings(data, stopped)):
         yield from without_dc
         return
@@ -278,7 +288,8 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
     stopped = [name for name in stopped if not (history_of(data).disabled_or_removed(name) or stop_by_edit(data, name))]
     if not stopped or not any(is_node_up(data, node.name) for node in data.nodes):
         return
-    if unclean := [node.name for node in unclean_nodes(data)]:
+    unclean = [node.name for node in unclean_nodes(data)]
+    if unclean:
         yield _waiting_for_fencing_finding(data, stopped, unclean)
         return
     are_all_stopped = {base_name(instance.id) for instance in data.resources} == set(stopped)

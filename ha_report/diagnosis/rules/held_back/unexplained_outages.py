@@ -37,7 +37,9 @@ def service_down(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Fin
     if not latest_evaluation(data):
         yield from _stopped_by_edit_findings(data)
         return
-    explained = {name for finding in findings for name in finding.claim.outages}
+    explained: set[str] = set()
+    for other in findings:
+        explained.update(other.claim.outages)
     present = present_state(data)
     down = sorted(name for name in present.unintended_outages - explained if present.is_stopped(name))
     for first, edges in blocking_roots(data, down).items():
@@ -120,7 +122,10 @@ def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: 
     details = Phrase(
         "The status does not say which change that was. A ban from {node} would have this effect.", node=node
     )
-    holders = {service.name if (service := service_of(data, name)) else name for name in names}
+    holders = set()
+    for name in names:
+        service = service_of(data, name)
+        holders.add(service.name if service else name)
     holder = holders.pop() if len(holders) == 1 else Blank("NAME")  # they may be in a group that no file names
     steps = (
         Step.search(Phrase("List the constraints of {resource}:", resource=names[0]), constraints_of(data, names[0])),

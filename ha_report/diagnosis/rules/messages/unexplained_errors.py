@@ -135,12 +135,14 @@ def _error_findings(data: ClusterData, findings: Sequence[Finding]) -> Iterator[
     error_groups = _cluster_errors(data, _explained_messages(data, findings)) if _errors(data) else []
     if has_only_notices(data, findings):
         if matches := symptoms_by_origin(_unresolved_lines(data, error_groups)):
-            yield from (_symptom_finding(data, *match) for match in matches)
+            for match in matches:
+                yield _symptom_finding(data, *match)
             return
         error_groups = _with_pasted_errors(data, error_groups, _quoted_lines(findings))
     if error_groups:
         event = error_groups[0].first.event
-        if event and len(error_groups) == 1 and (known := finding_for_message(data, event)):
+        known = finding_for_message(data, event) if event and len(error_groups) == 1 else None
+        if known:
             yield known._replace(claim=known.claim._replace(depth=Depth.QUOTATION))  # it ranks as a quotation
         else:
             yield _finding(data, error_groups)

@@ -74,23 +74,24 @@ def link_findings(data: ClusterData, explained_facts: Collection[str]) -> Iterat
     """
     isolated = list(_all_rings_faulty_findings(data))
     yield from isolated
-    links = (
-        fact
-        for fact in facts_of(data, FactKind.LINK_DOWN)
-        if fact.id not in explained_facts and (fact.others or not isolated)
-    )
-    unexplained = (link for link in links if not _is_explained_by_departure(data, link))
+    unexplained = []
+    for link in facts_of(data, FactKind.LINK_DOWN):
+        is_reported = link.id in explained_facts or (isolated and not link.others)
+        if not is_reported and not _is_explained_by_departure(data, link):
+            unexplained.append(link)
     down = grouped(unexplained, lambda link: link.specifics_as(BrokenLink).number)
     silences = list(last_silences(data))
     no_link_reports = [silence.report for silence in silences if silence.report.kind == "link-lost"]
     interface_findings = [] if down else list(_interface_down_findings(data))
     if down or interface_findings:
-        yield from (_link_down_finding(data, losses, no_link_reports) for losses in down.values())
+        for losses in down.values():
+            yield _link_down_finding(data, losses, no_link_reports)
         yield from interface_findings
-    else:
-        yield from [_no_link_finding(data, report) for report in no_link_reports] or [
-            _lost_token_finding(data, silence) for silence in silences[:1]
-        ]
+    elif no_link_reports:
+        for report in no_link_reports:
+            yield _no_link_finding(data, report)
+    elif silences:
+        yield _lost_token_finding(data, silences[0])
     # Each of these says why the links of a status are down.
     if not (silences or interface_findings or facts_of(data, FactKind.SPLIT) or setup_findings(data)):
         yield from _findings_from_status(data)

@@ -223,10 +223,9 @@ def separate_clusters_finding(data: ClusterData, separated: SeparatedNodes) -> F
     present = present_state(data)
     stopped = present.stopped if lacks_quorum_by_split(data) else []
     down = [name for name in stopped if is_user_service(data, name) and present.is_stopped(name)]
-    states = [
-        *facts_of(data, FactKind.NO_QUORUM),
-        *(fact for name in down for fact in facts_of_resource(data, name, FactKind.DOWN)),
-    ]
+    states = list(facts_of(data, FactKind.NO_QUORUM))
+    for name in down:
+        states += facts_of_resource(data, name, FactKind.DOWN)
     has_cause = separated.refused or loopbacks(data) or setup_findings(data)
     time_us = separated.refused[0].time_us if separated.refused else separated.time_us
     trouble = trouble_of_state(

@@ -71,7 +71,8 @@ def offline_node_findings(data: ClusterData) -> Iterator[Finding]:
     explained |= {problem.node for problem in daemon_problems(data) if problem.restarted is None}
     explained |= {node.name for node in data.nodes if other_names(data, node.name)}
     explained |= {node.name for node in data.nodes if outside_cluster(data, node.name)}
-    explained |= {*data.stray_nodes, *(name for name in unjoined_nodes(data) if is_idle_outsider(data, name))}
+    explained.update(data.stray_nodes)
+    explained |= {name for name in unjoined_nodes(data) if is_idle_outsider(data, name)}
     if _has_no_member(data):
         if not any(_may_prevent_joining(data, problem) for problem in daemon_problems(data)):
             yield _no_cluster_finding(data)
@@ -80,13 +81,12 @@ def offline_node_findings(data: ClusterData) -> Iterator[Finding]:
         explained |= {node.name for node in unclean_nodes(data)}
     for node in data.nodes:
         state = "" if node.name in explained else node.lowercase_state
+        is_shown_offline = "offline" in state or "unclean" in state
         if status := _status_unclean_anew(data, node):
             yield _unclean_finding(data, node, status)
         elif state == "pending":
             yield _pending_finding(data, node)
-        elif (
-            ("offline" in state or "unclean" in state) and "guest" not in node.roles and not is_node_up(data, node.name)
-        ):
+        elif is_shown_offline and "guest" not in node.roles and not is_node_up(data, node.name):
             yield _offline_finding(data, node)
 
 
@@ -185,11 +185,11 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     stopped = [event for event in stopped if not event.reason]  # an exit with an error is a daemon's symptom
     lost = [event for event in events_of(data, "node-state") if event.node == name and event.value in _LOST_STATES][:1]
     unclean_leaves = events_of(data, "node-left-unclean")[:1] if lost else []
-    snapshots = [snapshot for snapshot in data.snapshots if any(state.name == name for state in snapshot.nodes)]
-    if snapshots and not (stopped or lost) and node in unclean_nodes(data):
-        return _unclean_finding(data, node, snapshots[-1])
-    if snapshots and not (stopped or lost) and (command := departure_command(data, snapshots[-1], name)):
-        return _commanded_finding(data, name, command, snapshots[-1])
+    snapshots = _snapshots_listing(data, name)
+    if snapshots and not (stopped or lost):
+        from_status = _finding_from_status(data, node, snapshots[-1])
+        if from_status:
+            return from_status
     unknown = Phrase(
         "ha-report found no reason in these files. Look for the reason in the logs of {name} itself.", name=name
     )
@@ -232,6 +232,24 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
         offers.append(state_cause(headline(loss), LIKELY, basis=Basis.NONE))
     offers.append(inferred_cause(offline_clause(data, [name]), POSSIBLE, basis=Basis.NONE))
     return decided_finding(data, trouble, draft, *offers)
+
+
+def _finding_from_status(data: ClusterData, node: NodeState, snapshot: Snapshot) -> Finding | None:
+    """Return the finding on a node that a status shows as unclean, or that a pasted command took out of the cluster."""
+    if node in unclean_nodes(data):
+        return _unclean_finding(data, node, snapshot)
+    command = departure_command(data, snapshot, node.name)
+    if command:
+        return _commanded_finding(data, node.name, command, snapshot)
+    return None
+
+
+def _snapshots_listing(data: ClusterData, node: str) -> list[Snapshot]:
+    snapshots = []
+    for snapshot in data.snapshots:
+        if any(state.name == node for state in snapshot.nodes):
+            snapshots.append(snapshot)
+    return snapshots
 
 
 def _commanded_finding(data: ClusterData, name: str, command: TypedCommand, status: Snapshot) -> Finding:

@@ -28,7 +28,10 @@ _MAX_QUOTED = 4
 @rule("repeated-resets", depth=Depth.FAILURE)
 def repeated_resets(data: ClusterData) -> Iterator[Finding]:
     """Say that a machine booted several times within the last day of the files, each time without a shutdown before."""
-    resets = [reset._replace(host=reset.host or node) for node, facts in machine_facts(data) for reset in facts.resets]
+    resets = []
+    for node, facts in machine_facts(data):
+        for reset in facts.resets:
+            resets.append(reset._replace(host=reset.host or node))
     for host, own in grouped(resets, lambda reset: reset.host).items():
         by_time = {reset.booted_us: reset for reset in own}
         end_us = max(*by_time, data.window_us[1] or 0)

@@ -3,7 +3,7 @@
 Sources: OCF resource agent API (7, not running); messages of the kernel's OOM killer, systemd and NetworkManager.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterable, Iterator
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -124,9 +124,10 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     address = (parameters_at(data, first.resource, first.time_us) or {}).get("ip")
     last, lines = _last_good_result(data, first), evidence_on_failure(data, first).lines_near(_NETWORK)[:3]
-    is_address_shared = any(
-        resource.id == first.resource for resources in duplicate_addresses(data).values() for resource in resources
-    )
+    is_address_shared = False
+    for resources in duplicate_addresses(data).values():
+        if any(resource.id == first.resource for resource in resources):
+            is_address_shared = True
     node = listed(failure.node or Phrase("its node") for failure in failures)
     doubts = [*_alternative_explanations(data, first, address, node)]
     is_certain = last is not None and not (doubts or is_address_shared)
@@ -223,10 +224,9 @@ def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     trouble = from_failures.trouble_of_failure(data, first)
     last, nearby = _last_good_result(data, first), evidence_on_failure(data, first).lines_near(_KILLED)
-    service_lines = [
-        line for line in nearby if any(name in line.text.partition(": ")[2].lower() for name in trouble.speakers)
-    ]
-    lines = (service_lines or [line for line in nearby if _OUT_OF_MEMORY.search(line.text)])[:3]
+    service_lines = _lines_naming(trouble.speakers, nearby)
+    lines = service_lines or [line for line in nearby if _OUT_OF_MEMORY.search(line.text)]
+    lines = lines[:3]
     request = shutdown_request_line(data, trouble)
     command = _stop_command(data, trouble)
     termination = _termination_clause(lines)
@@ -268,6 +268,16 @@ def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         open_question=_open_question(data, trouble, termination),
     )
     return conclusion if termination else _after_typed_command(data, failures, conclusion, Effect.KILL)
+
+
+def _lines_naming(programs: Collection[str], lines: Iterable[Evidence]) -> list[Evidence]:
+    """Return the lines whose message, without its header, names one of some programs."""
+    found = []
+    for line in lines:
+        message = line.text.partition(": ")[2].lower()
+        if any(name in message for name in programs):
+            found.append(line)
+    return found
 
 
 def _after_typed_command(data: ClusterData, failures: list[Failure], conclusion: Cause, effect: Effect) -> Cause:
