@@ -224,10 +224,11 @@ def _with_failures(
     by_position = defaultdict(list)
     for record in failures:
         by_position[bisect_right(lines, record.source.line) - 1].append(record.source)
-    return [
-        step._replace(failures=tuple(by_position[position])) if isinstance(step, ShownStatus) else step
-        for position, step in enumerate(steps)
-    ]
+    completed = list(steps)
+    for position, step in enumerate(steps):
+        if isinstance(step, ShownStatus):
+            completed[position] = step._replace(failures=tuple(by_position[position]))
+    return completed
 
 
 def _shown_addresses(

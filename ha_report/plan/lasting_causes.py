@@ -180,11 +180,14 @@ def steps_against_failed_stop(data: ClusterData, finding: Finding) -> Iterator[S
 
 def damaged_data_warnings(data: ClusterData, bypassed: Collection[Finding]) -> list[str]:
     """Return a warning for each failed resource that may hold data, since damage follows it to another node."""
-    return [
-        Phrase("Start {resource} on another node only if its data is intact.", resource=failure.resource)
-        for finding in bypassed
-        if not was_restarted_in_place(data, finding)
-        for failure in explained_failures(data, finding)[:1]
-        if present_state(data).location(failure.resource).nowhere
-        if failure.agent_type is None or _DATA_AGENTS.search(failure.agent_type)
-    ]
+    warnings: list[str] = []
+    for finding in bypassed:
+        if was_restarted_in_place(data, finding):
+            continue
+        failures = explained_failures(data, finding)
+        if not failures or not present_state(data).location(failures[0].resource).nowhere:
+            continue
+        resource, agent = failures[0].resource, failures[0].agent_type
+        if agent is None or _DATA_AGENTS.search(agent):
+            warnings.append(Phrase("Start {resource} on another node only if its data is intact.", resource=resource))
+    return warnings

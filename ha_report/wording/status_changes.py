@@ -43,7 +43,9 @@ def _state_of_node(node: NodeState) -> str:
 
 
 def _node_clauses(before: Snapshot | None, status: Snapshot) -> Iterator[Phrase]:
-    earlier = {node.name: _state_of_node(node) for node in before.nodes} if before else {}
+    earlier = {}
+    if before:
+        earlier = {node.name: _state_of_node(node) for node in before.nodes}
     changed = (node for node in status.nodes if _state_of_node(node) != earlier.get(node.name, "online"))
     for state, nodes in grouped(changed, _state_of_node).items():
         count, names = len(nodes), abbreviated_list([node.name for node in nodes])
@@ -126,7 +128,8 @@ def _placements(status: Snapshot) -> dict[str, _Placement]:
     """Return the state of each resource but the fence devices."""
     services = _services(status)
     absent = {node.name for node in status.nodes if node.is_offline}
-    return {name: _placement(rows, absent) for name, rows in grouped(services, lambda row: base_name(row.id)).items()}
+    rows_by_name = grouped(services, lambda row: base_name(row.id))
+    return {name: _placement(rows, absent) for name, rows in rows_by_name.items()}
 
 
 def _placement(rows: list[ResourceState], absent: set[str]) -> _Placement:

@@ -97,6 +97,7 @@ class IpReader:
         self._name = match["name"]
         mtu, link = _MTU.search(match["rest"]), _LINK.search(match["rest"])
         up, carrier = _up_and_carrier(match["flags"])
+        master = _MASTER.search(match["rest"])
         return [
             Interface(
                 name=match["name"],
@@ -105,7 +106,7 @@ class IpReader:
                 mtu=int(mtu["mtu"]) if mtu else None,
                 source=source,
                 carrier=carrier,
-                master=master[1] if (master := _MASTER.search(match["rest"])) else None,
+                master=master[1] if master else None,
                 parent=None if _UNNAMED_PARENT.fullmatch(match["parent"] or "") else match["parent"],
             )
         ]

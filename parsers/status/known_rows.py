@@ -54,4 +54,10 @@ class KnownRows:
 
 def names_in(rows: Iterable[ResourceState]) -> set[str]:
     """Return the names of some resources and of their parents."""
-    return {name for row in rows for name in (row.id, row.parent) if name}
+    names = set()
+    for row in rows:
+        if row.id:
+            names.add(row.id)
+        if row.parent:
+            names.add(row.parent)
+    return names

@@ -76,7 +76,9 @@ def as_members(location: Snapshot, known: KnownRows) -> Snapshot:
 def is_known(location: Snapshot, known: KnownRows) -> bool:
     """Say whether the last status has the resources of a location on the same nodes."""
     names = {row.id for row in location.resources}
-    before = [row for name in names for row in known.rows_of(name) if row.id == name]
+    before = []
+    for name in names:
+        before += [row for row in known.rows_of(name) if row.id == name]
     return bool(before) and running_places(before) == running_places(location.resources)
 
 

@@ -16,4 +16,8 @@ def shared_volume_of(data: ClusterData, path: str) -> str | None:
 def mounted_by_node(data: ClusterData, directory: str) -> dict[str, bool]:
     """Say whether a directory is a mount point, for each node whose mounts are known."""
     tables = {node: system_of(data, node).mounts for node in known_nodes(data)}
-    return {node: any(mount.directory == directory for mount in mounts) for node, mounts in tables.items() if mounts}
+    is_mounted = {}
+    for node, mounts in tables.items():
+        if mounts:
+            is_mounted[node] = any(mount.directory == directory for mount in mounts)
+    return is_mounted

@@ -55,7 +55,9 @@ def _mounted_now(data: ClusterData, directory: str) -> dict[str, bool]:
     running = present_state(data).location(provider.id).running if provider else ()
     if any(by_tables.get(node) is False for node in running):
         return {}
-    by_status = {node: node in running for node in known_nodes(data)} if running else {}
+    by_status = {}
+    if running:
+        by_status = {node: node in running for node in known_nodes(data)}
     return by_status | by_tables
 
 

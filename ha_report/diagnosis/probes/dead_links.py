@@ -126,7 +126,9 @@ def _logged_loss(inquiry: Inquiry, network: NodeNetwork | None, nic: str | None)
     if nic is None:
         return next(iter(losses.values())) if len(losses) == 1 else None
     interface = interface_named(network, nic) if network else None
-    lower = [each.name for each in _lower_interfaces(network, interface)] if network and interface else []
+    lower = []
+    if network and interface:
+        lower = [port.name for port in _lower_interfaces(network, interface)]
     for name in (nic, nic.partition(".")[0], *lower):  # the interface, the parent of a VLAN, the ports below it
         if name in losses:
             return losses[name]

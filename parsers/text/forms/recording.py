@@ -40,7 +40,8 @@ def _played(lines: Lines) -> Iterator[NumberedLine]:
     player = _Player()
     for number, text in lines:
         if _HEADER.fullmatch(text):
-            player.set_width(int(columns["count"]) if (columns := _COLUMNS.search(text)) else _UNKNOWN_WIDTH)
+            columns = _COLUMNS.search(text)
+            player.set_width(int(columns["count"]) if columns else _UNKNOWN_WIDTH)
         elif not text.startswith(_TRAILER):
             yield from player.play(number, text)
     yield from player.finish()

@@ -101,7 +101,10 @@ def _has_known_reason(data: ClusterData, node: str | None) -> bool:
 
 
 def _units_on(data: ClusterData, node: str | None) -> list[ClusterUnit]:
-    return [unit for _, facts in machine_facts(data) for unit in facts.cluster_units if unit.host in (node, None)]
+    units = []
+    for _, facts in machine_facts(data):
+        units += [unit for unit in facts.cluster_units if unit.host in (node, None)]
+    return units
 
 
 def _steps_to_start(

@@ -276,15 +276,16 @@ def _unpromoted_clones(data: ClusterData) -> dict[str, list[ResourceState]]:
             instance.role in (*UNPROMOTED, *PROMOTED) or (instance.runs and is_promotable(data, instance.id))
         ):
             instances_by_name.setdefault(_shared_name(instance), []).append(instance)
-    return {
-        name: instances
-        for name, instances in instances_by_name.items()
-        if not any(instance.role in PROMOTED for instance in instances)
-        and name not in present_state(data).stopped_as_configured
-        and not cannot_be_promoted(data, name)
-        and not (replicated_resources(data).get(name) is HANA and refused_copies(data, name))
-        and not _waits_for_failed_start(data, name)
-    }
+    unpromoted = {}
+    for name, instances in instances_by_name.items():
+        if any(instance.role in PROMOTED for instance in instances):
+            continue
+        if name in present_state(data).stopped_as_configured or cannot_be_promoted(data, name):
+            continue
+        is_refused_by_hana = replicated_resources(data).get(name) is HANA and refused_copies(data, name)
+        if not is_refused_by_hana and not _waits_for_failed_start(data, name):
+            unpromoted[name] = instances
+    return unpromoted
 
 
 def _waits_for_failed_start(data: ClusterData, resource: str) -> bool:
