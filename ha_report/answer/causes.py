@@ -31,6 +31,7 @@ class Causes(NamedTuple):
     fault: Headline  # on how the subject began; it is the headline, too, unless something else is more urgent
     related_troubles: tuple[RelatedTrouble, ...]  # of the same incident, or in the way of the same services
     other_troubles: tuple[Finding, ...]
+    findings: tuple[Finding, ...]  # all of them, the headline's first
     data_loss: DataLoss | None
     services: tuple[ServiceObstacles, ...]  # those of the incident, and all that are down
     survived: frozenset[int | None]  # the numbers of the findings whose services have run since
@@ -39,11 +40,6 @@ class Causes(NamedTuple):
     def first_fault(self) -> Headline | None:
         """The fault, if the headline is on a later trouble."""
         return None if self.fault is self.headline else self.fault
-
-    @property
-    def findings(self) -> tuple[Finding, ...]:
-        """All of them, the headline's first."""
-        return _findings_in(self.headline, self.related_troubles, self.other_troubles)
 
     @property
     def of_outages(self) -> list[Finding]:
@@ -83,8 +79,9 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
     headline = lead.headline if lead else fault
     placed = {finding.number for finding in _findings_in(headline, related, ())}
     others = _without_duplicates(others, excluded=placed)
+    shown = _findings_in(headline, related, others)
     survived = set()
-    for finding in _findings_in(headline, related, others):
+    for finding in shown:
         if finding is not headline.finding and was_survived(data, finding):
             survived.add(finding.number)
     return Causes(
@@ -92,6 +89,7 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
         fault=fault,
         related_troubles=tuple(related),
         other_troubles=tuple(others),
+        findings=shown,
         data_loss=lead.data_loss if lead else None,
         services=services,
         survived=frozenset(survived),

@@ -93,7 +93,7 @@ def test_only_what_is_the_services_is_moved_out_of_the_way(tmp_path, link, right
     said = f"{link} exists but is not a symbolic link!"
     finding = failure(tmp_path, f"symlink link={link} target=/mnt/a", said, files)
     assert finding.symptom == "symlink-file-in-the-way"
-    assert any(text.startswith("mv ") for text in changes(finding)) is is_moved
+    assert any("mv -T " in text for text in changes(finding)) is is_moved
 
 
 @pytest.mark.parametrize(("target", "is_moved"), [("/mnt/a -rw-r--r-- root", True), ("/mnt/a", False)])
@@ -101,7 +101,8 @@ def test_the_only_copy_is_not_moved_for_a_link_to_nothing(tmp_path, target, is_m
     files = {"paths": paths("/etc/web.conf -rw-r--r-- root", target)}
     said = "/etc/web.conf exists but is not a symbolic link!"
     finding = failure(tmp_path, "symlink link=/etc/web.conf target=/mnt/a", said, files)
-    assert ("mv -T --backup=numbered /etc/web.conf /root/web.conf.aside" in changes(finding)) is is_moved
+    command = "test -L /etc/web.conf || mv -T --backup=numbered /etc/web.conf /root/web.conf.aside"
+    assert (command in changes(finding)) is is_moved
 
 
 def test_a_dangling_link_of_another_program_is_not_moved(tmp_path):
